@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._base.core.table import Document, Json
-from .._networks.definitions.address_plan import list_names
+from .._base.core.wording import list_names
 from .._services.spec.schedule import SCHEDULE_LABEL
 
 RESTART, ROLLBACK = "restart", "rollback"

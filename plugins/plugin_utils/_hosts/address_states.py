@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...module_utils._cluster.membership.addresses import READDRESS, address_differences, knows_a_manager
+from ...module_utils._cluster.membership.address_checks import READDRESS, address_differences, knows_a_manager
 from ...module_utils._cluster.membership.problems import DEMOTE_FIRST, RECOVER_FIRST, HostProblem
 from .reported import Cluster, ReportedHost
 

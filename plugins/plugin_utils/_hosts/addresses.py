@@ -11,8 +11,8 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from ...module_utils._base.core.table import Document
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._cluster.membership.addresses import host_part, is_address, resolved
-from ...module_utils._networks.definitions.address_plan import list_names
 
 NOT_FOR_NODES = ("lo", "docker", "br-", "veth", "virbr", "vx-")
 """Interfaces that lead to no other host begin with these letters."""

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from itertools import combinations, permutations
 
 from ...module_utils._base.core.plan import Problem
-from ...module_utils._cluster.membership.model import Interfaces
+from ...module_utils._cluster.membership.addresses import Interfaces
 
 
 @dataclass(frozen=True)

@@ -17,14 +17,8 @@ from typing import Any
 
 from ...module_utils._base.core.formats import read_words, write_words
 from ...module_utils._base.core.plan import Problem
-from ...module_utils._cluster.membership.addresses import (
-    AddressDifference,
-    address_problems,
-    host_part,
-    resolved,
-    with_port,
-    without_interface_names,
-)
+from ...module_utils._cluster.membership.address_checks import AddressDifference, address_problems, without_interface_names
+from ...module_utils._cluster.membership.addresses import host_part, resolved, with_port
 from ...module_utils._cluster.membership.model import Addresses, read_addresses, read_interfaces, read_shown_membership
 from ...module_utils._cluster.membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
 from ...module_utils._cluster.membership.quorum import arithmetic, majority

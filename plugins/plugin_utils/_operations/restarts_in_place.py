@@ -14,15 +14,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...module_utils._base.core.plan import Problem
-from ...module_utils._cluster.membership.addresses import (
+from ...module_utils._cluster.membership.address_checks import (
     AddressDifference,
     address_differences,
-    host_part,
     knows_a_manager,
-    with_port,
     without_interface_names,
 )
-from ...module_utils._cluster.membership.model import Addresses, Interfaces, Membership
+from ...module_utils._cluster.membership.addresses import Interfaces, host_part, with_port
+from ...module_utils._cluster.membership.model import Addresses, Membership
 
 Node = Mapping[str, Any]
 INTERRUPTION = "Docker restarts there, and its containers with it"

@@ -13,9 +13,9 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Document, Json
 from ...module_utils._base.core.waiting import look_until
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._firewall.limits import is_enforced
 from ...module_utils._firewall.rules.model import Published, parse_published
-from ...module_utils._networks.definitions.address_plan import list_names
 from ...module_utils._services.spec.ports import Port
 from .._runtime.ansible_internals import COLLECTION
 from .._site.options.networks.limits import WAY_AROUND, cut_to, requested_limits

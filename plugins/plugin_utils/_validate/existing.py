@@ -10,7 +10,7 @@ import difflib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._networks.definitions.address_plan import list_names
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._services.secrets.model import SOURCES
 from ...module_utils._services.spec.schedule import SCHEDULE_LABEL

@@ -17,6 +17,7 @@ COMMANDS = frozenset(("command", "args", "entrypoint", "test"))
 NAMES = ("name", "target", "url", "subnet")
 """The options that name an entry of a list, such as a network or a mount."""
 LISTS = (list, tuple)
+SHOWN_NAMES = 3
 
 
 def as_yaml(value: Any, inner: bool = False) -> str:
@@ -115,3 +116,11 @@ def _list_changes(before: Sequence[Any], after: Sequence[Any]) -> Iterator[str]:
 def _by_name(entries: Sequence[Any]) -> dict[str, Any]:
     named = {_word(entry[_key(entry)]) if _key(entry) else _entry_text(entry): entry for entry in entries}
     return named if len(named) == len(entries) else {_entry_text(entry): entry for entry in entries}
+
+
+def list_names(names: Sequence[str]) -> str:
+    """Return the first names, and the number of the others: "a, b, c and 2 more"."""
+    shown = ", ".join(names[:SHOWN_NAMES])
+    if len(names) > SHOWN_NAMES:
+        return f"{shown} and {len(names) - SHOWN_NAMES} more"
+    return shown

@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Sequence
 
 from ..core.table import Document
 from .client import Engine
@@ -24,3 +25,22 @@ def list_tasks(engine: Engine, kind: str, ids: Sequence[str]) -> list[Document]:
         return list(engine.get("/tasks", {"filters": {kind: list(ids)}}) or ())
     wanted = set(ids)
     return [task for task in engine.get("/tasks") or () if task.get(FIELDS[kind]) in wanted]
+
+
+def down_nodes(nodes: Iterable[Document]) -> list[str]:
+    """Return the IDs of the nodes in GET /nodes that are down."""
+    return [node["ID"] for node in nodes if node["Status"]["State"] == "down"]
+
+
+def without_lost_tasks(services: Iterable[Document], lost: Iterable[Document]) -> list[Document]:
+    """Return the services with a ServiceStatus in which the `lost` tasks do not run.
+
+    For a day, Docker counts the last tasks of a node that is down as running, and shows numbers such as 5/3.
+    """
+    counts = Counter(task.get("ServiceID") for task in lost if task["Status"]["State"] == "running")
+    corrected: list[Document] = []
+    for service in services:
+        status = service.get("ServiceStatus") or {}
+        running = max(0, status.get("RunningTasks", 0) - counts[service["ID"]])
+        corrected.append({**service, "ServiceStatus": {**status, "RunningTasks": running}})
+    return corrected

@@ -12,11 +12,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
+from .addresses import Interfaces
 from .certificate import Certificate
 from .ports import DATA_PATH_PORT
-
-Interfaces = Mapping[str, tuple[str, ...]]
-"""The interfaces of a host with their addresses: {"eth0": ("10.0.0.11", "fe80::1")}."""
 
 UNKNOWN = "unknown"
 """The state of a host that has the files of a swarm, but no Engine that answers."""

@@ -12,10 +12,11 @@ from typing import Any
 
 from ..._base.core.bridge_subnets import LocalAddresses, ipv4
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
-from .addresses import READDRESS, address_differences, address_problems, host_part, resolved, without_interface_names
+from .address_checks import READDRESS, address_differences, address_problems, without_interface_names
+from .addresses import Interfaces, host_part, resolved
 from .first_bridge import with_first_bridge
 from .leftovers import plan_restart
-from .model import Addresses, Interfaces, Membership
+from .model import Addresses, Membership
 from .ports import GOSSIP_PORT
 from .problems import LEAVE, left_state_problems, own_problem
 from .replaced_managers import demotion_steps

@@ -11,6 +11,7 @@ from typing import Any
 
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.node_names import with_hostname
+from ..._base.core.plan import Problem
 from ..._base.core.table import Row, Table, read
 from ..._base.core.values import LABELS, choice
 from .stale import stale_name
@@ -110,3 +111,21 @@ def takes_tasks(node: Item) -> bool:
 def paused(node: Item) -> bool:
     """Return whether the node keeps its tasks and gets no new ones."""
     return ready(node) and bool(node.values["availability"] == "pause")
+
+
+def held_by_paused(where: str, held: Sequence[tuple[str, str]]) -> Problem:
+    """Return the problem that paused nodes run tasks on a network that must be recreated.
+
+    `held` has the hostname and the service of each task.
+
+    An update of a global service does not replace its tasks on paused nodes.
+    """
+    nodes = sorted({node for node, _service in held})
+    services = sorted({service for _node, service in held})
+    if len(nodes) == 1:
+        subject = f"node {nodes[0]} is paused and runs"
+        fix = "activate or drain the node, and run again"
+    else:
+        subject = f"nodes {', '.join(nodes)} are paused and run"
+        fix = "activate or drain the nodes, and run again"
+    return Problem(where, f"{subject} tasks of global services on it ({', '.join(services)}), which no update replaces there", fix)

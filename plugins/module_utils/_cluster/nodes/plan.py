@@ -312,21 +312,3 @@ def _majority_lost(changes: Sequence[_Change], found: Nodes) -> list[Problem]:
                     fix = "start the managers that are down, or promote another node first"
                 return [Problem(f"node {node_name(change.node)}", reason, fix)]
     return []
-
-
-def held_by_paused(where: str, held: Sequence[tuple[str, str]]) -> Problem:
-    """Return the problem that paused nodes run tasks on a network that must be recreated.
-
-    `held` has the hostname and the service of each task.
-
-    An update of a global service does not replace its tasks on paused nodes.
-    """
-    nodes = sorted({node for node, _service in held})
-    services = sorted({service for _node, service in held})
-    if len(nodes) == 1:
-        subject = f"node {nodes[0]} is paused and runs"
-        fix = "activate or drain the node, and run again"
-    else:
-        subject = f"nodes {', '.join(nodes)} are paused and run"
-        fix = "activate or drain the nodes, and run again"
-    return Problem(where, f"{subject} tasks of global services on it ({', '.join(services)}), which no update replaces there", fix)

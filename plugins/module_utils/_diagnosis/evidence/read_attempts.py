@@ -22,7 +22,7 @@ from ..._base.kernel.ports import SOCKETS, used_source_ports
 from ..._hosts.settings.read import read_parameter
 from ..._networks.connectivity import dns
 from ..._networks.connectivity.read_capture import SO_RCVBUFFORCE, attach_filter
-from ..._networks.connectivity.send_requests import CONTAINED_PORTS
+from ..._networks.connectivity.send_tcp import CONTAINED_PORTS
 from .activity import FailedConnection, UdpFlow
 from .cluster import addresses_of
 from .read_namespaces import EMBEDDED_DNS

@@ -18,11 +18,11 @@ from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
 from ..._base.engine.client import SOCKET, Engine
 from ..._base.engine.plain import PlainEngine, unix_socket
+from ..._base.engine.tasks import down_nodes, without_lost_tasks
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._operations.job_timers.read_results import last_result
 from ..._services.spec.image_names import image_of
-from ..._services.spec.lost_tasks import down_nodes, without_lost_tasks
 from ..._services.spec.model import is_job
 from ..._services.spec.tasks import created, of_template
 from .read_backups import read_backups

@@ -24,7 +24,7 @@ from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._networks.connectivity import read_capture as capture
 from ..._networks.connectivity.packets import ETH_P_IP, SNAP_LENGTH
 from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
-from ..._networks.connectivity.send_requests import TcpConnection
+from ..._networks.connectivity.send_tcp import TcpConnection
 from .counted import ETH_P_ARP, Counts
 from .read_host import text_of
 from .send_packets import overlay_requests, send_esp

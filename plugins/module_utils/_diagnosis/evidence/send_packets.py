@@ -25,7 +25,8 @@ from ..._networks.connectivity.packets import UNUSED_SPI
 from ..._networks.connectivity.plan import share
 from ..._networks.connectivity.results import REFUSED
 from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
-from ..._networks.connectivity.send_requests import DEADLINE, Datagram, DnsQuery, Ping, TcpConnection
+from ..._networks.connectivity.send_requests import Datagram, DnsQuery, Ping
+from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
 from .cluster import addresses_of
 
 Shown = dict[str, Any]

@@ -20,7 +20,8 @@ from ..._cluster.nodes.windows import WINDOWS
 from ..._networks.connectivity import dns
 from ..._networks.connectivity.results import ANSWERED
 from ..._networks.connectivity.send_loop import Request
-from ..._networks.connectivity.send_requests import DEADLINE, RESEND_SECONDS, TcpConnection
+from ..._networks.connectivity.send_requests import RESEND_SECONDS
+from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
 from .send_packets import CONNECT_SECONDS, run_requests
 
 Shown = dict[str, Any]

@@ -14,7 +14,7 @@ from typing import Any
 from ..._base.core.errors import SwarmError
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._networks.connectivity.results import ANSWERED
-from ..._networks.connectivity.send_requests import TcpConnection
+from ..._networks.connectivity.send_tcp import TcpConnection
 from ..evidence.send_packets import run_requests
 
 CONNECT_SECONDS, ANSWER_SECONDS, ALL_SECONDS = 3.0, 2.0, 30.0

@@ -23,7 +23,8 @@ from ..._base.kernel.namespaces import Namespace, docker_namespace
 from . import dns
 from .attempts import ICMP, NAME, TCP, Attempt, Outcome, Route, Routing, hop_limit, upstream_servers
 from .send_loop import Listener, Request, RequestLoop
-from .send_requests import DEADLINE, Datagram, DnsQuery, Ping, TcpConnection
+from .send_requests import Datagram, DnsQuery, Ping
+from .send_tcp import DEADLINE, TcpConnection
 
 SECONDS = 3.0
 BLOCKED_SECONDS = 1.2

@@ -14,7 +14,7 @@ from contextlib import closing
 from ..._base.kernel.namespaces import Namespace
 from .results import ConnectAnswer
 from .send_loop import Listener, RequestLoop
-from .send_requests import TcpConnection
+from .send_tcp import TcpConnection
 
 PORT_SECONDS = 3.0
 IDLE_SECONDS = 0.1

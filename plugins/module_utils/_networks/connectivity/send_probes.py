@@ -15,7 +15,8 @@ from ..._base.kernel.namespaces import Namespace
 from .model import Result
 from .plan import DnsProbe, PingProbe, PortProbe, VipProbe
 from .send_loop import Request
-from .send_requests import DnsQuery, Ping, TcpConnection
+from .send_requests import DnsQuery, Ping
+from .send_tcp import TcpConnection
 from .verdicts import dns_result, ping_result, port_result, vip_result
 
 

@@ -2,137 +2,32 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The requests of the probes: a TCP connection, a ping, a UDP datagram, and a DNS query."""
+"""The requests of the probes without a connection: a ping, a UDP datagram, and a DNS query."""
 
 from __future__ import annotations
 
 import errno
 import os
-import selectors
 import socket
 import struct
 from collections.abc import Mapping
-from contextlib import suppress
 
 from ..._base.kernel.namespaces import Namespace
 from . import dns
-from .results import ANSWERED, CONNECTED, NO_ANSWER, REFUSED, RESET, TIMED_OUT, ConnectAnswer, PingAnswer
+from .results import PingAnswer
 from .send_loop import Request
+from .send_tcp import DEADLINE, limit_hops
 
 EMBEDDED_DNS = ("127.0.0.11", 53)
-RESEND_SECONDS, IDLE_SECONDS = 1.0, 0.5
-DEADLINE = "not finished before the deadline"
+RESEND_SECONDS = 1.0
 # linux/in.h: the socket module has them only since Python 3.14
 IP_MTU_DISCOVER = 10
 IP_PMTUDISC_PROBE = 3
-IP_RECVERR = 11
 ICMP_ECHO = 8
 ICMP_ECHO_REPLY = 0
 IPV4_HEADER = 20
 ICMP_HEADER = struct.Struct("!BBHHH")
 SMALL_PAYLOAD = 56
-CONTAINED_PORTS = range(61000, 61256)
-"""The source ports of connections that must fail. They are above those that Linux assigns by default,
-so the doctor can tell them in conntrack from the connections of the container's own programs."""
-
-
-def _limit_hops(opened: socket.socket, hops: int) -> None:
-    """Set the TTL, unless `hops` is 0. The error "time exceeded" then ends the request at once, as "No route to host"."""
-    if hops:
-        opened.setsockopt(socket.IPPROTO_IP, socket.IP_TTL, hops)
-        opened.setsockopt(socket.IPPROTO_IP, IP_RECVERR, 1)
-
-
-def _bind_contained_port(opened: socket.socket) -> None:
-    for port in CONTAINED_PORTS:
-        with suppress(OSError):
-            opened.bind(("", port))
-            return
-
-
-class TcpConnection(Request):
-    """A connection to an address and port.
-
-    On a published port, the handshake does not show that the service works: dockerd itself listens on the port and never accepts the
-    connections (moby, libnetwork/service_linux.go, plumbProxy). So with `answer_seconds`, the client closes its side of the connection and
-    waits for an answer: data, or the end of the connection. Only a program that has accepted the connection can send these.
-
-    Before that, the connection is idle for a moment. Some programs reset one that the client closes, but no working one resets an idle one.
-    """
-
-    def __init__(
-        self,
-        namespace: Namespace,
-        address: str,
-        port: int,
-        connect_seconds: float,
-        answer_seconds: float = 0.0,
-        hops: int = 0,
-        idle_seconds: float = IDLE_SECONDS,
-    ) -> None:
-        super().__init__()
-        self._hops = hops
-        self.answer = ConnectAnswer(TIMED_OUT, detail=DEADLINE)
-        self._namespace = namespace
-        self._target = (address, port)
-        self._connect_seconds = connect_seconds
-        self._answer_seconds = answer_seconds
-        self._idle_seconds = idle_seconds
-        self._local: tuple[str, int] = ("", 0)
-        self._connected = self._idle = False
-
-    def start(self, now: float) -> None:
-        family = socket.AF_INET6 if ":" in self._target[0] else socket.AF_INET
-        self.socket = self._namespace.socket(family, socket.SOCK_STREAM)
-        _limit_hops(self.socket, self._hops)
-        if self._hops:
-            _bind_contained_port(self.socket)
-        self.event = selectors.EVENT_WRITE
-        self.timeout_at = now + self._connect_seconds
-        code = self.socket.connect_ex(self._target)
-        if code not in (0, errno.EINPROGRESS):
-            raise OSError(code, os.strerror(code))
-        self._local = self.socket.getsockname()[:2]
-
-    def on_event(self, now: float) -> None:
-        if self.socket is None:
-            return
-        if self._connected:
-            self.socket.recv(64)
-            self._end(ANSWERED)
-            return
-        code = self.socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
-        if code:
-            raise OSError(code, os.strerror(code))
-        self._connected = True
-        if not self._answer_seconds:
-            self._end(CONNECTED)
-            return
-        self._idle = True
-        self.event = selectors.EVENT_READ
-        self.timeout_at = now + min(self._idle_seconds, self._answer_seconds)
-
-    def on_timeout(self, now: float) -> None:
-        if self._idle and self.socket is not None:
-            self.socket.shutdown(socket.SHUT_WR)
-            self._idle = False
-            self.timeout_at = now + self._answer_seconds
-        else:
-            self._end(NO_ANSWER if self._connected else TIMED_OUT)
-
-    def on_error(self, error: OSError) -> None:
-        if self._connected:
-            self._end(RESET if self._idle else ANSWERED)
-        else:
-            refused = error.errno in (errno.ECONNREFUSED, errno.ECONNRESET)
-            self._end(REFUSED, "" if refused else os.strerror(error.errno or 0))
-
-    def on_deadline(self) -> None:
-        self._end(TIMED_OUT, DEADLINE)
-
-    def _end(self, outcome: str, detail: str = "") -> None:
-        self.answer = ConnectAnswer(outcome, self._local, detail)
-        self.done = True
 
 
 class Ping(Request):
@@ -157,7 +52,7 @@ class Ping(Request):
 
     def start(self, now: float) -> None:
         self.socket = self._namespace.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_ICMP)
-        _limit_hops(self.socket, self._hops)
+        limit_hops(self.socket, self._hops)
         self._until = now + self._seconds
         self.socket.connect((self._address, 0))
         if self._mtus is not None:

@@ -21,6 +21,7 @@ from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.values import subnet
+from ..._base.core.wording import list_names
 from ..._cluster.membership.addresses import is_address, overlap
 from .model import DEFAULT_MTU, container_mtu, is_encrypted, requested_driver, subnets_of, underlay_mtu
 from .pools import DefaultPools
@@ -31,7 +32,6 @@ IPV6_HEADER = 20
 """The outer header of IPv6 is this many bytes larger than that of IPv4, for which the driver calculates (moby overlay.go: vxlanEncap)."""
 DEFAULT_ROUTE_PREFIX = 1
 """Routes to /0 are default routes. VPNs replace them with two routes to /1."""
-SHOWN_NAMES = 3
 
 
 @dataclass(frozen=True)
@@ -243,14 +243,6 @@ def collect_host_addresses(hosts: Sequence[Mapping[str, Any]]) -> dict[str, list
             users.setdefault(key, []).append(str(host["inventory_hostname"]))
     used = [{"subnet": own, "used_by": f"{user} of {list_names(names)}"} for (own, user), names in users.items()]
     return {"used_subnets": used, "underlay": collect_underlays(read)}
-
-
-def list_names(names: Sequence[str]) -> str:
-    """Return the first names, and the number of the others: "a, b, c and 2 more"."""
-    shown = ", ".join(names[:SHOWN_NAMES])
-    if len(names) > SHOWN_NAMES:
-        return f"{shown} and {len(names) - SHOWN_NAMES} more"
-    return shown
 
 
 def _used_subnets(host: Mapping[str, Any]) -> list[tuple[str, str]]:

@@ -22,7 +22,7 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from .address_plan import list_names
+from ..._base.core.wording import list_names
 from .subnets import Pool
 
 NEARLY_FULL = 0.8

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..._base.core.errors import EngineError
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name, platform
@@ -66,19 +65,3 @@ def _users(services: Sequence[Document]) -> dict[str, tuple[str, ...]]:
         for network in networks_of(service["Spec"]):
             users.setdefault(str(network["Target"]), []).append(str(service["Spec"]["Name"]))
     return {network: tuple(sorted(names)) for network, names in users.items()}
-
-
-def network_names(engine: Engine, listed: Sequence[Document], services: Sequence[Document]) -> dict[str, str]:
-    """Return the names of the networks of a swarm by ID: the `listed` ones, and the predefined ones that `services` use.
-
-    No list contains the predefined networks, so each needs its own call (moby daemon/cluster/networks.go: filterPredefinedNetworks).
-    """
-    names = {str(network["Id"]): str(network["Name"]) for network in listed}
-    targets = {str(network["Target"]) for service in services for network in networks_of(service["Spec"])}
-    for target in sorted(targets - set(names)):
-        try:
-            names[target] = str(engine.get(f"/networks/{target}").get("Name") or target)
-        except EngineError as error:
-            if error.status != NOT_FOUND:
-                raise
-    return names

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..._base.core.errors import EngineError, EngineUnreachable
+from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from .model import networks_of, read_network, subnets_of
 
@@ -82,3 +83,19 @@ def _addresses(network: Mapping[str, Any]) -> Iterator[str]:
             yield str(ipaddress.ip_address(str(address)))
         except ValueError:  # "unknown" until the gossip has the address
             continue
+
+
+def network_names(engine: Engine, listed: Sequence[Document], services: Sequence[Document]) -> dict[str, str]:
+    """Return the names of the networks of a swarm by ID: the `listed` ones, and the predefined ones that `services` use.
+
+    No list contains the predefined networks, so each needs its own call (moby daemon/cluster/networks.go: filterPredefinedNetworks).
+    """
+    names = {str(network["Id"]): str(network["Name"]) for network in listed}
+    targets = {str(network["Target"]) for service in services for network in networks_of(service["Spec"])}
+    for target in sorted(targets - set(names)):
+        try:
+            names[target] = str(engine.get(f"/networks/{target}").get("Name") or target)
+        except EngineError as error:
+            if error.status != NOT_FOUND:
+                raise
+    return names

@@ -20,8 +20,9 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Step, Wait
 from ..._base.core.table import Json, dig
+from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, ready, takes_tasks
-from ..._networks.definitions.address_plan import HostAddresses, list_names
+from ..._networks.definitions.address_plan import HostAddresses
 from ..._networks.definitions.model import is_allocated, networks_of, subnets_of
 from ..._networks.definitions.steps import create_step, network_body
 from ..._networks.definitions.subnets import Pool

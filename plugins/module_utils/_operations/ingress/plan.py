@@ -21,8 +21,7 @@ from ..._base.core.table import Json, differences
 from ..._base.core.wording import value_text
 from ..._cluster.membership.addresses import overlap
 from ..._cluster.membership.model import instant
-from ..._cluster.nodes.model import is_stale, node_name, ready
-from ..._cluster.nodes.plan import held_by_paused
+from ..._cluster.nodes.model import held_by_paused, is_stale, node_name, ready
 from ..._networks.definitions.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
 from ..._networks.definitions.free_subnets import with_ingress_subnet
 from ..._networks.definitions.model import NETWORK, is_allocated, subnets_of

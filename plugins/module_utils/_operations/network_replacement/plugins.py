@@ -15,8 +15,8 @@ from typing import NamedTuple
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
+from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import leader, manager, node_name, takes_tasks
-from ..._networks.definitions.address_plan import list_names
 from ..._networks.definitions.model import BUILT_IN, Networks
 from ..._services.spec.placement import meets
 

@@ -11,9 +11,10 @@ from collections.abc import Sequence
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import differences
+from ..._base.core.wording import list_names
 from ..._cluster.membership.addresses import overlap
-from ..._cluster.nodes.plan import held_by_paused
-from ..._networks.definitions.address_plan import HostAddresses, list_names, overlap_problem
+from ..._cluster.nodes.model import held_by_paused
+from ..._networks.definitions.address_plan import HostAddresses, overlap_problem
 from ..._networks.definitions.capacity import Demand, NetworkSpace, count_addresses
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
 from ..._networks.definitions.problems import USE_INGRESS_MODULE, vni_problems, windows_problems

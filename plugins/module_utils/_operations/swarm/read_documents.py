@@ -22,9 +22,10 @@ from ..._cluster.membership.model import read_membership
 from ..._cluster.membership.read import joined_with
 from ..._hosts.floating_addresses.read_foreign import foreign_addresses
 from ..._networks.definitions.model import TASK_LABEL
-from ..._networks.definitions.read import NOT_FOUND, network_names
+from ..._networks.definitions.read import NOT_FOUND
 from ..._networks.definitions.read_config_only import with_stored_subnets
 from ..._networks.definitions.read_containers import without_automatic_addresses
+from ..._networks.definitions.read_overlays import network_names
 from ..._services.containers.read_defaults import DEFAULTS, read_defaults
 
 JOINED_WITH, NETWORK_SPECS = "joined with", "network specs"

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..._base.core.table import Document
+from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, ready
-from ..._networks.definitions.address_plan import list_names
 from ..spec.scheduling import Candidates
 from ..spec.spec import service_from_spec
 from .conflicts import published

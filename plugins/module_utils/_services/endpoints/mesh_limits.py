@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ..._base.core.item import Item
 from ..._base.core.table import dig
-from ..._networks.definitions.address_plan import list_names
+from ..._base.core.wording import list_names
 from ..http_checks.model import Check
 from ..spec.ports import Port, published_ports, ranges
 from .engines import CLOSES_OTHER_PORTS, DROPS_DATAGRAMS, HAS_INGRESS_CHAIN, nodes_with

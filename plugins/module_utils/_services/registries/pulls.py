@@ -16,7 +16,7 @@ from ..._base.core.errors import EngineError
 from ..._base.core.item import OUR_LABELS
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, Json, dig
-from ..._networks.definitions.address_plan import list_names
+from ..._base.core.wording import list_names
 from ..spec.image_names import HUB, familiar, image_of, registry_of
 from .architectures import architecture_of, runs_on
 

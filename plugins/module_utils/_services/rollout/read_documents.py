@@ -11,7 +11,7 @@ from collections.abc import Collection, Sequence
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
-from ..._networks.definitions.read import network_names
+from ..._networks.definitions.read_overlays import network_names
 from ..endpoints.stopped import without_stops
 from ..spec.schedule import between_runs
 from ..spec.tasks import tasks_by_service

@@ -16,7 +16,7 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem
-from ..._networks.definitions.address_plan import list_names
+from ..._base.core.wording import list_names
 from .listeners import Listeners
 from .ports import Port, published_ports, ranges
 from .scheduling import Candidates

@@ -13,9 +13,9 @@ from collections.abc import Collection, Mapping, Sequence
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
+from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, platform
 from ..._cluster.nodes.windows import WINDOWS
-from ..._networks.definitions.address_plan import list_names
 from .scheduling import Candidates
 
 DECIDING = ("networks", "publish", "placement.constraints", "placement.platforms")

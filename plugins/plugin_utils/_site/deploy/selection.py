@@ -18,7 +18,7 @@ from ansible.errors import AnsibleError
 
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
-from ....module_utils._networks.definitions.address_plan import list_names
+from ....module_utils._base.core.wording import list_names
 from ....module_utils._site.running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 from ..._compose.options import DEPLOY_OPTIONS, stack_options
 from ..._inventory.variables import VARIABLES, Parsed, parse_variable

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from ansible import context
 
-from ....module_utils._networks.definitions.address_plan import list_names
+from ....module_utils._base.core.wording import list_names
 from .run import Run
 from .variables import Variables
 

@@ -14,12 +14,12 @@ from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.item import parse_items
 from ....module_utils._base.core.plan import Plan, planned
 from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.wording import list_names
 from ....module_utils._cluster.membership.first_bridge import with_first_bridge
 from ....module_utils._cluster.membership.leftovers import plan_restart
 from ....module_utils._cluster.membership.replaced_managers import describe_demotion
 from ....module_utils._cluster.nodes.model import NODE, read_node
 from ....module_utils._cluster.nodes.plan import RequestedNodes, joining_node, plan_nodes
-from ....module_utils._networks.definitions.address_plan import list_names
 from ..._preflight.hosts import REGISTERED
 from ..._runtime.messages import without_positions
 from ..deploy.one_manager import deploy_warnings

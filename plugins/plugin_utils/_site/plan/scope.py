@@ -9,7 +9,7 @@ import difflib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ....module_utils._networks.definitions.address_plan import list_names
+from ....module_utils._base.core.wording import list_names
 from ..._inventory.playbooks import PLAYBOOKS
 from ..model.run import Run
 from .across_hosts import host_results

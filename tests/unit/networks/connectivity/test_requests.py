@@ -22,12 +22,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectiv
     TIMED_OUT,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_loop import CONCURRENT, Listener, RequestLoop
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_requests import (
-    TcpConnection,
-    checksum,
-    echo_request,
-    is_reply,
-)
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_requests import checksum, echo_request, is_reply
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_tcp import TcpConnection
 
 
 class Mailbox(Listener):

@@ -12,9 +12,9 @@ from dataclasses import replace
 
 from .....module_utils._base.core.bridge_subnets import OPTION
 from .....module_utils._base.core.table import Json
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._cluster.membership.leftovers import leftovers
 from .....module_utils._cluster.membership.ports import MANAGEMENT_PORT
-from .....module_utils._networks.definitions.address_plan import list_names
 from ...._hosts.old_nodes import old_managers
 from ...._hosts.states import ADDRESS_DIFFERS, compare_states, read_cluster
 from ...model.run import Run

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .....module_utils._base.core.bridge_subnets import GWBRIDGE
-from .....module_utils._networks.definitions.address_plan import list_names
+from .....module_utils._base.core.wording import list_names
 from ...._hosts.hidden_clients import HiddenClients, hidden_clients
 from ...model.run import Run
 from ..networks.limits import limits_for, requested_limits

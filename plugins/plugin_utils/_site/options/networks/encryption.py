@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 from .....module_utils._base.core.table import Json
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._diagnosis.preflight.peers import ALL_PORTS, ESP, NO_PORTS
-from .....module_utils._networks.definitions.address_plan import list_names
 from .....module_utils._networks.definitions.model import is_encrypted
 from ...._preflight.checks import CHECKS
 from ...model.run import Run

@@ -14,9 +14,9 @@ from typing import Any, NamedTuple, TypedDict
 
 from .....module_utils._base.core.errors import InvalidOption, sentence
 from .....module_utils._base.core.table import Json
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._firewall.limits import is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import Published, parse_published
-from .....module_utils._networks.definitions.address_plan import list_names
 from .....module_utils._services.spec.ports import Port
 from ...._runtime.messages import with_variables
 from ...model.partial_entries import partial_entries

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from .....module_utils._base.core.table import Json
-from .....module_utils._networks.definitions.address_plan import list_names
+from .....module_utils._base.core.wording import list_names
 from ...model.run import Run
 
 FAULTS = (

@@ -13,8 +13,9 @@ from typing import Any
 from .....module_utils._base.core.errors import SwarmError
 from .....module_utils._base.core.table import Json
 from .....module_utils._base.core.values import subnet
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._firewall.rules.peers import with_separate_data_path
-from .....module_utils._networks.definitions.address_plan import collect_host_addresses, list_names, parse_host_addresses
+from .....module_utils._networks.definitions.address_plan import collect_host_addresses, parse_host_addresses
 from .....module_utils._networks.definitions.free_subnets import first_ingress_subnet
 from .....module_utils._networks.definitions.model import is_encrypted
 from .....module_utils._networks.definitions.pools import DEFAULT

@@ -11,9 +11,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from .....module_utils._base.core.table import Document, Json
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._firewall.rules.model import port_range
 from .....module_utils._networks.connectivity.untested_ports import LABEL as UNTESTED_LABEL
-from .....module_utils._networks.definitions.address_plan import list_names
 from .....module_utils._services.http_checks.answers import (
     BLOCKED,
     DOWN,

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from .....module_utils._base.core.table import Json
-from .....module_utils._networks.definitions.address_plan import list_names
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._services.spec.schedule import SCHEDULE_LABEL
 from ...model.run import Run
 from ...model.variables import Variables

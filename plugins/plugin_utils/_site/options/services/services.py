@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from .....module_utils._base.core.table import Json
-from .....module_utils._networks.definitions.address_plan import list_names
+from .....module_utils._base.core.wording import list_names
 from .....module_utils._services.registries.image_references import requested_images
 from ...._compose.plan import planned_encryption
 from ...._stacks.request import load_stacks
