@@ -43,6 +43,8 @@ _LOOPBACK = re.compile(r"-d (127\.|::1/128)")
 _MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK ")
 _JUMPS = tuple(re.compile(rf"^-A {hook} .*-j DOCKER", re.MULTILINE) for hook in ("PREROUTING", "FORWARD"))
 """Each Engine has such a jump in the table nat, and one in the table filter."""
+_FROM_GWBRIDGE = re.compile(r"^-A (?:DOCKER-)?FORWARD -i docker_gwbridge ", re.MULTILINE)
+"""Rules that a tool saved before the host joined have the jumps, but not this rule."""
 _WITHOUT_IPTABLES = re.compile(r'--iptables=(?i:f|0)|"iptables"\s*:\s*false')
 _ISOLATION = re.compile(r"^-A DOCKER-ISOLATION-STAGE-2 (?!-j RETURN$)", re.MULTILINE)
 _ISOLATION_CHAIN = ":DOCKER-ISOLATION-STAGE-2 "
@@ -75,7 +77,7 @@ class DockerRules:
 def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = ()) -> DockerRules:
     """Read Docker's rules, and find those that are missing. `nftables` are the families in which Docker uses nftables.
 
-    Runs one program if iptables is installed, one more if the host has IPv6, one more on nodes of a swarm with `firewalld`, and one
+    Runs one program if iptables is installed, one more if the host has IPv6, one more on nodes of a swarm, and one
     more for each address family in `nftables`. Raises CommandFailed.
     """
     found = DockerRules()
@@ -123,10 +125,15 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
     writes = not nftables and _must_have_rules(host)
     forwards = all(jump.search(saved) for jump in _JUMPS)
-    flushed = writes and not forwards
-    found = parse_rules(saved, _read_mesh(host) if firewalld or flushed else None)
+    mesh = _read_mesh(host) if firewalld or writes else None
+    found = parse_rules(saved, mesh)
+    if found.missing and forwards:
+        # Docker can have published a port since the rules were read.
+        found = parse_rules(host.output(Command(("iptables-save",))), mesh)
     missing = list(found.missing)
-    if flushed:
+    # Without a routing mesh, the bridge can be a leftover that Docker does not know.
+    lacks_gwbridge = mesh is not None and not _FROM_GWBRIDGE.search(saved)
+    if writes and (lacks_gwbridge or not forwards):
         missing.append(FORWARDING)
     if writes and _has_lost_encryption(host, saved):
         missing.append(ENCRYPTION)

@@ -134,7 +134,7 @@ def test_missing_rules_are_those_of_the_routing_mesh(
 
 
 @pytest.mark.parametrize(("firewalld", "member", "more"), [(True, True, 1), (True, False, 0), (False, True, 0)])
-def test_only_nodes_with_firewalld_need_another_program(
+def test_without_a_running_docker_only_firewalld_needs_another_program(
     new_host: Any, options: dict[str, Any], firewalld: bool, member: bool, more: int
 ) -> None:
     hosts = [new_host(), new_host()]
@@ -183,6 +183,27 @@ def node(host: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
 def test_lost_rules_of_docker_are_noticed_with_each_backend(node: Any, firewalld: bool, saved: str, missing: tuple[str, ...]) -> None:
     node.nat[4] = saved
     assert read_docker_rules(node, firewalld).missing == missing
+
+
+@pytest.mark.parametrize(
+    ("later", "missing"),
+    [(("gwbridge", "INGRESS"), ("8080/tcp", "forwarding")), (("gwbridge",), ("forwarding",)), (("port 8080",), ("8080/tcp",))],
+    ids=["before the join", "without the bridge", "before a deploy"],
+)
+def test_rules_that_a_tool_saved_earlier_lack_the_later_ones(node: Any, later: tuple[str, ...], missing: tuple[str, ...]) -> None:
+    """The package iptables-persistent saves the rules of Docker when it is installed, and each reload returns to them."""
+    node.nat[4] = without(OF_ENGINE_29, *later)
+    assert read_docker_rules(node, False).missing == missing
+
+
+def test_a_port_that_docker_publishes_just_now_is_not_missing(node: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    def publish(_host: Any) -> str:
+        node.nat[4] = OF_ENGINE_29
+        return str(node.mesh)
+
+    node.nat[4] = without(OF_ENGINE_29, "port 8080")
+    monkeypatch.setattr(read_published_ports, "_read_mesh", publish)
+    assert read_docker_rules(node, False).missing == ()
 
 
 def test_policies_that_an_old_engine_has_left_need_no_rule(node: Any, monkeypatch: pytest.MonkeyPatch) -> None:
