@@ -236,7 +236,8 @@ def test_remove_node_names_the_virtual_address_and_the_edge_follows(swarm):
 
 
 def test_recover(swarm):
-    key = swarm.docker("swarm unlock-key -q")
+    with swarm.editing() as variables:
+        key = variables["swarm_unlock_key"]
     swarm.machines.leave(["node3"])
     played = swarm.play("recover", recover_node="node1", recover_confirmation="force a new cluster", recover_unlock_key=key)
     assert swarm.machines.curl(f"http://{NODE1}:8080") or played.shows("port 8080/tcp does not answer")

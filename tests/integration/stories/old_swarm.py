@@ -34,7 +34,7 @@ class OldSwarm:
     def build(self) -> None:
         machines = self.machines
         self.folder.mkdir()
-        offer(machines, "keepalived", "restic")
+        offer(machines, "keepalived", "restic", "python3-cryptography", "python3-nacl")
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda node: self._script(node, "host.sh", str(PRIORITIES[node])), PRIORITIES))
         self._script("node1", "swarm.sh")
