@@ -9,5 +9,5 @@ bugfixes:
     A rotation of the root CA, which could not end, stops before its first change.
   - site advised a forced leave for two hosts that are one machine, and could demote a manager behind a NAT that was only switched off.
   - status, verify and cluster_info no longer count the last tasks of a node that is down as running.
-  - After recover, the lost managers no longer count in the plans of site and reboot.
+  - After recover, the lost managers no longer count in the plans of site and reboot, and remove_node can remove them.
   - The folders of Docker no longer count as the data of a global service.

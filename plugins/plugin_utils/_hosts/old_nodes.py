@@ -31,8 +31,13 @@ def old_managers(cluster: Cluster, by_hostname: bool = True) -> dict[str, str]:
 
 def managers_without_vote(cluster: Cluster) -> dict[str, str]:
     """Return the IDs of such nodes that were managers before a forced new cluster, each with its host."""
-    lost = [node for node in cluster.nodes if node["role"] == "manager" and node.get("reachability") == "" and node["state"] != "ready"]
+    lost = [node for node in cluster.nodes if has_lost_vote(node)]
     return _hosts_of(lost, cluster, by_hostname=True)
+
+
+def has_lost_vote(node: Document) -> bool:
+    """Return whether a node was a manager before a forced new cluster, and has not joined that."""
+    return bool(node.get("reachability") == "" and node["role"] == "manager" and node["state"] != "ready")
 
 
 def _hosts_of(nodes: Sequence[Document], cluster: Cluster, by_hostname: bool) -> dict[str, str]:

@@ -14,6 +14,7 @@ from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.membership.leftovers import leftovers
 from ...module_utils._cluster.nodes.stale import own_address
 from ...module_utils._operations.maintenance.data import REMOVAL
+from .._hosts.old_nodes import has_lost_vote
 from .._site.model.node_names import node_names
 from .._site.model.run import Run
 from .kept_addresses import kept_addresses
@@ -65,6 +66,9 @@ def plan_removal(run: Run) -> Json:
     if has_left and leftovers(run.info_of(name)["host"].get("_held")):
         leaving.append(name)
     drain = [{"id": node_id, "name": name, "availability": "drain", "role": "worker", "_away": REMOVAL} for node_id in ids]
+    if any(map(has_lost_vote, removed)):
+        # Docker cannot demote it ("can't find manager in raft memberlist"), but removes it as it is
+        del drain[0]["role"]
     remove = [{"id": node_id, "name": name, "state": "absent", "force": force} for node_id in ids]
     return {
         "manager": manager,

@@ -17,6 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import READERS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.scheduling import Candidates
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.removal import plan_removal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.same_machine import same_machines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.across_hosts import plan_listed_nodes
@@ -135,6 +136,13 @@ def test_one_address_can_lead_to_two_machines(own):
 def test_site_names_the_manager_that_was_lost_before_a_recovery(third):
     (warning,) = cluster.states(run_of(hosts(third, reachability="")))["warnings"]
     assert "removal_node=old" in warning and "majority" not in warning
+
+
+@pytest.mark.parametrize(("reachability", "role"), [("", None), ("unreachable", "worker")])
+def test_only_a_manager_with_a_vote_is_demoted_before_its_removal(reachability, role):
+    variables = {"removal_node": "old", "groups": {"all": ["m1", "m2", "m3"]}}
+    (entry,) = plan_removal(run_of(hosts("manager", reachability=reachability), common=variables))["drain"]
+    assert entry.get("role") == role
 
 
 def test_that_manager_does_not_count():
