@@ -23,6 +23,8 @@ from .hosts import BAN, FOUNDERS, HOSTS, NEWCOMERS, Host, administer
 from .judge import HostJudge
 
 UNTOUCHED, IN_MESH, IN_HOST_MODE = 9000, 9001, 9002
+EMPTY_IN_FIREWALLD = re.compile(r"((chain|jump) \w+_policy_|^\tset )meshwork-swarm")
+"""Only a reload removes a policy and its sets from firewalld, so the role just empties them."""
 FRONT, BACK = NETWORKS
 WEB = service("web", port(UNTOUCHED), port(IN_MESH), port(IN_HOST_MODE, "host"), mode="global")
 
@@ -152,7 +154,8 @@ def remove_firewall(swarm: Swarm, variables: Json) -> Iterator[str]:
     files = "grep -rs --exclude '*.old' '' /etc/firewalld /etc/iptables; ls /etc/systemd/system"
     for node, text in swarm.machines.everywhere(f"iptables-save; ip6tables-save; ipset list -n; nft list ruleset; {files}").items():
         for line in re.findall(r"(?im)^.*meshwork.*", text):
-            yield f"{node} still has: {line}"
+            if not EMPTY_IN_FIREWALLD.search(line):
+                yield f"{node} still has: {line}"
 
 
 @dataclass(frozen=True)
