@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result, warn
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.check import validate
@@ -30,11 +31,11 @@ class ActionModule(ActionBase):
         run = current_run(self, task_vars or {})
         report = validate(run.site, run.caller, self._templar)
         for message in report.not_checked:
-            Display().display(f"Not checked: {message}", color="cyan")
+            Display().display(f"Not checked: {censored_message(message)}", color="cyan")
         for message in report.warnings:
             warn(message)
         for message in report.problems:
-            Display().display(message, color="red")
+            Display().display(censored_message(message), color="red")
         if report.problems:
             return refusal(self, [f"The inventory has {counted(len(report.problems), 'problem')}. {report.summary}"])
         show_result([f"The inventory is valid. {report.summary}"])

@@ -14,6 +14,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import announce, with_edge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.masking import ansible_mask, masking_warning
@@ -52,7 +53,8 @@ class ActionModule(ActionBase):
         if not plan.problems and any(change.action == "create" for change in plan.changes if change.role in ("services", "stacks")):
             plan = replace(plan, warnings=(*plan.warnings, *dns_warnings(run)))
         edge_lines, edge_warnings = announce(run, plan, hosts_in_limit(self._task))
-        plan = replace(plan, warnings=(*plan.warnings, *edge_warnings))
+        warnings = tuple(map(censored_message, (*plan.warnings, *edge_warnings)))
+        plan = replace(plan, warnings=warnings, problems=tuple(map(censored_message, plan.problems)))
         diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
         # Ansible shows a diff only for a task that has changed something
         _show(run, plan, [] if checking else diffs, edge_lines)

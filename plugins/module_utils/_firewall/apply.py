@@ -24,7 +24,7 @@ from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .guard_service.read_overlays import read_options_in_use
-from .limits import limit_of, removal_warning, without
+from .limits import kept_limits, removal_warning, without
 from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
 from .read_docker_losses import loss_message, read_losses
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
@@ -55,7 +55,6 @@ class HostBackend(Backend, Protocol):
         """Read the current rules. Raises CommandFailed."""
 
 
-KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
 EDGE_ON_NODE = Problem(
     "role",
     "this host is a node of a swarm, and edge would remove the rules for its ports",
@@ -83,7 +82,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._docker: DockerRules | None = None
         self._lost: list[str] = []
         self._removed_limits: list[Published] = []
-        self._kept_limits: list[Published] = []
+        self._kept_limits: list[tuple[Published, str]] = []
         self._reloads = False
         self._pending = False
         self._options = options
@@ -163,7 +162,7 @@ class FirewallWork(Reconciliation[Observed]):
         docker = self._docker or DockerRules()
         published = docker.published | docker.published_in_ipv6
         opened = [] if complete.problems else [removal_warning(limit, published) for limit in self._removed_limits]
-        kept = [KEPT_LIMIT.format(limit.subject) for limit in self._kept_limits]
+        kept = [warning for _limit, warning in self._kept_limits]
         complete = replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *self._warnings(found)))
         if self._desired.present or self._options.get("_without_swarm"):
             return complete
@@ -175,10 +174,9 @@ class FirewallWork(Reconciliation[Observed]):
         """Add what must stay to the requested rules, and note the limits that do not."""
         options = with_current(self._options, found)
         unlisted = without(parse_published(current_published(found)), parse_published(options["published"]))
-        leaving = [limit_of(unlisted, port["port"], port["protocol"]) for port in options.get("_leaving") or ()]
-        self._kept_limits = [limit for limit in unlisted if limit in leaving]
-        self._removed_limits = without(unlisted, self._kept_limits)
-        kept = [limit.shown() for limit in self._kept_limits]
+        self._kept_limits = kept_limits(unlisted, options.get("_leaving") or ())
+        self._removed_limits = without(unlisted, [limit for limit, _warning in self._kept_limits])
+        kept = [limit.shown() for limit, _warning in self._kept_limits]
         self._desired = parse_firewall({**options, "published": [*options["published"], *kept]})
 
     def _with_corrections(self, planned: Plan[Observed]) -> Plan[Observed]:

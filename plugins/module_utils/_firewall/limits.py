@@ -6,12 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from .backends.nftables_parse import format_addresses, subnet_ranges
-from .rules.model import FAMILIES, Published
+from .rules.model import FAMILIES, Published, port_range
 
+KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
+UNREAD_LIMIT = "Port {}: its limit stays, because Ansible does not apply {}. Correct or remove what is there."
 OPENS_PORT = (
     "Port {}: it is published, and the run removes its limit, so any client can reach its service. "
     "The list of limits is exact. To keep this one, add it to the list."
@@ -35,6 +38,18 @@ def is_enforced(limit: Published, rules: Iterable[Published]) -> bool:
     """Return whether the rules limit each port of a limit, and admit no other client."""
     strict = [rule for rule in rules if _overlap(limit, rule) and _is_within(rule, limit)]
     return not without([limit], strict)
+
+
+def kept_limits(unlisted: Iterable[Published], ports: Sequence[Mapping[str, Any]]) -> list[tuple[Published, str]]:
+    """Return the limits that one of the `ports` keeps, each with its warning. A port with a `place` is in a file without effect."""
+    kept = []
+    for limit in unlisted:
+        for port in ports:
+            if any(limit.covers(number, port["protocol"]) for number in port_range(port["port"])):
+                warning = UNREAD_LIMIT if "place" in port else KEPT_LIMIT
+                kept.append((limit, warning.format(limit.subject, port.get("place"))))
+                break
+    return kept
 
 
 def removal_warning(limit: Published, published: Iterable[tuple[int, str]]) -> str:

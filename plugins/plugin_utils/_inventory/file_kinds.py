@@ -70,7 +70,7 @@ def skipped_keys(text: str, groups: Collection[str]) -> Iterator[SkippedKey]:
     """Yield the lists and mappings that Ansible skips in these groups of a YAML inventory, as after a wrong indentation."""
     lines = text.split("\n")
     for group, node in _groups(yaml_root(text)):
-        for key, value in _pairs(node):
+        for key, value in pairs(node):
             if key.value in SECTIONS or key.value == "<<" or value.id == "scalar" or not value.value:
                 continue
             # an alias can use the value elsewhere
@@ -88,24 +88,25 @@ def _is_yaml_inventory(text: str, groups: Collection[str]) -> bool:
     root = yaml_root(text)
     if root is None:
         return bool(_YAML_SECTION.search(text)) and not _COMPOSE_OR_PLAYBOOK.search(text)
-    return any(_is_group(key.value, value) for key, value in _pairs(root))
+    return any(_is_group(key.value, value) for key, value in pairs(root))
 
 
 def _is_group(name: str, node: Any) -> bool:
     """Return whether a value is a group. The settings of other programs have `hosts`, too, as in `output.logstash`."""
-    keys = {key.value for key, _value in _pairs(node)}
+    keys = {key.value for key, _value in pairs(node)}
     return bool(keys) and keys <= SECTIONS and "." not in name
 
 
 def _groups(node: Any, depth: int = 0) -> Iterator[tuple[str, Any]]:
-    for name, group in _pairs(node):
+    for name, group in pairs(node):
         yield name.value, group
-        for key, children in _pairs(group):
+        for key, children in pairs(group):
             if key.value == "children" and depth < MAX_DEPTH:
                 yield from _groups(children, depth + 1)
 
 
-def _pairs(node: Any) -> list[tuple[Any, Any]]:
+def pairs(node: Any) -> list[tuple[Any, Any]]:
+    """Return the nodes of the keys and the values of a mapping, also of repeated keys."""
     if not isinstance(node, yaml.MappingNode):
         return []
     return [(key, value) for key, value in node.value if key.id == "scalar"]

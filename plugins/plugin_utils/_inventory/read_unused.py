@@ -18,7 +18,9 @@ from ...module_utils._base.core.errors import SwarmError
 from .._compose.read_files import read_text
 from .._runtime.loaded_inventory import LoadedInventory
 from .file_kinds import NOT_IN_USE, SUFFIXES, YAML_SUFFIXES, meant_parser
+from .lost_keys import Lines, keys_below_vars, listed_entries, repeated_keys
 from .source import short_path, where
+from .variables import VARIABLES
 
 GROUP_VARS, HOST_VARS = "group_vars", "host_vars"
 _LIKE_VARS_FOLDER = re.compile(r"(group|host)s?[-_.]?vars?", re.IGNORECASE)
@@ -37,7 +39,7 @@ class Unused(NamedTuple):
 
 def unused_variables(inventory: LoadedInventory, playbook_dir: str) -> Iterator[Unused]:
     """Yield the variables of any role that apply to no host."""
-    homes = [Path(source if os.path.isdir(source) else os.path.dirname(source)).resolve() for source in inventory.sources]
+    homes = _homes(inventory)
     if not homes:
         return
     for name, group in inventory.groups.items():
@@ -64,12 +66,15 @@ def _in_vars_folder(inventory: LoadedInventory, folder: Path) -> Iterator[Unused
                 yield from (Unused(_places(file), _without_hosts(inventory, folder.name, name)) for file in _files(entry))
             continue
         loaded = inventory.loader.find_vars_files(str(folder), name)
+        yield from _set_by_later_file(loaded)
         for file in _files(entry):
             if str(file) in loaded:
-                yield from _set_twice(file)
+                yield from _lost_keys(file, is_inventory=False)
             elif file.suffix in YAML_SUFFIXES:
                 fix = f"Put all files directly into the folder {short_path(str(folder / name))}."
-                yield Unused(_places(file), f"Ansible reads only one file or folder with the name {name}. {fix}")
+                yield Unused(
+                    _places(file), f"Ansible reads only one file or folder with the name {name}, and no subfolder with a dot. {fix}"
+                )
             else:
                 yield Unused(_places(file), f"Ansible reads no file with the ending {file.suffix} there. Use .yml.")
 
@@ -90,6 +95,7 @@ def _beside_sources(inventory: LoadedInventory, homes: Sequence[Path]) -> Iterat
     for file in dict.fromkeys([*map(Path, inventory.files()), *like_groups]):
         if file.suffix in YAML_SUFFIXES and not _LIKE_VARS_FOLDER.fullmatch(file.parent.name):
             yield Unused(_places(file), reason)
+            yield from _lost_keys(file, is_inventory=True)
     for source in inventory.sources:
         for file in _children(Path(source)):
             if file.suffix in SUFFIXES or str(file) in inventory.parsed:
@@ -100,17 +106,46 @@ def _beside_sources(inventory: LoadedInventory, homes: Sequence[Path]) -> Iterat
                 yield Unused(places, f"Ansible does not read this file with the ending {file.suffix}. Use .yml or .ini.")
 
 
-def _set_twice(file: Path) -> Iterator[Unused]:
-    lines: dict[str, int] = {}
-    for number, line in enumerate(_text(file).split("\n"), 1):
-        found = re.match(r"(\w+):", line)
-        if not found:
-            continue
-        name = found[1]
-        if name in lines:
-            place = f"{short_path(str(file))}:{lines[name]}"
-            yield Unused({name: place}, f"line {number} sets it again. Merge the two values.", is_replaced=True)
-        lines[name] = number
+def _lost_keys(file: Path, is_inventory: bool) -> Iterator[Unused]:
+    """Yield the variables of a file that are set twice, or in a section `vars` without a group."""
+    text = _text(file)
+
+    def places(lines: Lines) -> dict[str, str]:
+        return {name: f"{short_path(str(file))}:{line}" for name, line in lines.items()}
+
+    for lines, later in repeated_keys(text):
+        yield Unused(places(lines), f"line {later} sets it again. Merge the two values.", is_replaced=True)
+    fix = "Put it below a group." if is_inventory else "In this folder, write the variables at the top level."
+    yield Unused(places(keys_below_vars(text, not is_inventory)), f"Ansible reads no section `vars` there. {fix}")
+
+
+def _set_by_later_file(files: Sequence[str]) -> Iterator[Unused]:
+    """Yield the lists that another file of the same group replaces. To override a single value is common."""
+    earlier: dict[str, str] = {}
+    for file in files:
+        lists = {name: place for name, place in _places(Path(file)).items() if VARIABLES.get(name, {}).get("type") == "list"}
+        for name in sorted(lists.keys() & earlier.keys()):
+            yield Unused({name: earlier[name]}, f"{lists[name]} sets it again. Merge the two lists.", is_replaced=True)
+        earlier.update(lists)
+
+
+def dangling_links(inventory: LoadedInventory) -> Iterator[str]:
+    """Yield the links among the variables of the hosts whose target is missing. Ansible skips them without a warning."""
+    for folder in (home / kind for home in _homes(inventory) for kind in (GROUP_VARS, HOST_VARS)):
+        names = _names_with_hosts(inventory, folder.name)
+        entries = [entry for entry in _children(folder) if _owner(entry, names) in names]
+        for path in (folder, *entries, *(child for entry in entries for child in _children(entry))):
+            if os.path.islink(path) and not os.path.exists(path):
+                yield short_path(str(path))
+
+
+def entries_at(place: str, name: str) -> Iterator[dict[str, str]]:
+    """Yield the entries of a list in the file of one of the `places`."""
+    return listed_entries(_text(Path(place.rpartition(":")[0] or place)), name)
+
+
+def _homes(inventory: LoadedInventory) -> list[Path]:
+    return [Path(source if os.path.isdir(source) else os.path.dirname(source)).resolve() for source in inventory.sources]
 
 
 def _owner(entry: Path, names: Collection[str]) -> str:

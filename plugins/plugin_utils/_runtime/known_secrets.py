@@ -14,7 +14,7 @@ import functools
 import json
 import math
 import shlex
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 from urllib.parse import quote, quote_plus
@@ -45,6 +45,8 @@ DELEGATED = "ansible_delegated_vars"
 OF_ANSIBLE = (DELEGATED, "hostvars", "vars", "groups", "ansible_facts")
 SHORTEST, LONGEST = 3, 2**17
 """Linux takes no longer argument."""
+_LEARNERS: list[Callable[[], None]] = []
+"""Each learns the secrets of a task that is running."""
 
 
 def learn(secrets: Iterable[str]) -> None:
@@ -140,6 +142,13 @@ def is_from_vault_file(value: Any) -> bool:
 _is_encrypted = functools.cache(is_vault_file)
 
 
+def censored_message(message: str) -> str:
+    """Return a message of the controller without secrets. One about bad input quotes its value."""
+    for learn_once in _LEARNERS:
+        learn_once()
+    return without_secrets(message)
+
+
 def _with_censored_events(result: Json) -> Json:
     """Censor the error and the warnings, which Ansible has wrapped in its own objects."""
     found = dict(result)
@@ -189,7 +198,9 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         return _with_censored_events(censored(execute(module_name, module_args, **options), is_for_user))
 
     action._execute_module = execute_censored
+    _LEARNERS.append(learn_once)
     try:
         yield
     finally:
+        _LEARNERS.pop()
         action._execute_module = execute

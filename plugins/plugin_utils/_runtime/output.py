@@ -21,7 +21,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
 from .ansible_internals import extra_variables, handles_failure, short_error, task_warnings, warning_text, without_origin
-from .known_secrets import with_known_secrets
+from .known_secrets import censored_message, with_known_secrets
 from .messages import without_positions
 from .node_names import with_node_names
 
@@ -45,9 +45,9 @@ def readable(run_action: ActionRun) -> ActionRun:
         is_for_user = not is_ours(task_vars or {})
         with with_known_secrets(action, task_vars or {}, is_for_user):
             if is_for_user or action._task.no_log:
-                return run_action(action, tmp, task_vars)
+                return _with_censored_error(run_action(action, tmp, task_vars))
             with with_node_names(action):
-                result = run_action(action, tmp, task_vars)
+                result = _with_censored_error(run_action(action, tmp, task_vars))
         if result.get("warnings"):
             result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
         for warning in task_warnings(result):
@@ -58,6 +58,12 @@ def readable(run_action: ActionRun) -> ActionRun:
         return _printed_once(action._task, result, task_vars or {})
 
     return run
+
+
+def _with_censored_error(result: Json) -> Json:
+    if result.get("failed") and isinstance(result.get("msg"), str):
+        return {**result, "msg": censored_message(result["msg"])}
+    return result
 
 
 def _with_names(warning: Any) -> Any:
@@ -93,6 +99,7 @@ def warn(warning: str) -> None:
 
     In the context of a task, Ansible keeps a warning for the result, and `display_ok_hosts = false` hides both.
     """
+    warning = censored_message(warning)
     contextvars.Context().run(Display().warning, warning)
     count_warnings([warning])
 

@@ -15,6 +15,7 @@ from .._site.model.call_variables import with_own_entries
 from .._site.model.partial_entries import partial_entries
 from .._site.model.run import Declared, Run
 from .._site.model.variables import Variables
+from .._site.model.without_effect import misplaced_entries, missing_files
 from .._site.options.exclusive import KEYS, entry_name
 from .._site.options.networks.networks import names, present
 
@@ -54,6 +55,9 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
             unknown.setdefault(variables[-1].services_exclusive_team, reason)
     if calls.unread:
         unknown[None] = UNREAD.format(role=role, place=calls.unread[0])
+    found.update(entry_name(role, entry) for _place, entry in misplaced_entries(run.own, f"{role}_list"))
+    for path in missing_files(run.own):
+        unknown[None] = f"the target of the link {path} is missing, and can have more {role}. Correct or remove the link."
     return Declared(found, unknown)
 
 

@@ -97,3 +97,9 @@ def test_another_playbook_never_runs_without_the_variables_of_the_vault(play: Pl
     done = play(VALIDATE, "own.yml")
     assert done.returncode != 0
     assert "no vault secrets found" in done.output
+
+
+def test_a_message_about_a_value_from_the_vault_hides_it(play: Play) -> None:
+    done = play(VALIDATE, "--vault-password-file", "password", "-e", '{"count": "{{ vault_token }}"}')
+    assert "'(hidden)' is not valid" in done.output
+    assert SECRET not in done.output

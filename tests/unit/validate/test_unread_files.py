@@ -106,6 +106,9 @@ def test_an_encrypted_inventory_file_is_not_checked() -> None:
         ("../group_vars/swarm.yml", NETWORKS, "Move the file to inventory/group_vars"),
         ("group_vars/swarm.txt", NETWORKS, "ending .txt"),
         ("group_vars/swarm.yml", "swarm_published: []\nswarm_published: []", "line 2 sets it again"),
+        ("group_vars/swarm.yml", "swarm:\n  vars:\n    swarm_published: []", "at the top level"),
+        ("team.yml", "vars:\n  swarm_published: []", "below a group"),
+        ("team.yml", "swarm:\n  vars: {swarm_published: []}\n  vars: {a: 1}", "line 3 sets it again"),
         ("networks.yml", NETWORKS, "in no group"),
         ("team.yml", "swram: {vars: {swarm_published: []}}", "Did you mean swarm?"),
         ("team.cfg", "[swarm:vars]\nswarm_address=eth1", "ending .cfg"),
@@ -138,3 +141,8 @@ def test_other_roles_and_other_inventories_get_no_warning() -> None:
     }
     own = ("swarm_name: prod", "swarm_join_timeout: 5", "swarm_overlay_networks: []", "swarm_networks: '{{ swarm_overlay_networks }}'")
     assert project(*own, "swarm_autolock: true", "swarm_ignored_variables: [swarm_autolock]", files=files).warnings == []
+
+
+def test_a_list_in_two_files_of_a_group_gets_a_warning() -> None:
+    files = {f"group_vars/all/{name}.yml": "swarm_published: []\nswarm_wait_timeout: 60" for name in ("admin", "blog")}
+    assert_messages(project(files=files).warnings, ("admin.yml:1", "blog.yml:1 sets it again"))

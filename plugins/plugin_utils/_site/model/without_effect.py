@@ -13,14 +13,14 @@ from typing import Any
 from ..._inventory.facts import OF_ALL_HOSTS
 from ..._inventory.guesses import guessed_variable
 from ..._inventory.names import meant_variable
-from ..._inventory.read_unused import unused_variables
+from ..._inventory.read_unused import Unused, dangling_links, entries_at, unused_variables
 from ..._inventory.source import located, where
 from ..._inventory.template_names import referenced_names
 from ..._inventory.variables import VARIABLES
 from ..._runtime.loaded_inventory import inventory_of_task
 from .other_roles import FOREIGN_VALUES, HINT, ROLES_OF_SITE
 from .site import Site, known_variables
-from .variables import Variables, variables_by_role
+from .variables import OF_INVENTORY, Variables, variables_by_role
 
 
 def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
@@ -30,7 +30,32 @@ def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
     return list(dict.fromkeys([*_for_no_host(site[hosts[0]]), *_guesses(site.variables_of_all(hosts))]))
 
 
+def missing_files(own: Variables) -> list[str]:
+    """Return the files of variables whose content is unknown."""
+    inventory = inventory_of_task(own.raw)
+    return list(dangling_links(inventory)) if inventory else []
+
+
+def misplaced_entries(own: Variables, variable: str) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield the place and the options of each entry for this variable of a role that applies to no host. A run must not remove it."""
+    names = {variable, OF_INVENTORY.get(variable, variable)}
+    names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
+    for unused in _ours_for_no_host(own):
+        for name in sorted(names.intersection(unused.places)):
+            place = unused.places[name]
+            yield from ((place, entry) for entry in entries_at(place, name) if entry.get("state") != "absent")
+
+
 def _for_no_host(own: Variables) -> Iterator[str]:
+    for path in missing_files(own):
+        yield f"{path}: the target of this link is missing, so Ansible skips its variables. Correct or remove the link."
+    for unused in _ours_for_no_host(own):
+        first, *rest = unused.places
+        others = f" The same holds for {', '.join(rest)}." if rest else ""
+        yield located(unused.places[first], f"{first} applies to no host, because {unused.reason}{others}")
+
+
+def _ours_for_no_host(own: Variables) -> Iterator[Unused]:
     inventory = inventory_of_task(own.raw)
     if inventory is None:
         return
@@ -45,8 +70,7 @@ def _for_no_host(own: Variables) -> Iterator[str]:
             # -e and vars_files can read any file
             names = [name for name in names if not _comes_from(own, name, places[name])]
         if names:
-            others = f" The same holds for {', '.join(names[1:])}." if names[1:] else ""
-            yield located(places[names[0]], f"{names[0]} applies to no host, because {reason}{others}")
+            yield Unused({name: places[name] for name in names}, reason)
 
 
 def _comes_from(own: Variables, name: str, place: str) -> bool:

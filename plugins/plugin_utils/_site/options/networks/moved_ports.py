@@ -17,6 +17,8 @@ from .....module_utils._firewall.rules.model import parse_published
 from .....module_utils._services.spec.ports import Port, parse_ports
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
+from ...model.variables import Variables
+from ...model.without_effect import misplaced_entries, missing_files
 from ..hosts.hosts import firewall
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits, verdict
 from .ports import HOST_PLAN_RESULT
@@ -131,14 +133,22 @@ def _later_entries(run: Run, manager: str) -> list[Json]:
     return entries
 
 
+def _unread_limits(own: Variables) -> Iterator[Json]:
+    """Yield the ports whose limit is, or can be, in a file that Ansible does not apply."""
+    for place, entry in misplaced_entries(own, "firewall_published"):
+        yield {"port": entry.get("port"), "protocol": entry.get("protocol", "tcp"), "place": place}
+    for path in missing_files(own):
+        yield from ({"port": "1-65535", "protocol": protocol, "place": path} for protocol in ("tcp", "udp", "sctp"))
+
+
 def leaving_ports(run: Run, manager: str) -> list[Json]:
-    """Return the ports that a later role or run will take from their services."""
+    """Return the ports that keep their limits: a later role or run will take them from their services, or their entry was not read."""
     if not manager or run.selection or not run.site[manager].source("firewall_published"):
         return []
     if run.own_play and "firewall" not in run.roles:
         return []
     published = run.info_of(manager).get("_service_ports", {})
-    leaving: list[Json] = []
+    leaving = list(_unread_limits(run.site[manager]))
     for entry in _later_entries(run, manager) if published else ():
         is_absent = entry.get("state") == "absent"
         if entry.get("publish") is None and not is_absent:

@@ -1,0 +1,37 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A file that applies to no host costs no service and no limit."""
+
+from __future__ import annotations
+
+import pytest
+
+from .test_own_plays import ONE, SERVICES, entries, in_project, options_of, playbook  # noqa: F401
+
+PLAY = {
+    "vars": {"swarm_services": entries("shop"), "swarm_published": [], "services_exclusive": True},
+    "roles": [SERVICES, "meshwork.swarm.firewall"],
+}
+
+
+@pytest.fixture
+def folder(tmp_path, in_project):  # noqa: F811
+    (tmp_path / "group_vars").mkdir()
+    return tmp_path / "group_vars"
+
+
+def test_the_entries_of_a_misplaced_file_stay(play, folder):
+    (folder / "swram.yml").write_text("swarm_services: [{name: blog}]\nswarm_published: [{port: 8081, sources: [peers]}]")
+    done = play(playbook(PLAY), ONE)
+    assert options_of(done)[0]["_declared"] == ["blog"]
+    assert options_of(done, "firewall")[0]["_leaving"] == [{"port": "8081", "protocol": "tcp", "place": "group_vars/swram.yml:2"}]
+
+
+def test_nothing_is_removed_while_the_target_of_a_link_is_missing(play, folder):
+    (folder / "all.yml").symlink_to("../shared/apps.yml")
+    done = play(playbook(PLAY), ONE)
+    assert not options_of(done)[0]["exclusive"]
+    assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
+    assert "group_vars/all.yml: the target of this link is missing" in done.text
