@@ -287,7 +287,9 @@ def test_the_page_removes_all_that_is_ours(swarm, no_loss):
             assert played.shows("8082")
     assert swarm.containers() == before
     listings = (
-        "find /etc /opt /usr/local /var/lib /var/cache -path /var/lib/docker -prune -o -iname '*meshwork*' -print",
+        # meshwork-packages is the apt source of the lab
+        "find /etc /opt /usr/local /var/lib /var/cache -path /var/lib/docker -prune -o"
+        " -iname '*meshwork*' ! -name '*meshwork-packages*' -print",
         "grep -ril meshwork /etc/ufw /etc/docker",
         "systemctl list-units --all --plain --no-legend 'meshwork*'",
         "{ iptables-save; ip6tables-save; ipset list -n; nft list tables; ufw status; docker config ls; } | grep -i meshwork",
