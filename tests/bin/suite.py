@@ -81,6 +81,7 @@ ON_ONE_CLUSTER = (
 )
 """The stories that use the cluster of molecule/default."""
 ON_THEIR_OWN_LABS = (
+    ("test_old_swarm.py",),
     ("test_stock_hosts.py",),
     ("test_changes.py",),
     ("test_guard.py",),

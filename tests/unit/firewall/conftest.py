@@ -188,11 +188,11 @@ class Firewalld:
         return "success\n"
 
     def _direct(self, words: list[str]) -> str:
-        if words == ["--get-all-rules"]:
-            return "".join(f"{shlex.join(rule)}\n" for rule in self.direct)
         permanent = words[0] == "--permanent"
         option, *rule = words[permanent:]
         rules = self._direct_file() if permanent else self.direct
+        if option == "--get-all-rules":
+            return "".join(f"{shlex.join(rule)}\n" for rule in rules)
         if option == "--add-rule":
             rules.append(rule)
         elif option == "--remove-rule":

@@ -12,6 +12,7 @@ isolation. Engine 29 restores them, except for those of encryption.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -19,10 +20,11 @@ from ..._base.core.commands import Action, Command, Commands, RemoveFile, WriteF
 from ..._base.core.plan import Problem, Step
 from ..._base.system.host import Host
 from ..rules.model import Desired, Entry, Layer, in_order
-from ..rules.plan import Observed, describe_layers, describe_peers
+from ..rules.plan import Observed, describe_layers, describe_peers, join_words
 from . import firewalld_direct, firewalld_policy
 from .firewalld_policy import POLICY, POLICY_FILE, SET_FILE, SETS
 
+SETTINGS_FILE = "/etc/firewalld/firewalld.conf"
 NAME = {4: "IPv4", 6: "IPv6"}
 RELOAD = "reload"
 """The action of a step after which firewalld has removed the rules of other programs."""
@@ -62,6 +64,8 @@ class Reading:
     invalid: tuple[str, ...] = ()
     direct: str | None = None
     stopped: bool = False
+    unsaved: tuple[str, ...] = ()
+    """The direct rules of others that a reload would drop."""
 
 
 class Firewalld:
@@ -86,7 +90,8 @@ class Firewalld:
         policy = firewalld_policy.read_listing(done.output).get(POLICY)
         entries, attached = firewalld_policy.read_runtime(policy or {}, families)
         peers = {family: self._members(family) for family in families}
-        direct = firewalld_direct.read_runtime(self._host.output(Command(("firewall-cmd", "--direct", "--get-all-rules"))))
+        all_direct = self._host.output(Command(("firewall-cmd", "--direct", "--get-all-rules")))
+        direct = firewalld_direct.read_runtime(all_direct)
         runtime = {}
         for family in families:
             policy_entries = entries[family] if policy is not None else None
@@ -95,6 +100,8 @@ class Firewalld:
         permanent, files, invalid = self._permanent(families, firewalld_direct.read_file(text))
         reload = policy is None or not attached or None in peers.values()
         reading = Reading(reload, self._runtime_only() if reload else (), files, invalid, text)
+        if reload:
+            reading = replace(reading, unsaved=self._unsaved_rules(all_direct))
         return Observed("firewalld", runtime, permanent, reading=reading)
 
     def read_files(self, families: Sequence[int]) -> Observed:
@@ -139,10 +146,23 @@ class Firewalld:
             if zone in permanent and firewalld_policy.changes(zone, permanent[zone], fields)
         )
 
+    def _unsaved_rules(self, runtime: str) -> tuple[str, ...]:
+        """Return the direct rules of others that are not permanent. To add them again after a reload would flush the rules of Docker."""
+        of_others = [line for line in runtime.splitlines() if line.strip() and not firewalld_direct.read_runtime(line)]
+        if not of_others or read_setting(self._host, "FlushAllOnReload") in ("no", "false"):
+            return ()
+        permanent = self._host.output(Command(("firewall-cmd", "--permanent", "--direct", "--get-all-rules"))).splitlines()
+        return tuple(line for line in of_others if line not in permanent)
+
     def problems(self, desired: Desired, found: Observed) -> tuple[Problem, ...]:
         """Return why the desired rules cannot be applied."""
         if desired.present and not desired.persistent:
             return (Problem("persistent", "all policies of firewalld are permanent", "set persistent=true"),)
+        if desired.present and found.reading.unsaved:
+            rules = join_words([f"`{rule}`" for rule in found.reading.unsaved])
+            reason = f"it must reload to read a new policy, and would drop these direct rules: {rules}"
+            fix = "save each one with `firewall-cmd --permanent --direct --add-rule RULE`, or remove it, and run again"
+            return (Problem("firewalld", reason, fix),)
         return ()
 
     def requested(self, desired: Desired, found: Observed) -> Observed:
@@ -189,6 +209,12 @@ class Firewalld:
             # The reload also applies the permanent direct rules.
             return [*steps, _reload(desired, found, requested)]
         return [*steps, *runtime, *_change_sets(found, requested), *_change_rules(desired, found, requested)]
+
+
+def read_setting(host: Host, name: str) -> str:
+    """Return a value of firewalld.conf in lowercase, "" if it has its default."""
+    found = re.search(rf"^\s*{name}\s*=\s*(\w+)", host.read(SETTINGS_FILE) or "", re.MULTILINE)
+    return found[1].lower() if found else ""
 
 
 def reload_firewalld(host: Host, call: Commands) -> None:

@@ -11,7 +11,6 @@ Our table outlasts its reloads and its stop.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -20,18 +19,16 @@ from ..._base.core.plan import Problem, Step
 from ..._base.system.host import Host
 from ..rules.model import Desired, Layer, parse_published
 from ..rules.plan import ABSENT, DIRECT_RULES, Observed, current_published
-from .apply_firewalld import Firewalld, without_direct
+from .apply_firewalld import Firewalld, read_setting, without_direct
 from .apply_nftables import Nftables
 from .nftables_table import TABLE
 
-SETTINGS_FILE = "/etc/firewalld/firewalld.conf"
-_ON_IPTABLES = re.compile(r"^\s*FirewallBackend\s*=\s*iptables\s*$", re.MULTILINE | re.IGNORECASE)
 MOVED = f"remove the direct rules of the swarm, which table {TABLE} replaces"
 
 
 def uses_nftables(host: Host) -> bool:
     """Return whether the backend of firewalld is nftables."""
-    return not _ON_IPTABLES.search(host.read(SETTINGS_FILE) or "")
+    return read_setting(host, "FirewallBackend") != "iptables"
 
 
 @dataclass(frozen=True)

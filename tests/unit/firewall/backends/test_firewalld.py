@@ -264,3 +264,14 @@ def test_the_rule_for_local_vxlan_is_a_direct_rule(host: Any, firewalld: Any, op
     assert descriptions(run(host, options)) == []
     run(host, {**options, "block_local_vxlan": False})
     assert firewalld.direct == before
+
+
+def test_the_first_reload_drops_no_direct_rule_of_the_user(host: Any, firewalld: Any, options: dict[str, Any]) -> None:
+    rule = "ipv4 mangle PREROUTING 0 -p tcp --dport 9100 -j DROP"
+    firewalld.direct.append(rule.split())
+    with pytest.raises(SwarmError, match=f"would drop these direct rules: `{rule}`"):
+        run(host, options)
+    assert firewalld.reloads == 0
+    firewalld.answer(("firewall-cmd", "--permanent", "--direct", "--add-rule", *rule.split()))
+    run(host, options)
+    assert (firewalld.reloads, firewalld.direct) == (1, [rule.split()])
