@@ -13,10 +13,11 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import judge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.hosts import EdgeHosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FOLLOWING, readable, remember, take
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 
 class ActionModule(ActionBase):
@@ -33,13 +34,22 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         run = current_run(self, task_vars or {})
         hosts = EdgeHosts(run, hosts_in_limit(self._task), prepares="__edge_prepares" in run.own.raw)
+        step = self._task.args["step"]
+        problems, warnings = blocked_edges(run) if step == "limits" else ([], [])
+        if step == "plan":
+            problems = hosts.problems()
+        if problems:
+            return refusal(self, problems)
+        for warning in warnings:
+            Display().warning(warning)
         steps: dict[str, Callable[[], dict[str, Any]]] = {
+            "limits": dict,
             "idle": lambda: {"hosts": hosts.idle_endpoints()},
             "plan": lambda: {"hosts": {} if read_gate(run).refusal else hosts.updates()},
             "report": lambda: _report(hosts),
             "judge": lambda: judge(hosts),
         }
-        return {**steps[self._task.args["step"]](), "changed": False, "_ansible_verbose_override": True}
+        return {**steps[step](), "changed": False, "_ansible_verbose_override": True}
 
 
 def _report(hosts: EdgeHosts) -> dict[str, Any]:

@@ -12,7 +12,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import announce, with_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import announce, route_problems, with_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, readable, show_result
@@ -52,6 +53,8 @@ class ActionModule(ActionBase):
         plan = reviews.reviewed_plan(run)
         if not plan.problems and any(change.action == "create" for change in plan.changes if change.role in ("services", "stacks")):
             plan = replace(plan, warnings=(*plan.warnings, *dns_warnings(run)))
+        blocked, maybe_blocked = blocked_edges(run) if "firewall" in plan.roles else ([], [])
+        plan = replace(plan, problems=(*plan.problems, *route_problems(run), *blocked), warnings=(*plan.warnings, *maybe_blocked))
         edge_lines, edge_warnings = announce(run, plan, hosts_in_limit(self._task))
         warnings = tuple(map(censored_message, (*plan.warnings, *edge_warnings)))
         plan = replace(plan, warnings=warnings, problems=tuple(map(censored_message, plan.problems)))

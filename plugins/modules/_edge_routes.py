@@ -18,9 +18,9 @@ options:
   step:
     description:
       - V(idle) lists the ports on nodes without a task, V(plan) the new backends, and V(report) prints what has become of them.
-      - V(judge) returns a result for each route.
+      - V(judge) returns a result for each route. V(limits) fails if a new limit blocks an edge host.
     type: str
-    choices: [idle, plan, report, judge]
+    choices: [idle, plan, report, judge, limits]
     required: true
 """
 

@@ -71,7 +71,8 @@ def members(nodes: Sequence[Node], hosts: Sequence[Host], notes: list[str]) -> d
     read = {host.membership.node_id: host for host in hosts}
     known = {node["id"] for node in nodes}
     notes += [f"{host.name} was not read: {sentence(host.error)}" for host in hosts if host.error]
-    notes += [f"{host.name} is not a node of this swarm." for host in hosts if not host.error and host.membership.node_id not in known]
+    outside = [host.name for host in hosts if not host.error and host.membership.node_id not in known]
+    notes += [f"{name} is not a node of this swarm. If it is an edge host, add it to the group edge." for name in outside]
     stale = stale_nodes(nodes, read)
     by_name = named_nodes(nodes)
     names = {node["id"]: name for name, node in by_name.items()}

@@ -19,7 +19,7 @@ from .._verify.report import ROUTES
 from .deploys import titles
 from .follow import Edge
 from .hosts import EdgeHosts, error_of
-from .plan import Backend, shared_ports, valid_backends
+from .plan import Backend, invalid_routes, shared_ports, valid_backends
 
 RUN_EDGE = "Run the playbook edge"
 OUTDATED = "the configuration of HAProxy is older than the last change of the services or nodes"
@@ -48,6 +48,9 @@ def judge(hosts: EdgeHosts) -> Json:
             detail = f"{title} on {host}: {finding.seen}. {finding.fix}." if finding else backend.route.where
             tests.append(Result(ROUTES, title, host, host, finding is None, detail))
             findings += [finding] if finding else []
+        for finding in _without_port(host, edge, result["failing"]):
+            tests.append(Result(ROUTES, finding.subject, host, host, False, f"{finding.seen}. {finding.fix}."))
+            findings.append(finding)
         if not findings:
             notes += [Note(HINT, host, "routes", text) for text in _hints(edge)]
     return {"tests": [test.shown() for test in tests], "findings": list(map(asdict, findings)), "notes": list(map(asdict, notes))}
@@ -104,7 +107,27 @@ def _unanswered(host: str, edge: Edge, backend: Backend, failing: Mapping[str, s
     )
 
 
+def _without_port(host: str, edge: Edge, failing: Mapping[str, str]) -> Iterator[Finding]:
+    """Yield the routes that fail while the labels of their service are not valid."""
+    mistakes = invalid_routes(edge.swarm)
+    for name, error in failing.items():
+        service = edge.service_of(name)
+        if service in mistakes:
+            yield Finding(
+                id="F197",
+                host=host,
+                subject=f"route of service {service}",
+                seen=error,
+                expected=f"service {service} answers",
+                cause="the labels of the service select no published port",
+                impact="clients of this route do not reach the service",
+                fix=f"{mistakes[service]} Then run the playbook edge",
+                outside_docker=True,
+            )
+
+
 def _hints(edge: Edge) -> Iterator[str]:
+    yield from (mistake.rstrip(".") for mistake in invalid_routes(edge.swarm).values())
     if stale := titles(edge.stale_routes()):
         yield f"{stale} can fail when a task moves, since {OUTDATED}. {RUN_EDGE}"
     yield from (warning.rstrip(".") for warning in shared_ports(edge.swarm, edge.requested))

@@ -15,7 +15,7 @@ from .._site.options.hosts.floating import EDGE
 from .._site.plan.across_hosts import host_results
 from .._site.plan.combined import SitePlan
 from .model import Route
-from .plan import Backend, valid_backends
+from .plan import Backend, lost_routes, valid_backends
 from .swarm import Swarm
 
 RELEASE_ROLES = ("services", "stacks")
@@ -100,7 +100,19 @@ def _entries(services: Document) -> list[Json]:
 
 
 def _backends(services: Document) -> list[Backend]:
-    return valid_backends(Swarm((), (), ()).after(_entries(services)), {})
+    return valid_backends(_swarm(services), {})
+
+
+def _swarm(services: Document) -> Swarm:
+    return Swarm((), (), ()).after(_entries(services))
+
+
+def route_problems(run: Run) -> list[str]:
+    """Return the changes in the plan that no edge host can follow."""
+    if not edge_hosts(run):
+        return []
+    changes = Changes.of_plan(run)
+    return lost_routes(_swarm(changes.before), _swarm(changes.after))
 
 
 def planned_entries(run: Run) -> Sequence[Document]:

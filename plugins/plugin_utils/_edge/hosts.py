@@ -19,7 +19,7 @@ from .decisions import with_names
 from .deploys import OUTSIDE_OF_LIMIT, not_updated, planned_entries, titles
 from .follow import Edge, leads_to, other_addresses
 from .model import Route
-from .plan import shared_ports, valid_backends
+from .plan import invalid_routes, lost_routes, shared_ports, valid_backends
 from .swarm import Swarm
 
 RUN_EDGE = "ansible-playbook meshwork.swarm.edge"
@@ -103,6 +103,10 @@ class EdgeHosts:
             return "its configuration is not for the nodes of this swarm"
         return ""
 
+    def problems(self) -> list[str]:
+        """Return the coming changes that no host can follow."""
+        return lost_routes(self.swarm, self._later) if self.edges else []
+
     def updates(self) -> dict[str, Json]:
         """Return the option `update` of the module `_edge_reload`, for each host that needs it."""
         updates = {}
@@ -154,6 +158,7 @@ class EdgeHosts:
                 report.lines.append(f"{host}: the run {verb} the backends of HAProxy.")
             if self._prepares or edge.configured.swarm not in ("", self.swarm_id):
                 continue
+            report.warnings += invalid_routes(self.swarm).values()
             report.warnings += shared_ports(self.swarm, edge.requested)
             if missing := titles(edge.missing_routes()):
                 report.warnings.append(f"{host}: HAProxy lacks these routes until you run the playbook edge: {missing}.")

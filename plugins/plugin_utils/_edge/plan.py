@@ -105,6 +105,28 @@ def valid_backends(swarm: Swarm, addresses: Mapping[str, str], occupied: Collect
     return backends
 
 
+def invalid_routes(swarm: Swarm) -> dict[str, str]:
+    """Return the mistake of each service whose labels lead to no port."""
+    mistakes = {}
+    for service in swarm.services:
+        try:
+            _backends(service, (), swarm, ())
+        except SwarmError as error:
+            mistakes[service["name"]] = str(error)
+    return mistakes
+
+
+def lost_routes(now: Swarm, later: Swarm) -> list[str]:
+    """Return a problem for each route that loses its port in a deploy, and whose labels select no other one."""
+    mistakes = invalid_routes(later)
+    problems = []
+    for backend in valid_backends(now, {}):
+        service = backend.route.service
+        if service in mistakes and service not in later.publishers(backend.published):
+            problems.append(f"{mistakes[service]} Otherwise, the route {backend.route.title} fails. To end the route, remove its labels.")
+    return problems
+
+
 def shared_ports(swarm: Swarm, backends: Sequence[Backend]) -> list[str]:
     """Return a warning for each route whose service can trade places with another one. Both pass the health check."""
     warnings = []

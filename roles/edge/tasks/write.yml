@@ -9,6 +9,7 @@
   meshwork.swarm._edge_routes:
     step: plan
   register: __edge_updates
+  any_errors_fatal: true
 
 - name: Update the backends of HAProxy
   meshwork.swarm._edge_reload:

@@ -30,5 +30,11 @@
       ansible.builtin.include_tasks: check_removal.yml
       when: __firewall_is_absent and not ansible_check_mode
 
+    - name: Check that the limits admit the edge
+      meshwork.swarm._edge_routes:
+        step: limits
+      any_errors_fatal: true
+      when: groups.edge is defined and inventory_hostname == ansible_play_batch[0]
+
     - name: Apply the rules
       ansible.builtin.import_tasks: apply.yml

@@ -32,7 +32,7 @@ def run(play, tmp_path):
             playbook = "own.yml"
         state = state or swarm()
         options = {"groups": GROUPS, "parent": "all", "plans": plans, "listing": {"services": state.services, "tasks": state.tasks}}
-        return play(playbook, {**nodes, "e1": edge}, *arguments, **options, swarm_services=ENTRIES, **variables)
+        return play(playbook, {**nodes, "e1": edge}, *arguments, **options, **{"swarm_services": ENTRIES, **variables})
 
     return run_playbook
 
@@ -106,3 +106,31 @@ def test_a_dead_a_misled_and_a_missing_route_are_findings(run):
     assert "F197 route api.test: it answers with status 503. Run the playbook edge." in done.text, done.output
     assert "F198 route wiki.test: it leads to service shop at 10.97.0.11:8081" in done.text
     assert "F197 route shop.test: HAProxy does not have this route." in done.text
+
+
+TWO_PORTS = [*MOVED_WIKI["ports"], {**MOVED_WIKI["ports"][0], "published_port": 9100, "target_port": 9100}]
+AMBIGUOUS = {**WIKI, "ports": TWO_PORTS, "publish": TWO_PORTS}
+
+
+@pytest.mark.parametrize("playbook", ["site", role("services")], ids=["site", "role"])
+def test_a_deploy_that_leaves_a_route_without_its_port_is_refused(run, playbook):
+    plans = {"*": {"*": {}, "services": {**CHANGED, "diff": [{"before": {"wiki": WIKI}, "after": {"wiki": AMBIGUOUS}}]}}}
+    done = run(playbook, plans=plans, swarm_services=[{**ENTRIES[0], "publish": TWO_PORTS}])
+    assert done.returncode and not done.of("services"), done.output
+    assert "Otherwise, the route wiki.test fails." in done.text
+
+
+def test_a_route_without_its_port_is_a_finding(run):
+    edge = replace(EDGE, results={"_edge_host": {**READ, "failing": {"service:wiki": "it answers with status 503"}}})
+    tasks = [*role("edge", tasks_from="ask"), {"debug": {"msg": "{{ __edge_answers.findings[0].fix }}"}}]
+    done = run(tasks, "--limit", "node1", edge=edge, state=swarm(API, AMBIGUOUS))
+    assert "Select one with the label io.meshwork.edge.port." in done.text, done.output
+
+
+@pytest.mark.parametrize("playbook", ["site", role("live_manager") + role("firewall")], ids=["site", "role"])
+@pytest.mark.parametrize(("source", "is_refused"), [("peers", True), ("0.0.0.0/0", False)])
+def test_a_limit_must_admit_the_edge(run, playbook, source, is_refused):
+    plans = {"*": {"*": {}, "firewall": CHANGED}}
+    done = run(playbook, plans=plans, swarm_published=[{"port": 8083, "sources": [source]}])
+    assert ("lack the edge host e1" in done.text, bool(done.returncode)) == (is_refused, is_refused), done.output
+    assert bool(done.of("firewall")) != is_refused

@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ..._base.core.commands import Command
+from ..._base.core.commands import Command, Commands
 from ..._base.core.plan import Problem, Step
 from ..._base.system.host import Host
 from ..rules.model import Desired, Layer, parse_published
@@ -100,7 +100,7 @@ class FirewalldOnNftables:
         firewalld_steps = self._firewalld.steps(of_firewalld, now.firewalld, then.firewalld)
         if not of_table.present:
             return [*firewalld_steps, *table_steps]
-        return [*table_steps, *map(_as_move, firewalld_steps)]
+        return [*table_steps, *_with_one_move(firewalld_steps)]
 
     def _without_new_direct_rules(self, requested: Observed) -> Parts:
         """Return the requested parts. A rollback restores the former limits in the table, since a first direct rule would flush."""
@@ -122,8 +122,13 @@ def _has_direct(layers: Mapping[int, Layer]) -> bool:
     return any(layer.published or layer.output for layer in layers.values())
 
 
-def _as_move(step: Step) -> Step:
-    return replace(step, description=MOVED) if step.action == DIRECT_RULES else step
+def _with_one_move(steps: Sequence[Step]) -> Sequence[Step]:
+    """Return the steps with one for the removal of the direct rules. Their own descriptions would say that the limits end."""
+    actions = tuple(action for step in steps if step.action == DIRECT_RULES for action in step.call.actions)
+    if not actions:
+        return steps
+    others = [step for step in steps if step.action != DIRECT_RULES]
+    return [Step(DIRECT_RULES, "firewalld", MOVED, Commands(actions)), *others]
 
 
 def _combined(parts: Parts) -> Observed:
