@@ -20,7 +20,6 @@ from .._runtime.loaded_inventory import LoadedInventory
 from .file_kinds import NOT_IN_USE, SUFFIXES, YAML_SUFFIXES, meant_parser
 from .lost_keys import Lines, keys_below_vars, listed_entries, repeated_keys
 from .source import short_path, where
-from .variables import VARIABLES
 
 GROUP_VARS, HOST_VARS = "group_vars", "host_vars"
 _LIKE_VARS_FOLDER = re.compile(r"(group|host)s?[-_.]?vars?", re.IGNORECASE)
@@ -120,13 +119,14 @@ def _lost_keys(file: Path, is_inventory: bool) -> Iterator[Unused]:
 
 
 def _set_by_later_file(files: Sequence[str]) -> Iterator[Unused]:
-    """Yield the lists that another file of the same group replaces. To override a single value is common."""
+    """Yield the lists of objects that another file of the same group replaces. To override a single value is common."""
     earlier: dict[str, str] = {}
     for file in files:
-        lists = {name: place for name, place in _places(Path(file)).items() if VARIABLES.get(name, {}).get("type") == "list"}
-        for name in sorted(lists.keys() & earlier.keys()):
-            yield Unused({name: earlier[name]}, f"{lists[name]} sets it again. Merge the two lists.", is_replaced=True)
-        earlier.update(lists)
+        places = _places(Path(file))
+        for name in sorted(places.keys() & earlier.keys()):
+            if any(entries_at(earlier[name], name)):
+                yield Unused({name: earlier[name]}, f"{places[name]} sets it again. Merge the two lists.", is_replaced=True)
+        earlier.update(places)
 
 
 def dangling_links(inventory: LoadedInventory) -> Iterator[str]:

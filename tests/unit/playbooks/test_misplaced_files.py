@@ -35,3 +35,13 @@ def test_nothing_is_removed_while_the_target_of_a_link_is_missing(play, folder):
     assert not options_of(done)[0]["exclusive"]
     assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
     assert "group_vars/all.yml: the target of this link is missing" in done.text
+
+
+@pytest.mark.parametrize("way", ["site", "service", "role"])
+def test_a_port_whose_limit_is_misplaced_is_not_published(play, folder, way):
+    (folder / "swram.yml").write_text("swarm_published: [{port: 8081, sources: [peers]}]")
+    name = playbook({"roles": [SERVICES]}) if way == "role" else way
+    selection = {"service": "admin"} if way == "service" else {}
+    done = play(name, ONE, swarm_services=[{"name": "admin", "image": "app:1", "publish": ["8081:80"]}], **selection)
+    assert done.returncode and not done.of("services"), done.output
+    assert "this limit of 8081/tcp applies to no host" in done.text

@@ -144,5 +144,5 @@ def test_other_roles_and_other_inventories_get_no_warning() -> None:
 
 
 def test_a_list_in_two_files_of_a_group_gets_a_warning() -> None:
-    files = {f"group_vars/all/{name}.yml": "swarm_published: []\nswarm_wait_timeout: 60" for name in ("admin", "blog")}
-    assert_messages(project(files=files).warnings, ("admin.yml:1", "blog.yml:1 sets it again"))
+    files = {f"group_vars/all/{name}.yml": "apps: [{name: web, image: app}]\nswarm_wait_timeout: 60" for name in ("admin", "blog")}
+    assert_messages(project("swarm_services: '{{ apps }}'", files=files).warnings, ("admin.yml:1", "blog.yml:1 sets it again"))

@@ -16,12 +16,13 @@ from .....module_utils._base.core.errors import InvalidOption, sentence
 from .....module_utils._base.core.table import Json
 from .....module_utils._base.core.wording import list_names
 from .....module_utils._firewall.limits import is_enforced, limit_of, without
-from .....module_utils._firewall.rules.model import Published, parse_published
+from .....module_utils._firewall.rules.model import Published, parse_published, port_range
 from .....module_utils._services.spec.ports import Port
 from ...._runtime.messages import with_variables
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
+from ...model.without_effect import misplaced_entries
 from .ports import container_ports, listening_ports, requested_ports, swarm_ports
 
 CHECKED = "__firewall_limits"
@@ -161,6 +162,23 @@ def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
     return dict.fromkeys(hosts, Need(ports, ports))
 
 
+def _misplaced_limits(run: Run, manager: str) -> list[str]:
+    """Return a problem for each new port whose only limit is in a file that Ansible does not apply."""
+    deploys = _is_role(run) if run.own_play else run.selection or run.selects("services") or run.selects("stacks")
+    if not (manager and deploys) or "firewall" in run.skipped_tags:
+        return []
+    own, report = run.site[manager], run.info_of(manager)
+    problems = []
+    for place, entry in misplaced_entries(own, "firewall_published"):
+        limits = [*requested_limits(own), *parse_published(report.get("_limits") or ())]
+        for name, port in requested_ports(own).items():
+            is_meant = port.published in port_range(entry.get("port")) and port.protocol == entry.get("protocol", "tcp")
+            if is_meant and name not in report.get("_published", ()) and not limits_for(limits, [port]):
+                reason = f"this limit of {name} applies to no host, so the run would open the port for any client"
+                problems.append(f"{place}: {reason}. Move the entry to the list that applies, or remove it.")
+    return problems
+
+
 def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
     """Return what to ask of each host. `manager` is the live one. Only a run that `deploys` can read the entries of the services."""
     of_services = _needs_of_services(run, manager) if deploys else {}
@@ -180,6 +198,9 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
                 without_swarm=host in of_containers or host in of_new_nodes,
             )
             requests.append(request)
+    if deploys and not requests and _is_role(run) and _misplaced_limits(run, manager):
+        # a role asks for the verdict only if it has a request
+        requests.append(Request(host=manager, limits=[], opens=[], without_swarm=False))
     return requests
 
 
@@ -239,6 +260,7 @@ def verdict(run: Run) -> Json:
                 clients = ", ".join(limits[subject].shown()["sources"]) or "the host itself"
                 steps.setdefault(f"limit {subject} to {clients}", []).append(request["host"])
     mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
+    mistakes += _misplaced_limits(run, run.hosts.manager)
     return {
         "requests": requests,
         "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in steps.items()],
