@@ -31,5 +31,6 @@ class ActionModule(ActionBase):
             return {"changed": False, "msg": str(error)}
         self._remove_tmp_path(self._connection._shell.tmpdir)
         if keeps_error and result.get("failed"):
-            return {"changed": False, "msg": result.get("module_stderr") or result.get("msg")}
+            error_text = result.get("module_stderr") or result.get("msg")
+            return {"changed": False, "msg": error_text, "is_overtaken": result.get("is_overtaken", False)}
         return result

@@ -137,7 +137,7 @@ def announce(run: Run, plan: SitePlan, allowed: Collection[str]) -> tuple[list[s
         lines += [f"HAProxy on {host} follows the change of {moved}." for host in hosts if host in allowed]
         warnings += [not_updated(host, OUTSIDE_OF_LIMIT, moved) for host in hosts if host not in allowed]
     if new:
-        lines.append(f"These routes are new, and answer after you run the playbook edge: {new}.")
+        lines.append(f"These routes are new. If HAProxy lacks one, it answers after you run the playbook edge: {new}.")
     return lines, warnings
 
 

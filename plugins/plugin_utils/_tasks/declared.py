@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .._runtime.output import recall, remember
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from .._runtime.output import recall, remember, warn
 from .._runtime.role_calls import other_calls
 from .._site.model.call_variables import with_own_entries
 from .._site.model.partial_entries import partial_entries
@@ -17,6 +19,7 @@ from .._site.model.run import Declared, Run
 from .._site.model.variables import Variables
 from .._site.model.without_effect import misplaced_entries, missing_files
 from .._site.options.exclusive import KEYS, entry_name
+from .._site.options.networks.moved_ports import unread_limits
 from .._site.options.networks.networks import names, present
 
 OF_SWARM = ("networks", "services")
@@ -24,6 +27,7 @@ UNKNOWN_NAMES = (
     "the names in another call of the role {role} are not known yet: they depend on {place}. "
     "Define them before the play, or use `state: absent`."
 )
+DANGLING = "the target of the link {path} is missing, and can have more {role}. Correct or remove the link."
 UNREAD = (
     "it cannot tell which tasks {place} includes, and these can have more {role}. "
     "Name the files or roles in a plain `loop`, or use `state: absent`."
@@ -57,8 +61,25 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
         unknown[None] = UNREAD.format(role=role, place=calls.unread[0])
     found.update(entry_name(role, entry) for _place, entry in misplaced_entries(run.own, f"{role}_list"))
     for path in missing_files(run.own):
-        unknown[None] = f"the target of the link {path} is missing, and can have more {role}. Correct or remove the link."
+        unknown[None] = DANGLING.format(path=path, role=role)
     return Declared(found, unknown)
+
+
+def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
+    """Keep the module of a user's task from removing what is, or can be, in a file that Ansible does not apply."""
+    module, options = action._task.action.rpartition(".")[2], action._task.args
+    if module == "firewall" and options.get("published") is not None and (limits := list(unread_limits(_variables(action, variables)))):
+        options["_leaving"] = limits
+    if module not in OF_SWARM or not boolean(options.get("exclusive"), strict=False):
+        return
+    own = _variables(action, variables)
+    for place, entry in misplaced_entries(own, f"{module}_list"):
+        options["_declared"] = [*options.get("_declared", ()), entry_name(module, entry)]
+        warn(f"{place}: this list applies to no host. exclusive does not remove its {module}.")
+    for path in missing_files(own):
+        options["exclusive"] = False
+        options.pop("exclusive_team", None)
+        warn(f"exclusive removes nothing, because {DANGLING.format(path=path, role=module)}")
 
 
 def _variables(action: Any, raw: Mapping[str, Any]) -> Variables:

@@ -34,7 +34,7 @@ from .._site.plan.phases import TASKS, Task
 from .._site.plan.scope import with_play_tags
 from .._site.review.gates import GUARDS
 from .before_install import run_or_plan
-from .declared import find_declared, record_entries
+from .declared import find_declared, keep_unread_entries, record_entries
 from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
 from .whole_inventory import module_refusal, role_refusal
@@ -201,6 +201,8 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
         return refusal(action, [gate.problem])
     if gate.refusal:
         action._task.check_mode = True
+    if not is_ours(variables):
+        keep_unread_entries(action, variables)
     result = gate.judge(execute())
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)

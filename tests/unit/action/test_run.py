@@ -74,6 +74,8 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     own.remove("_exec")
     # it manages the locks themselves, and its action plugin only releases them
     own.remove("_lock")
+    # it only reads; its action plugin keeps an error for the report
+    own.remove("_edge_host")
     texts = {path.stem: path.read_text() for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     # a module can read with some options, and change something with others
     changing = {name for name, text in texts.items() if "run_reading(" not in text or " run(module, " in text}
@@ -87,7 +89,6 @@ def test_every_module_that_names_nodes_gets_the_inventory() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
-    without_names = {"_count_packets", "_edge_host", "_engine_documents", "_maintenance_host", "_wait_for_tasks", "trace_probe"}
-    without_names.add("_edge_reload")
+    without_names = {"_count_packets", "_engine_documents", "_maintenance_host", "_wait_for_tasks", "trace_probe"}
     # the action plugin of the firewall runs it
     assert modules - actions - set(routing) - {"_prepare"} == without_names

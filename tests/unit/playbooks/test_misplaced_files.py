@@ -45,3 +45,12 @@ def test_a_port_whose_limit_is_misplaced_is_not_published(play, folder, way):
     done = play(name, ONE, swarm_services=[{"name": "admin", "image": "app:1", "publish": ["8081:80"]}], **selection)
     assert done.returncode and not done.of("services"), done.output
     assert "this limit of 8081/tcp applies to no host" in done.text
+
+
+def test_the_modules_in_a_task_of_the_user_keep_them_too(play, folder):
+    (folder / "all.yml").symlink_to("../shared/apps.yml")
+    (folder / "swram.yml").write_text("swarm_services: [{name: blog}]")
+    firewall = {"meshwork.swarm.firewall": {"role": "manager", "peers": ["10.0.0.1"], "published": []}}
+    done = play(playbook({"tasks": [{SERVICES: {"services": entries("shop"), "exclusive": True}}, firewall]}), ONE)
+    assert (options_of(done)[0]["exclusive"], options_of(done)[0]["_declared"]) == (False, ["blog"])
+    assert options_of(done, "firewall")[0]["_leaving"][0]["port"] == "1-65535"

@@ -133,7 +133,7 @@ def _later_entries(run: Run, manager: str) -> list[Json]:
     return entries
 
 
-def _unread_limits(own: Variables) -> Iterator[Json]:
+def unread_limits(own: Variables) -> Iterator[Json]:
     """Yield the ports whose limit is, or can be, in a file that Ansible does not apply."""
     for place, entry in misplaced_entries(own, "firewall_published"):
         yield {"port": entry.get("port"), "protocol": entry.get("protocol", "tcp"), "place": place}
@@ -148,7 +148,7 @@ def leaving_ports(run: Run, manager: str) -> list[Json]:
     if run.own_play and "firewall" not in run.roles:
         return []
     published = run.info_of(manager).get("_service_ports", {})
-    leaving = list(_unread_limits(run.site[manager]))
+    leaving = list(unread_limits(run.site[manager]))
     for entry in _later_entries(run, manager) if published else ():
         is_absent = entry.get("state") == "absent"
         if entry.get("publish") is None and not is_absent:
