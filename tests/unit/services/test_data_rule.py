@@ -330,3 +330,16 @@ def test_label_of_a_node_does_not_drive_a_service_from_its_data(swarm: Swarm) ->
     outcome = label("node3")
     assert outcome.startswith("refused") and "service db: its volume db is on node2" in outcome, outcome
     assert label("node3", accept_data_loss=["db"]) == "silent"
+
+
+@pytest.mark.parametrize("change", [mount("db2"), {"image": "postgres:18"}], ids=["volume", "version"])
+@pytest.mark.parametrize(("state", "kind"), [("shutdown", "refused"), ("failed", "warned")], ids=["it ran", "it never ran"])
+def test_database_that_is_down_after_a_failed_deploy(swarm: Swarm, monkeypatch, change: dict[str, Any], state: str, kind: str) -> None:
+    swarm.create(DB)
+    (task,) = swarm.engine.get("/tasks")
+    earlier = task | {"DesiredState": "shutdown", "Status": task["Status"] | {"State": state}}
+    get = swarm.engine.get
+    monkeypatch.setattr(swarm.engine, "get", lambda path, query=None: [earlier] if path == "/tasks" else get(path, query))
+    result = swarm.run_module("services", swarm.engine, {"services": [DB | change]}, check=True)
+    assert ("refused" if result["failed"] else "warned") == kind
+    assert "without these files" in result.get("msg", "") + " ".join(swarm.run_module.warnings)

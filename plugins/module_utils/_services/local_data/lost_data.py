@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Document
@@ -95,7 +96,8 @@ def _renamed(before: Document, data: LocalData, database: bool) -> Risk:
 def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
     old, new = change.old, change.new
     # the change can be the repair of a server that does not start, or follow a copy by hand
-    in_use = (_runs(change) and not change.reverts) or STOPPED_LABEL in (old.spec.get("Labels") or {})
+    has_served = _runs(change) or _ran_until_update(change, data)
+    in_use = (has_served and not change.reverts) or STOPPED_LABEL in (old.spec.get("Labels") or {})
     major = _new_major(change)
     if major and change.reverts:
         return
@@ -139,6 +141,21 @@ def _new_major(change: Change) -> str:
 
 def _runs(change: Change) -> bool:
     return any(task["Status"]["State"] == "running" for task in change.tasks)
+
+
+def _ran_until_update(change: Change, data: LocalData) -> bool:
+    """Return whether this image ran on these files until Docker stopped it. The cause of its outage is then another option."""
+    if not change.tasks_before:
+        return False
+    # Docker also stops the next attempt of a task that crashes
+    failed = [task.get("Spec") for task in change.tasks if task["Status"]["State"] in ("failed", "rejected")]
+    for task in change.tasks:
+        if task["Status"]["State"] != "shutdown" or task.get("Spec") in (None, *failed):
+            continue
+        earlier = replace(change.old, spec={**change.old.spec, "TaskTemplate": task["Spec"]})
+        if image_of(earlier.spec) == image_of(change.old.spec) and change.old.opens_files_of(earlier, data):
+            return True
+    return False
 
 
 def _covered_folders(before: Document, after: Document) -> Iterator[Risk]:
