@@ -40,6 +40,8 @@ from .ansible_internals import loaded_variables, origin, warning_text
 from .vault import is_vault_file
 
 NEVER_SHOWN = ("env", "content", "content_base64", "password")
+QUOTE_TASKS = ("evidence", "_status")
+"""These modules return the errors of tasks, in which Docker quotes a command."""
 NO_SECRETS = ("true", "false", "yes", "off", "none", "null")
 DELEGATED = "ansible_delegated_vars"
 OF_ANSIBLE = (DELEGATED, "hostvars", "vars", "groups", "ansible_facts")
@@ -60,6 +62,8 @@ def learn(secrets: Iterable[str]) -> None:
         KNOWN.update((quote(data), quote(data, safe=""), quote_plus(data), base64.b64encode(data).decode()))
         KNOWN.update(_inside_of_base64(data))
         KNOWN.update((secret.replace("$$", "$"), secret.replace("$", "$$")))
+        # Ansible splits a text at its commas if the option is a list, and the search joins a list with spaces
+        KNOWN.add(secret.replace(",", " "))
         # a command as one text loses its quotes and backslashes
         with suppress(ValueError):
             words = " ".join(shlex.split(secret[:1000]))
@@ -187,7 +191,7 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         if module not in MODULES and not any(part in (given.get("gather") or ()) for part in with_texts):
             result = dict(execute(module_name, module_args, **options))
             # the decryption of all variables takes time
-            if not result.get("failed") and not result.get("warnings"):
+            if not (result.get("failed") or result.get("warnings") or module in QUOTE_TASKS):
                 return result
             learn_once()
             return _with_censored_events(with_censored_messages(result))

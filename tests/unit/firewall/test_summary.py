@@ -11,6 +11,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import shown_changes, sign_of
 
 from .guard_service.test_guard import apply
+from .guard_service.test_guard_kernel import CLOSED, shell
 from .test_limits import backend, limit, node
 
 __all__ = ["backend", "node"]
@@ -55,3 +56,14 @@ def test_a_rule_that_was_added_by_hand_is_not_removed_in_silence(host, options):
     apply(host, options, published=[])
     host.tables[4].chains["MESHWORK-SWARM"].append("-s 192.0.2.7/32 -j ACCEPT")
     assert any("remove the unknown rule" in line for line in lines(host, options, published=[limit(8082)]))
+
+
+def test_the_last_encrypted_network_takes_one_line_for_each_rule(host, options, backend):
+    options["peers"] = ["10.9.0.11", "10.9.0.12"]
+    if backend == "nftables":
+        shell(CLOSED)
+    apply(host, options, backend=backend, published=[], block_local_vxlan=True)
+    assert lines(host, options, encrypted=False, block_local_vxlan=False) == [
+        "- no longer allow ESP between the hosts of the swarm",
+        "- no longer block programs on the host from sending into overlay networks",
+    ]

@@ -175,3 +175,18 @@ def test_a_password_is_found_in_the_base64_of_a_longer_text(deploy, text):
     result = deploy({"labels": {"auth": f"Basic {encoded}"}}, NEW)
     assert result["services"][0]["labels"] == {"auth": "(hidden)"}
     assert encoded not in json.dumps(result)
+
+
+def test_a_secret_with_a_comma_stays_hidden_in_the_parts_of_a_list():
+    learn(["tide-one1,tide-two2"])
+    diff = {"before": {}, "after": {"web": {"args": ["x", "tide-one1", "tide-two2"]}}}
+    assert "tide" not in json.dumps(censored({"steps": [], "diff": [diff]}))
+
+
+def test_the_doctor_gets_the_error_of_a_task_without_the_secret():
+    learn([NEW])
+    task = {"node": "node1", "error": f'exec: "serve {NEW}": executable file not found'}
+    action = SimpleNamespace(_execute_module=lambda *_arguments: {"evidence": {"tasks": [task]}})
+    with with_known_secrets(action, {}, is_for_user=False):
+        (shown,) = action._execute_module("meshwork.swarm.evidence", {})["evidence"]["tasks"]
+    assert shown == {"node": "node1", "error": 'exec: "serve (hidden)": executable file not found'}

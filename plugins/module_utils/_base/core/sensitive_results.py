@@ -41,7 +41,7 @@ FOR_LATER_TASKS = frozenset(
     }
 )
 """What may be shown: the names, addresses and states on which later tasks act. A vault can have these, too."""
-QUOTING = frozenset({"msg", "module_stdout", "module_stderr", "warnings", "problems", "logs", "detail", "failure", "last_failure"})
+QUOTING = frozenset({"msg", "module_stdout", "module_stderr", "warnings", "problems", "logs", "detail", "error", "failure", "last_failure"})
 """Even inside of what may be shown, these can quote an option."""
 WORKLOADS = ("services", "containers")
 WITH_LABELS = ("networks", "volumes", "secrets", "configs", "nodes")
@@ -61,7 +61,9 @@ def censored(result: Document, is_for_user: bool = False) -> Json:
 
 def with_censored_messages(result: Document) -> Json:
     """Return the result of a module that is none of the MODULES."""
-    return {name: _texts(value) if name in QUOTING else value for name, value in result.items()}
+    if not KNOWN:
+        return dict(result)
+    return {name: _data(name, value) for name, value in result.items()}
 
 
 def _part(name: str, value: Any, is_shown: bool, is_report: bool) -> Any:
