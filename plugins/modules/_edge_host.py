@@ -45,7 +45,7 @@ open:
   elements: str
 configured:
   description: The routes in the configuration. Empty if the host has none.
-  returned: unless O(step=host)
+  returned: always
   type: dict
 running:
   description: The digest of the configuration that HAProxy uses. Empty if it does not run.

@@ -39,11 +39,11 @@ def swarm(*services, nodes=NODES, **places):
     return Swarm(nodes, services, tasks)
 
 
-def role_plan(state, occupied=(), node_id="", **variables):
+def role_plan(state, occupied=(), node_id="", configured=None, **variables):
     defaults = yaml.safe_load((CHECKOUT / "roles/edge/defaults/main.yml").read_text())
     variables = {name.removeprefix("edge_"): value for name, value in defaults.items()} | variables
     listed = {"membership": {"cluster_id": "swarm1"}, "nodes": state.nodes, "services": state.services, "tasks": state.tasks}
-    return plan_host(variables, listed, {"membership": {"node_id": node_id}}, {"open": occupied})
+    return plan_host(variables, listed, {"membership": {"node_id": node_id}}, {"open": occupied, "configured": configured})
 
 
 def written(state, **variables):

@@ -141,7 +141,7 @@ class EdgeHosts:
                 yield host, "no manager has listed the services", "all"
         for host, edge in self.edges.items():
             reason = error_of(written[host]) if "msg" in written.get(host, ()) else self._obstacle(host)
-            if reason:
+            if reason and edge.configured.swarm in ("", self.swarm_id):
                 yield host, reason, titles(replace(edge, swarm=self._later).stale_routes())
 
     def report(self) -> Report:

@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int, check_type_list
 
-from ...module_utils._hosts.haproxy.model import FOLDER, UNIT, completed
+from ...module_utils._hosts.haproxy.model import FILE, FOLDER, UNIT, completed
 from .haproxy import Settings, configuration
 from .plan import Backend, addresses_by_hostname, plan_edge, shared_ports, valid_backends
 from .ports import used_ports
@@ -61,7 +61,27 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     warnings = [*_unused_addresses(addresses, swarm["nodes"]), *shared_ports(current, backends)]
     warnings += [f"Another program answers at {place}, so HAProxy does not use it. Stop it, or publish another port." for place in occupied]
     written = {"files": files, "links": links, "configuration": text, "routes": sorted(map(_route_line, backends))}
-    return {"problems": routes["problems"], "warnings": warnings, "ports": ports, **written}
+    swarm_id = swarm.get("membership", {}).get("cluster_id", "")
+    problems = routes["problems"] or _routes_of_other_swarm(host.get("configured") or {}, swarm_id, routes)
+    return {"problems": problems, "warnings": warnings, "ports": ports, **written}
+
+
+def _routes_of_other_swarm(configured: Shown, swarm_id: str, routes: Shown) -> list[str]:
+    """Return a problem if the host would lose routes of another swarm. A swarm that has all of them takes its place."""
+    if configured.get("swarm", "") in ("", swarm_id):
+        return []
+    lost = sorted(_entrances(configured) - _entrances(routes))
+    if not lost:
+        return []
+    return [
+        f"This host is the edge of another swarm, and would lose its routes: {', '.join(lost)}. "
+        f"Use `--limit` to leave it out. To give it to this swarm, remove {FILE} there, and run again."
+    ]
+
+
+def _entrances(routes: Shown) -> set[str]:
+    names = {rule["host"] + rule["path"] or "/" for rule in routes["rules"]}
+    return names | {f"port {listener['port']}" for listener in routes["listeners"]}
 
 
 def idle_endpoints(variables: Shown, swarm: Shown) -> list[str]:

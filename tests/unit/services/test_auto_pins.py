@@ -216,3 +216,12 @@ def test_the_plan_warns_about_a_scheduled_job_with_its_own_volume(swarm):
 )
 def test_a_job_that_cannot_miss_its_own_data_gets_no_warning(swarm, job, pinned):
     assert swarm.apply(swarm.stack("shop", {"job": job}) | {"pinned": pinned}) == "silent"
+
+
+def test_a_database_stays_on_its_node_through_a_new_volume_and_back(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    (mount,) = FREE_DB["mounts"]
+    for old, new in (("db", "db18"), ("db18", "db")):
+        outcome = swarm.deploy(FREE_DB | {"mounts": [mount | {"source": new}], "labels": {"meshwork.swarm.abandon": old}})
+        assert outcome.startswith(("silent", "warned")), outcome
+        assert (swarm.homes()["db"], pin(swarm)) == ("node2", "node2")

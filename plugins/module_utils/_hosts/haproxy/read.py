@@ -29,10 +29,11 @@ ADDITIONS = (".key", ".issuer", ".ocsp", ".sctl")
 def read_host(options: Mapping[str, Any]) -> dict[str, Any]:
     """Return the results of the module `_edge_host`."""
     found: dict[str, Any] = {"open": open_endpoints(options["endpoints"])}
+    text = Host().read(FILE)
     if options["step"] == "host":
+        found["configured"] = asdict(parse(text)) if text else {}
         path = options["certificates"]
         return {**found, "sockets": read_sockets(), "certificates": read_certificates(path) if path else {}}
-    text = Host().read(FILE)
     if not text:
         return {**found, "configured": {}}
     if options["step"] == "ask":

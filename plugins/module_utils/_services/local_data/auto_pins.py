@@ -17,16 +17,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, Values, differences, write
 from ..._cluster.nodes.model import hostname, node_name, takes_tasks
 from ..spec.auto_pin import AUTO, BY_HOSTNAME, has_auto_pin, pin_of, without_auto_pin
-from ..spec.local_data import (
-    ABANDON_LABEL,
-    DISPOSABLE_LABEL,
-    HOLD_LABEL,
-    SHARED_LABEL,
-    LocalData,
-    label_entries,
-    local_data,
-    written_data,
-)
+from ..spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, LocalData, label_entries, local_data, written_data
 from ..spec.model import SERVICE, forced_updates
 from ..spec.placement import meets
 from ..spec.spec import all_options, service_spec
@@ -219,11 +210,20 @@ def _unpinned(item: Item, pin: str) -> Item:
 
 
 def _kept_data(change: Change) -> list[LocalData]:
-    """List the local data that a service with one task has before and after a change."""
+    """List the local data that a service with one task has before and after a change, and the successor of its database."""
     if "Replicated" not in change.after["Mode"] or change.tasks_after > 1:
         return []
     sources = {data.source for data in written_data(change.old.spec)}
+    if _leaves_old_database(change):
+        sources.update(data.source for data in change.new.databases)
     return [data for data in local_data(change.after, change.storage) if data.source in sources]
+
+
+def _leaves_old_database(change: Change) -> bool:
+    """Return whether an active node has the current database. A new volume belongs there, since a return needs the old one."""
+    homes = data_nodes(change.tasks, change.nodes)
+    is_local = any(data in change.old.databases for data in local_data(change.old.spec, change.storage))
+    return is_local and len(homes) == 1 and takes_tasks(homes[0])
 
 
 def _may_stay(change: Change, node: Item) -> bool:

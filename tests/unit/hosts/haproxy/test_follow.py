@@ -134,3 +134,11 @@ def test_a_module_names_the_routes_that_it_moves():
     (warning,) = module_warnings({"diff": [{"prepared": ""}, {"before": {"wiki": WIKI}, "after": {"wiki": MOVED_WIKI}}]})
     assert warning.endswith("until you run the playbook edge: wiki.test.")
     assert module_warnings({"diff": [{"before": {"wiki": WIKI}, "after": {"wiki": {**WIKI, "image": "app:2"}}}]}) == []
+
+
+def test_the_role_removes_no_route_of_another_swarm():
+    own = vars(parse(written(swarm())))
+    of_other = {**own, "swarm": "production"}
+    assert "would lose its routes: wiki.test." in role_plan(swarm(API), configured=of_other)["problems"][0]
+    assert role_plan(swarm(), configured=of_other)["problems"] == []
+    assert role_plan(swarm(API), configured=own)["problems"] == []
