@@ -1,3 +1,4 @@
+---
 bugfixes:
   - firewall - with the default backend of firewalld 2, the first limit or encrypted network removed all rules of Docker, which closed the published
     ports. The limits are now in a table of nftables, and the next run of the role moves existing ones there.

@@ -1,3 +1,4 @@
+---
 bugfixes:
   - engine - with ``engine_source=auto``, a new host follows its swarm. Ubuntu's docker.io could not exchange encrypted traffic with other Engines.
     ``site`` and the role ``cluster`` refuse a join that would split an encrypted network. Docker 28.2.2 counts as such a version, too.
