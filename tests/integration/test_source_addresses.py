@@ -41,7 +41,9 @@ VARIABLES = {
     "swarm_gwbridge": {"subnet": GWBRIDGE},
     "swarm_networks": [{"name": "back", "subnet": "10.20.2.0/24", "encrypted": True}],
     "swarm_services": [
-        service("web", [MESH, ONLY_PEERS, WITH_CONTAINERS], [BESIDE_MESH, HOST_WITH_CONTAINERS]),
+        service("web", [MESH, ONLY_PEERS, WITH_CONTAINERS], [BESIDE_MESH]),
+        # in host mode, Docker publishes only one port for each target port
+        service("metrics", [], [HOST_WITH_CONTAINERS]),
         service("agent", [], [HOST_MODE]),
     ],
 }
@@ -124,6 +126,15 @@ def updated(with_old_guard: Traffic, ansible: Ansible) -> Run:
     return ansible.playbook("site.yml", *EXTRA).succeeded()
 
 
+@pytest.fixture
+def without_snat(machines: Machines, updated: Run) -> Iterator[None]:
+    """The tests of clients need nodes with their usual routes."""
+    route = f"{machines.addresses[machines.workers[0]]} dev eth0 src {SECOND_ADDRESS}"
+    machines.shell(machines.manager, f"ip route del {route}")
+    yield
+    machines.shell(machines.manager, f"ip route add {route}")
+
+
 @contextmanager
 def flushed(machines: Machines, *tables: str) -> Iterator[None]:
     """The guard is paused, so only its tables protect."""
@@ -144,11 +155,13 @@ def test_the_new_guard_lets_a_node_with_snat_encrypt(with_old_guard: Traffic, up
 
 
 @pytest.mark.parametrize("port", [WITH_CONTAINERS, HOST_WITH_CONTAINERS, ONLY_PEERS])
+@pytest.mark.usefixtures("without_snat")
 def test_a_task_reaches_its_own_node_only_with_the_subnet_of_gwbridge(machines: Machines, updated: Run, agents: Agents, port: int) -> None:
     own, other = (bool(agents.shell(f"curl -sf -m 5 http://{address}:{port}")) for address in machines.addresses.values())
     assert (own, other) == (port != ONLY_PEERS, True)
 
 
+@pytest.mark.usefixtures("without_snat")
 def test_the_plan_and_the_doctor_name_exactly_the_clients_without_an_answer(machines: Machines, ansible: Ansible, updated: Run) -> None:
     doctor = ansible.playbook("doctor.yml", *EXTRA, "-e", "doctor_watch_seconds=0")
     unanswered, planned, found = set(), set(), set()
