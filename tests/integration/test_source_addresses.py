@@ -108,17 +108,24 @@ def agents(machines: Machines, tmp_path_factory: pytest.TempPathFactory) -> Agen
     return found
 
 
+@contextmanager
+def snat(machines: Machines) -> Iterator[None]:
+    """The route of the manager prefers its second address, and SNAT corrects that."""
+    own, peer = machines.addresses.values()
+    rule = f"POSTROUTING -s {SECOND_ADDRESS} -j SNAT --to-source {own}"
+    route = f"{peer} dev eth0 src {SECOND_ADDRESS}"
+    address = f"ip address replace {SECOND_ADDRESS}/24 dev eth0"
+    machines.shell(machines.manager, f"{address} && iptables -w -t nat -A {rule} && ip route add {route}")
+    try:
+        yield
+    finally:
+        machines.shell(machines.manager, f"ip route del {route} && iptables -w -t nat -D {rule}")
+
+
 @pytest.fixture(scope="module")
 def with_old_guard(machines: Machines, agents: Agents) -> Traffic:
-    """From here on, the route of the manager prefers its second address, and SNAT corrects that."""
-    own, peer = machines.addresses.values()
-    commands = (
-        f"ip address add {SECOND_ADDRESS}/24 dev eth0",
-        f"iptables -w -t nat -A POSTROUTING -s {SECOND_ADDRESS} -j SNAT --to-source {own}",
-        f"ip route add {peer} dev eth0 src {SECOND_ADDRESS}",
-    )
-    machines.shell(machines.manager, " && ".join(commands))
-    return agents.ping()
+    with snat(machines):
+        return agents.ping()
 
 
 @pytest.fixture(scope="module")
@@ -127,12 +134,9 @@ def updated(with_old_guard: Traffic, ansible: Ansible) -> Run:
 
 
 @pytest.fixture
-def without_snat(machines: Machines, updated: Run) -> Iterator[None]:
-    """The tests of clients need nodes with their usual routes."""
-    route = f"{machines.addresses[machines.workers[0]]} dev eth0 src {SECOND_ADDRESS}"
-    machines.shell(machines.manager, f"ip route del {route}")
-    yield
-    machines.shell(machines.manager, f"ip route add {route}")
+def with_snat(machines: Machines, updated: Run) -> Iterator[None]:
+    with snat(machines):
+        yield
 
 
 @contextmanager
@@ -146,6 +150,7 @@ def flushed(machines: Machines, *tables: str) -> Iterator[None]:
         machines.shell(machines.manager, "iptables-restore -w </run/saved && systemctl start meshwork-swarm-guard")
 
 
+@pytest.mark.usefixtures("with_snat")
 def test_the_new_guard_lets_a_node_with_snat_encrypt(with_old_guard: Traffic, updated: Run, agents: Agents, figures: list[str]) -> None:
     traffic = eventually(agents.ping, lambda seen: seen.replies == PINGS or seen.cleartext > 0, 60, "all replies")
     figures.append(f"SNAT with the guard of 1.7.0: {with_old_guard}; after the update: {traffic}")
@@ -155,13 +160,11 @@ def test_the_new_guard_lets_a_node_with_snat_encrypt(with_old_guard: Traffic, up
 
 
 @pytest.mark.parametrize("port", [WITH_CONTAINERS, HOST_WITH_CONTAINERS, ONLY_PEERS])
-@pytest.mark.usefixtures("without_snat")
 def test_a_task_reaches_its_own_node_only_with_the_subnet_of_gwbridge(machines: Machines, updated: Run, agents: Agents, port: int) -> None:
     own, other = (bool(agents.shell(f"curl -sf -m 5 http://{address}:{port}")) for address in machines.addresses.values())
     assert (own, other) == (port != ONLY_PEERS, True)
 
 
-@pytest.mark.usefixtures("without_snat")
 def test_the_plan_and_the_doctor_name_exactly_the_clients_without_an_answer(machines: Machines, ansible: Ansible, updated: Run) -> None:
     doctor = ansible.playbook("doctor.yml", *EXTRA, "-e", "doctor_watch_seconds=0")
     unanswered, planned, found = set(), set(), set()
@@ -180,6 +183,7 @@ def test_the_plan_and_the_doctor_name_exactly_the_clients_without_an_answer(mach
 
 
 @pytest.mark.parametrize("tables", [("mangle",), ("raw", "mangle", "nat", "filter")], ids=["SNAT stays", "all tables"])
+@pytest.mark.usefixtures("with_snat")
 def test_a_flush_causes_no_cleartext(machines: Machines, updated: Run, agents: Agents, figures: list[str], tables: tuple[str, ...]) -> None:
     with flushed(machines, *tables):
         plain = agents.ping()
