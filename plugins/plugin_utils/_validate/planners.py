@@ -31,7 +31,7 @@ from ...module_utils._operations.swarm.model import SWARM, check_swarm
 from ...module_utils._operations.swarm.root_ca import check_key
 from ...module_utils._services.containers.model import parse_containers
 from ...module_utils._services.containers.plan import Containers, RequestedContainers, plan_containers
-from ...module_utils._services.spec.taken_ports import STALE_FLOWS
+from ...module_utils._services.endpoints.taken_ports import STALE_FLOWS
 from ...module_utils._services.volumes.model import parse_volumes
 from ...module_utils._site.read import site_module
 from ...module_utils._site.read_plans import NoEngine

@@ -10,8 +10,10 @@ import copy
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints import apply as endpoints
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.plan import DOWNTIME
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply_ports
 from fakes.endpoints import EndpointEngine
 from fakes.engine import Delays, FakeEngine
 from fakes.published import Killed
@@ -297,3 +299,52 @@ def test_no_cutover_stops_tasks_that_cannot_start_again(run_module, shape):
     result = swarm.deploy(DNSRR | shape)
     assert (result["failed"], swarm.engine.done) == (True, [])
     assert "paused" in result["msg"]
+
+
+@pytest.mark.parametrize("new", [[HOST], [{"publish": []}, {"name": "proxy", **HOST}]], ids=["same-service", "handover"])
+def test_new_tasks_wait_until_a_slow_node_has_closed_the_port(swarm, monkeypatch, new):
+    swarm.deploy(MESH | TWO)
+    swarm.engine.on_this_host = True
+    monkeypatch.setattr(apply_ports, "_answers", lambda *_places: {})
+    answers = [{}, *[{"8080/tcp": ["::"]}] * 40]
+
+    def listening():
+        assert not any(port["PublishMode"] == "host" for task in swarm.running() for port in task["Endpoint"])
+        return answers.pop()
+
+    monkeypatch.setattr(endpoints, "listening", listening)
+    impacts(swarm.deploy(*new))
+    assert answers == []
+
+
+@pytest.mark.parametrize(("version", "failures", "fails"), [("29.7.2", 2, True), ("29.7.2", 1, False), ("28.5.2", 2, False)])
+def test_starts_that_spoil_the_count_of_a_network_fail_the_run(swarm, monkeypatch, version, failures, fails):
+    swarm.with_engines(version, version)
+    swarm.deploy(MESH | VIP | TWO)
+    first = swarm.running()[0]
+    status = {**first["Status"], "State": "failed", "Err": "failed to bind host port 0.0.0.0:8080/tcp: address already in use"}
+    failed = [copy.deepcopy({**first, "ID": f"f{number}", "DesiredState": "shutdown", "Status": status}) for number in range(failures)]
+    monkeypatch.setattr(endpoints, "pause_for", lambda _seconds: swarm.state.tasks.extend(failed))
+    result = swarm.deploy(HOST | VIP | TWO)
+    assert result["failed"] == ("systemctl restart docker" in result.get("msg", "")) == fails
+    swarm.assert_runs(HOST | VIP | TWO)
+
+
+@pytest.mark.parametrize(
+    ("version", "entry", "host", "is_refused"),
+    [
+        ("29.7.2", VIP, {}, True),
+        ("29.7.2", VIP | GLOBAL, {}, True),
+        ("28.5.2", VIP, {}, False),
+        ("29.7.2", {}, {}, False),
+        ("29.7.2", VIP | {"replicas": 0}, {}, False),
+        ("29.7.2", VIP, {"programs": {"8080/tcp": "docker-proxy"}}, False),
+        ("29.7.2", VIP, {"outdated": True}, False),
+    ],
+)
+def test_a_taken_port_is_refused_only_where_it_disconnects_other_tasks(swarm, run_module, version, entry, host, is_refused):
+    swarm.with_engines(version, version)
+    listeners = [{"name": "node1", "node_id": swarm.engine.node["ID"], "programs": {"8080/tcp": "nginx"}, **host}]
+    services = [{"name": "web", "image": "web:1", **HOST, **entry}]
+    result = run_module("services", swarm.engine, {"services": services, "_listeners": listeners}, True)
+    assert result["failed"] == ("8080/tcp is in use by nginx on node1" in result.get("msg", "")) == is_refused

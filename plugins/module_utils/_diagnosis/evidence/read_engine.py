@@ -72,7 +72,8 @@ def read_networks(engine: Any, namespaces: Sequence[str]) -> dict[str, Shown]:
     # names are not unique, and those of the swarm come first
     for listed in sorted(engine.get("/networks") or (), key=lambda network: network.get("Scope") != "swarm"):
         network_id = str(listed["Id"])
-        here = any(name.endswith(f"-{network_id[:10]}") for name in namespaces)
+        # the load balancer stays if Docker removes the namespace of the network too early
+        here = any(name.endswith((f"-{network_id[:10]}", f"lb_{network_id[:9]}")) for name in namespaces)
         document = listed
         if listed.get("Driver") == "overlay" and (here or listed.get("Ingress")):
             document = read_endpoints(engine, network_id) or listed

@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Changes of ports and names that a rolling update cannot make."""
+"""Changes of ports and names that a rolling update cannot make, and ports that are taken."""

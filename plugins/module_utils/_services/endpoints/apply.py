@@ -14,11 +14,13 @@ from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._base.core.waiting import look_until, pause_for
 from ..._base.engine.client import Engine
+from ..._base.kernel.ports import listening
 from ..._cluster.nodes.model import node_name, ready
 from ..._cluster.nodes.read import HELD_STATES, list_nodes
 from ..spec.model import stopping_seconds
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
 from ..spec.writes import write_service
+from .conflicts import reused_ports
 from .port_order import PortRelease
 from .stopped import is_stopped, stopped, without_stops
 
@@ -26,6 +28,7 @@ ATTEMPTS = 5
 ALLOCATION_SECONDS = 20.0
 GOSSIP_SECONDS = 2.0
 """How long the other nodes get to learn that a task has ended. Docker assumes the same (moby: defaultGossipConvergeDelay)."""
+MESH_SECONDS = 30.0
 POLL_SECONDS = 0.25
 
 
@@ -87,7 +90,7 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
         nodes = look_until(busy_nodes, lambda nodes: not nodes, seconds, POLL_SECONDS)
         if nodes:
             raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop on {', '.join(nodes)}")
-        pause_for(GOSSIP_SECONDS)
+        _await_mesh(engine, reused_ports(service, step.call.body))
         updates.send(new_spec, step.call.auth, may_unpin=True)
     except (NoLeader, OutOfSequence):
         # the run plans again, and finds the stopped service
@@ -146,7 +149,19 @@ def await_release(engine: Engine, release: PortRelease, tasks: Collection[str], 
         return not _nodes_of(engine, [task for task in engine.get("/tasks") or () if task["ID"] in tasks])
 
     look_until(is_over, bool, seconds)
-    pause_for(GOSSIP_SECONDS)
+    _await_mesh(engine, release.ports)
+
+
+def _await_mesh(engine: Engine, ports: Collection[str]) -> None:
+    """Wait until the routing mesh has closed the ports of tasks that have ended. A busy node does so much later.
+
+    Only this node shows it. The others have the same work to do, and get as long again.
+    """
+    waited = 0.0
+    while engine.on_this_host and waited < MESH_SECONDS and listening().keys() & ports:
+        pause_for(POLL_SECONDS)
+        waited += POLL_SECONDS
+    pause_for(GOSSIP_SECONDS + waited)
 
 
 def _nodes_of(engine: Engine, tasks: Sequence[Document]) -> list[str]:

@@ -11,6 +11,7 @@ that it learns of, and keeps them until the last task has ended (moby libnetwork
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
@@ -21,7 +22,7 @@ from ..spec.names import aliases_of
 from ..spec.ports import Port, read_ports
 from ..spec.suspended_ports import mesh_ports, restore_ports
 from ..spec.tasks import ingress_networks, is_running, of_template
-from .engines import KEEPS_OLD_ALIASES, NEEDS_FREE_PORT, SHARES_PORT_RULES, nodes_with
+from .engines import KEEPS_OLD_ALIASES, MISCOUNTS_TASKS, NEEDS_FREE_PORT, SHARES_PORT_RULES, nodes_with
 
 PORT_IN_USE = re.compile("address already in use|port is already allocated")
 
@@ -56,6 +57,26 @@ def published(spec: Document, mode: str) -> dict[str, Port]:
     return {f"{port.published}/{port.protocol}": port for port in ports if port.published and port.mode == mode}
 
 
+def reused_ports(service: Document, spec: Document) -> set[str]:
+    """Return the ports of a new spec that old tasks of the service can have in the routing mesh."""
+    held = published(service["Spec"], "ingress") | published(service.get("PreviousSpec") or {}, "ingress")
+    return held.keys() & (published(spec, "host") | published(spec, "ingress"))
+
+
+def miscounting_nodes(tasks: Sequence[Document], nodes: Sequence[Item]) -> list[Item]:
+    """Return the nodes on which these tasks have failed so often at a port that other tasks can lose their network."""
+    failures: Counter[tuple[str, str]] = Counter()
+    for task in filter(_failed_at_port, tasks):
+        failures.update((task["NodeID"], attachment["Network"]["ID"]) for attachment in task.get("NetworksAttachments") or ())
+    # the load balancer of the network makes up for one failure
+    affected = {node for (node, _network), count in failures.items() if count > 1}
+    return [node for node in nodes_with(MISCOUNTS_TASKS, nodes) if node.id in affected]
+
+
+def _failed_at_port(task: Document) -> bool:
+    return bool(PORT_IN_USE.search(task["Status"].get("Err") or ""))
+
+
 def starts_first(spec: Document) -> bool:
     return bool(dig(spec, ("UpdateConfig", "Order")) == "start-first")
 
@@ -82,7 +103,7 @@ def blocking_tasks(service: Document, tasks: Sequence[Document]) -> list[Documen
     if mesh_ports(spec.get("EndpointSpec")):
         old = [task for task in old if not of_template(service, [task])]
     # a retry and Docker's own rollback overwrite the previous spec
-    has_failed = any(PORT_IN_USE.search(task["Status"].get("Err") or "") for task in of_template(service, tasks))
+    has_failed = any(map(_failed_at_port, of_template(service, tasks)))
     if has_failed or ports & published(service.get("PreviousSpec") or {}, "ingress"):
         return old
     return []

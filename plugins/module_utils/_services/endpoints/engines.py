@@ -27,6 +27,8 @@ SHARES_PORT_RULES: Versions = (((25, 0, 13), (26,)), ((29,), NOT_FIXED))
 """Two targets of one published port have the same rules, which the first one to end deletes (moby: filterPortConfigs)."""
 CLOSES_OTHER_PORTS: Versions = (((25, 0, 13), (26,)), ((29,), (29, 8)))
 """The jump to DOCKER-INGRESS is missing for a moment when a port opens (moby: initIngressConfiguration)."""
+MISCOUNTS_TASKS: Versions = (((29,), NOT_FIXED),)
+"""A task that fails at its port leaves its overlay network twice, so the node removes the network under other tasks (moby: sbJoin)."""
 DROPS_DATAGRAMS: Versions = ((OLDEST, (28,)),)
 """The same in FORWARD, when a node gets a network (moby: arrangeIngressFilterRule)."""
 HAS_INGRESS_CHAIN: Versions = ((OLDEST, (29, 8)),)

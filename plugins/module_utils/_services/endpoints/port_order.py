@@ -23,6 +23,7 @@ class PortRelease(Wait):
     """A wait until the tasks have ended that these `services` (IDs) had before the run."""
 
     services: tuple[str, ...] = ()
+    ports: tuple[str, ...] = ()
 
 
 def with_releases(steps: Sequence[Step], before: Mapping[str, Item], after: Mapping[str, Item], nodes: Sequence[Item]) -> list[Step]:
@@ -35,13 +36,15 @@ def with_releases(steps: Sequence[Step], before: Mapping[str, Item], after: Mapp
     ordered = []
     for step in steps:
         holders = {}
+        ports = []
         requested = {} if step.action == "remove" else _by_number(after[step.name])
         for number in sorted(requested.keys() & held.keys()):
             old, holder = held[number]
             if requested[number].mode == "host" or (shares_rules and requested[number] != old):
                 holders[holder.id] = holder.name
+                ports.append(f"{old.published}/{old.protocol}")
         if holders:
-            ordered.append(_release(step, holders))
+            ordered.append(_release(step, holders, ports))
         ordered.append(step)
         if step.action != "create":
             service = before[step.name]
@@ -49,9 +52,9 @@ def with_releases(steps: Sequence[Step], before: Mapping[str, Item], after: Mapp
     return ordered
 
 
-def _release(step: Step, holders: Mapping[str, str]) -> Step:
+def _release(step: Step, holders: Mapping[str, str], ports: Sequence[str]) -> Step:
     until = f"the old tasks of {', '.join(holders.values())} have released the ports that {step.item} needs"
-    wait = PortRelease(until, tuple(holders))
+    wait = PortRelease(until, tuple(holders), tuple(ports))
     return Step("wait", step.item, str(wait), wait, "these ports are closed until its new tasks run")
 
 

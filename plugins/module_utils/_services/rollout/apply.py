@@ -26,6 +26,7 @@ from ..endpoints.apply import renew_virtual_ip
 from ..endpoints.plan import Cutover
 from ..endpoints.port_change import PortChange
 from ..endpoints.port_order import PortRelease
+from ..endpoints.taken_ports import with_taken_ports
 from ..http_checks.answers import Answer
 from ..local_data.read_data import DataReader
 from ..registries.image_references import with_references
@@ -39,7 +40,6 @@ from ..spec.mounts import without_defaults
 from ..spec.ports import read_ports, show_ports
 from ..spec.read_listeners import known_listeners
 from ..spec.suspended_ports import mesh_ports
-from ..spec.taken_ports import with_taken_ports
 from .apply_canceled import continue_update, continued_warning
 from .apply_cutovers import Cutovers
 from .apply_history import Recording
@@ -337,10 +337,13 @@ class ServicesWork(ManagerWork[Services]):
             left = unfinished(self.waiting.found, self._released)
         left += not_started(found.items, self.replacing, self.clock)
         if not left and not self._checking:
+            harm = self._cutovers.harm(self.listed)
             self._cutovers.complete(self.listed)
             self._verification.complete(names)
             if self.waits:
                 self._history.close(names)
+            if harm:
+                raise SwarmError(harm)
         return left
 
     def _continued(self, found: Progress) -> Progress:

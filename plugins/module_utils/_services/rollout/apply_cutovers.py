@@ -13,8 +13,9 @@ from typing import Any
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
+from ..._cluster.nodes.model import node_name
 from ..endpoints.apply import await_release, cut_over, forget_stop
-from ..endpoints.conflicts import PORT_IN_USE, Update, blocking_tasks, can_conflict
+from ..endpoints.conflicts import PORT_IN_USE, Update, blocking_tasks, can_conflict, miscounting_nodes
 from ..endpoints.mesh_limits import mesh_warnings
 from ..endpoints.plan import as_cutover, failure_action, with_cutovers
 from ..endpoints.port_order import PortRelease
@@ -87,6 +88,18 @@ class Cutovers:
         if progress.failed > tolerated and failure_action(spec) != "continue":
             return replace(progress, ended=True)
         return progress
+
+    def harm(self, listed: ServiceList) -> str:
+        """Return what the new tasks have done to other services, if a node has closed an old port too late."""
+        started = [listed.by_name[name]["ID"] for name in self._applied.keys() & listed.by_name.keys()]
+        if not started:
+            return ""
+        tasks = [task for own in listed.tasks(started).values() for task in own]
+        names = ", ".join(map(node_name, miscounting_nodes(tasks, listed.candidates.nodes)))
+        return names and (
+            f"The services run, but new tasks first failed at a port in use on {names}. After that, Engine 29 can disconnect other tasks "
+            "from their network, also later. Drain each such node, run `systemctl restart docker` there, and set it active again."
+        )
 
     def complete(self, listed: ServiceList) -> None:
         """Remove the stopped specs, after the wait has passed."""

@@ -31,6 +31,8 @@ class Listeners:
     programs: Mapping[str, str] = field(default_factory=dict)
     ssh: Sequence[str] = ()
     unread: bool = False
+    outdated: bool = False
+    """Whether tasks of the user can have stopped a program since the host was read."""
 
     @property
     def swarm_ports(self) -> tuple[str, ...]:

@@ -12,9 +12,9 @@ from ipaddress import ip_interface
 from ....module_utils._base.core.table import Document
 from ....module_utils._cluster.membership.addresses import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
-from ..findings.cases import INTERFACE, PATH, PORT, SIZE, TASKS, Case
+from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from ..findings.model import Finding, Repair, observed
-from ..findings.repairs import link_mtu, link_up, repair, text
+from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, text
 from .checks_overlay import short_name
 
 EMBEDDED_DNS = "127.0.0.11"
@@ -176,6 +176,8 @@ def _addresses(host: HostState, container: Document, namespace: str, state: Docu
             yield _case(host, container, "F107", f"its address {address} on network {network} is missing", "it has it", impact, change)
         elif not link["up"]:
             yield _case(host, container, "F105", f"its interface {name} is down", "it is up", impact, link_up(name, namespace))
+        elif _ends_on_host(host, link):
+            yield _cut_off(host, container, network)
         elif mac and link["mac"] != mac:
             change = repair(("ip", "link", "set", "dev", name, "address", mac), namespace=namespace)
             yield _case(host, container, "F35", f"{name} has the MAC address {link['mac']}", mac, impact, change)
@@ -187,6 +189,27 @@ def _addresses(host: HostState, container: Document, namespace: str, state: Docu
             for subnet in missing_routes(state, name):
                 change = repair(("ip", "route", "add", subnet, "dev", name), namespace=namespace)
                 yield _case(host, container, "F107", f"it has no route to its network {network}", f"a route to {subnet}", impact, change)
+
+
+def _ends_on_host(host: HostState, link: Document) -> bool:
+    """Docker moves the other ends back to the host when it removes the namespace of an overlay network."""
+    ends = (link["peer"], link["index"])
+    return not link["carrier"] and any((other["index"], other["peer"]) == ends for other in host.links.values())
+
+
+def _cut_off(host: HostState, container: Document, network: str) -> Case:
+    finding = Finding(
+        id="F105",
+        host=host.name,
+        subject=f"container {short_name(container['name'])}",
+        seen=f"Docker has removed the bridge of network {network} to which it was connected",
+        expected="the bridge stays while a container uses it",
+        cause="Engine 29 miscounts the containers of a network when one fails to start, for example at a port that is in use",
+        impact=f"the container does not work on network {network}",
+        fix=RESTART_FIX,
+        repair=RESTART,
+    )
+    return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((BALANCER, PATH, SIZE, PORT)))
 
 
 def missing_routes(state: Document, name: str) -> list[str]:

@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
-from fakes.evidence import balancer, recorded
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
+from fakes.evidence import balancer, container, recorded
 
 from .findings import diagnose
 
@@ -67,3 +70,20 @@ def test_a_port_that_the_routing_mesh_keeps_is_not_blamed_on_another_program(hos
 def test_a_stopped_service_is_a_finding(hosts):
     web(hosts)["cutover"] = True
     assert [finding.id for finding in diagnose(hosts)] == ["F194"]
+
+
+def test_a_task_whose_bridge_docker_has_removed_needs_a_restart_of_docker(hosts):
+    link = next(link for link in container(hosts, "node2", "web")["links"].values() if link["addresses"][0].startswith("10.20.1."))
+    link["carrier"] = False
+    hosts["node2"]["kernel"]["links"]["veth1"] = {**link, "index": link["peer"], "peer": link["index"], "addresses": [], "up": False}
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.host, finding.repair.restarts_docker) == ("F105", "node2", True)
+    assert "the bridge of network front" in finding.seen
+
+
+def test_a_network_that_has_lost_its_namespace_is_still_read():
+    listed = {"Id": "yh5m2tsiktrj3by0enk3k6321", "Name": "front", "Driver": "overlay", "Scope": "swarm"}
+    inspected = {**listed, "Containers": {"a": {"Name": "web.1", "IPv4Address": "10.0.1.3/24", "MacAddress": "02:42:0a:00:01:03"}}}
+    engine = SimpleNamespace(get=lambda path, *_query: [listed] if path == "/networks" else inspected)
+    assert list(read_networks(engine, ["lb_yh5m2tsik"])["front"]["endpoints"]) == ["10.0.1.3"]
+    assert read_networks(engine, [])["front"]["endpoints"] == {}

@@ -93,7 +93,7 @@ def _listeners(run: Run, name: str) -> Listeners:
         # Docker listens on the ports of services, and an earlier role can have removed one since the hosts were read
         published = run.info_of(run.live_manager).get("_published", {})
         programs = {port: program for port, program in found.get("programs", {}).items() if port not in published}
-        found = {**found, "programs": programs}
+        found = {**found, "programs": programs, "outdated": True}
     manager = name in run.site.groups.managers or membership.get("role") == "manager"
     # in the plan, a host that joins has its name in place of an ID
     return Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)

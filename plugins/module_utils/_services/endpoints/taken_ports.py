@@ -17,11 +17,15 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem
 from ..._base.core.wording import list_names
-from .listeners import Listeners
-from .ports import Port, published_ports, ranges
-from .scheduling import Candidates
+from ..spec.listeners import Listeners
+from ..spec.model import PREDEFINED
+from ..spec.ports import Port, published_ports, ranges
+from ..spec.scheduling import Candidates
+from .engines import MISCOUNTS_TASKS, nodes_with
 
 OTHER_PORT = "Publish another port"
+OF_DOCKER = ("", "dockerd", "docker-proxy")
+"""The programs on the ports of containers, which the same run can remove."""
 STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
@@ -47,7 +51,9 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
             elif problem:
                 warnings.append(str(problem))
             elif _name(port) not in before:
-                warnings += _other_programs(entry.where, port, affected)
+                endangered = _endangered(service, port, affected, candidates)
+                problems += _cuts_off(entry.where, port, endangered)
+                warnings += _other_programs(entry.where, port, [host for host in affected if host not in endangered])
         warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
     all_problems = (*plan.problems, *problems)
     return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
@@ -74,6 +80,24 @@ def _effect(port: Port, program: str) -> str:
     if port.mode == "host":
         return "A task cannot start on a node on which its port is in use"
     return f"The routing mesh sends new connections to the service, so they do not reach {program}"
+
+
+def _endangered(service: Item, port: Port, hosts: Sequence[Listeners], candidates: Candidates) -> list[Listeners]:
+    """Return the hosts on which a task that fails at this port disconnects other tasks."""
+    networks = {network["name"] for network in service.values["networks"]} - PREDEFINED
+    is_in_mesh = any(other.mode == "ingress" for other in published_ports(service))
+    if port.mode != "host" or service.values["replicas"] == 0 or not (networks or is_in_mesh):
+        return []
+    nodes = {node.id for node in nodes_with(MISCOUNTS_TASKS, candidates.active(service.values))}
+    taken = [host for host in hosts if host.programs.get(_name(port), "") not in OF_DOCKER]
+    return [host for host in taken if host.node_id in nodes and not host.outdated]
+
+
+def _cuts_off(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[Problem]:
+    if hosts:
+        users = list_names([f"{host.programs[_name(port)]} on {host.name}" for host in hosts])
+        reason = f"{_name(port)} is in use by {users}. When a task fails at this port, Engine 29 disconnects other tasks from its network"
+        yield Problem(where, reason, f"{OTHER_PORT}, stop the program, or exclude the node with a placement constraint")
 
 
 def _other_programs(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[str]:
