@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from stock_hosts.hosts import FIREWALLD, administer, boot_with_firewalls
+from stock_hosts.hosts import FIREWALLD, administer, boot_with_firewalls, use_stock_services
 from stories.earlier_release import Release, has_commit
 from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible
@@ -54,7 +54,9 @@ def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
             pytest.skip("the nodes need the kernel of `make lab-kernel`")
         run(["ip", "-netns", nodes.netns, "address", "add", f"{FORBIDDEN}/24", "dev", "br0"])
         nodes.shell(nodes.workers[0], f"firewall-offline-cmd --direct --add-rule {OWN_RULE}")
+        use_stock_services(nodes, nodes.workers[0])
         boot_with_firewalls(nodes, dict.fromkeys(nodes.nodes, FIREWALLD))
+        nodes.shell(nodes.workers[0], "networkctl list eth0 | grep configured && sshd -T | grep 'usepam yes'")
         Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, VARIABLES).playbook("site.yml").succeeded()
         yield nodes
     finally:

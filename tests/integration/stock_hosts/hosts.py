@@ -15,6 +15,7 @@ from stories.machines import Machines
 SWARM_PORTS = ("2377/tcp", "7946/tcp", "7946/udp", "4789/udp")
 _ADD_PORTS = " ".join(f"--add-port={port}" for port in SWARM_PORTS)
 DEFAULT_CGROUP_DRIVER = "rm /etc/systemd/system/docker.service.d/meshlab.conf"
+STOCK_UNITS = "systemd-networkd.service systemd-networkd-wait-online.service apt-daily.timer apt-daily-upgrade.timer"
 BAN = "INPUT -s 192.0.2.7 -j DROP"
 """The rule of another program. Like those of fail2ban, it is in no file of the firewall."""
 
@@ -85,6 +86,22 @@ def boot_with_firewalls(machines: Machines, hosts: Mapping[str, Host]) -> None:
     """Enable the firewalls and the default cgroup driver. The boot starts them and Docker in the order of their packages."""
     administer(machines, {node: f"{DEFAULT_CGROUP_DRIVER} && {host.enable}" for node, host in hosts.items()})
     reboot(machines, list(hosts))
+
+
+def use_stock_services(machines: Machines, node: str) -> None:
+    """Let a node boot like a cloud image: with systemd-networkd, the stock rules of udev, PAM, and the timers of apt."""
+    card = r"[Match]\nOriginalName=vec0\n[Link]\nName=eth0\n"
+    network = rf"[Match]\nName=eth0\n[Network]\nAddress={machines.addresses[node]}/24\nGateway=10.97.0.1\n"
+    commands = (
+        f"printf '{card}' >/etc/systemd/network/10-eth0.link",
+        f"printf '{network}' >/etc/systemd/network/10-eth0.network",
+        "rm /etc/udev/rules.d/99-systemd.rules",
+        "sed -i /UsePAM/d /etc/ssh/sshd_config.d/meshlab.conf",
+        "systemctl --no-reload disable meshlab-network",
+        f"systemctl --no-reload unmask {STOCK_UNITS}",
+        f"systemctl --no-reload enable {STOCK_UNITS}",
+    )
+    administer(machines, {node: " && ".join(commands)})
 
 
 def reboot(machines: Machines, nodes: list[str]) -> None:
