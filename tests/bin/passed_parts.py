@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Remembers on which commit each part of ``make test-all`` last passed, and which parts the current round still has to run."""
+"""Remembers on which commit each part of ``make test-all`` last passed, and which parts the current round must still run."""
 
 from __future__ import annotations
 
