@@ -31,7 +31,7 @@ from ..options.networks.encryption import newly_encrypted
 from ..options.networks.limits import limit_requests
 from ..options.networks.moved_ports import leaving_ports
 from ..options.networks.networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
-from ..options.networks.ports import new_ports
+from ..options.networks.ports import new_ports, wants_taken_port
 
 WORK: Mapping[str, tuple[str, ...]] = {
     "networks": ("networks_list", "networks_exclusive"),
@@ -104,6 +104,9 @@ def compare_for_role(run: Run) -> Json:
     role = next((role for role in run.roles if role != "live_manager"), "")
     needed = role not in WORK or any(run.site[host].value(name) for host in run.active for name in WORK[role])
     read = needed and not all(_was_read(run, host) for host in run.active)
+    if role in ("services", "stacks") and needed and not read:
+        # a task of the user can have stopped the program since an earlier role
+        read = bool(run.own_play) and wants_taken_port(run)
     checked = run.site[hosts.manager or run.host].problems_of(*CHECKED.get(role, ()))
     return {"hosts": asdict(hosts), "read": read, "problems": [*run.site.groups.problems, *checked]}
 

@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_option
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_for_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
 from fakes.site import report, run_of
 
@@ -245,3 +246,12 @@ def test_a_role_does_not_take_the_port_of_a_service_for_that_of_another_program(
     listeners = {"ssh": [], "programs": {"9000/tcp": "dockerd", "25/tcp": "exim"}}
     run = run_with({**OPEN, "_listeners": listeners}, {}, **role("services"))
     assert listeners_option(run)["_listeners"][0]["programs"] == {"25/tcp": "exim"}
+
+
+@pytest.mark.parametrize(("programs", "reads"), [({"9000/tcp": "nginx"}, True), ({"25/tcp": "exim"}, False)])
+def test_a_role_reads_the_hosts_again_before_it_refuses_a_taken_port(programs: Any, reads: bool) -> None:
+    proxy = {"name": "proxy", "image": "proxy:1", "publish": [{"published_port": 9000, "target_port": 80, "mode": "host"}]}
+    variables = {"swarm_services": [proxy], "live_manager_host": "m1"}
+    run = run_with({"_listeners": {"ssh": [], "programs": programs}}, variables, **role("services"))
+    assert compare_for_role(run)["read"] == reads
+    assert not listeners_option(run)["_listeners"][0]["outdated"]

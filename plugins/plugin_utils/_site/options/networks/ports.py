@@ -78,6 +78,15 @@ def new_ports(own: Variables, info: Mapping[str, Any]) -> list[Port]:
     return [port for name, port in requested_ports(own).items() if published.get(name) != port.mode]
 
 
+def wants_taken_port(run: Run) -> bool:
+    """Return whether a new port in host mode was in use when the hosts were read."""
+    if not run.live_manager:
+        return False
+    new = new_ports(run.site[run.live_manager], run.info_of(run.live_manager))
+    names = {f"{port.published}/{port.protocol}" for port in new if port.mode == "host"}
+    return any(names.intersection(listening_ports(run.info_of(host))) for host in run.active)
+
+
 def listeners_option(run: Run) -> Json:
     """Return the option of the modules services and stacks that has what listens on each host."""
     if not any("_listeners" in run.info_of(name) for name in run.names):
@@ -93,7 +102,7 @@ def _listeners(run: Run, name: str) -> Listeners:
         # Docker listens on the ports of services, and an earlier role can have removed one since the hosts were read
         published = run.info_of(run.live_manager).get("_published", {})
         programs = {port: program for port, program in found.get("programs", {}).items() if port not in published}
-        found = {**found, "programs": programs, "outdated": True}
+        found = {**found, "programs": programs, "outdated": name not in run.active}
     manager = name in run.site.groups.managers or membership.get("role") == "manager"
     # in the plan, a host that joins has its name in place of an ID
     return Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)
