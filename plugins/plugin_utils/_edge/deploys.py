@@ -84,6 +84,18 @@ class Changes:
         return moved
 
     @property
+    def displaced_routes(self) -> list[Route]:
+        """Return the routes whose old port goes to another service. HAProxy cannot tell when, so it gives the port up first."""
+        later = _swarm(self.after)
+        staying = {backend.name for backend in _backends(self.after)}
+        displaced = []
+        for backend in _backends(self.before):
+            owners = later.publishers(backend.published)
+            if backend.name in staying and owners and backend.route.service not in owners:
+                displaced.append(backend.route)
+        return displaced
+
+    @property
     def new_routes(self) -> list[Route]:
         earlier = {backend.route.title for backend in _backends(self.before)}
         return [backend.route for backend in _backends(self.after) if backend.route.title not in earlier]
@@ -136,6 +148,11 @@ def announce(run: Run, plan: SitePlan, allowed: Collection[str]) -> tuple[list[s
     if moved:
         lines += [f"HAProxy on {host} follows the change of {moved}." for host in hosts if host in allowed]
         warnings += [not_updated(host, OUTSIDE_OF_LIMIT, moved) for host in hosts if host not in allowed]
+    if displaced := titles(changes.displaced_routes):
+        warnings.append(
+            f"These routes are down from the start of this run until their new tasks run, because another service takes their port: "
+            f"{displaced}. To avoid that, reuse the port in a later run."
+        )
     if new:
         lines.append(f"These routes are new. If HAProxy lacks one, it answers after you run the playbook edge: {new}.")
     return lines, warnings

@@ -23,6 +23,10 @@ _NAME = re.compile(r"[A-Za-z0-9._-]+")
 """Names and IDs become part of the configuration of HAProxy, and nodes report their own hostnames."""
 
 
+class PortNotChosen(SwarmError):
+    """The routing mesh gets the port of a route only with the deploy, so the backend follows afterwards."""
+
+
 @dataclass(frozen=True)
 class Node:
     """A node, with the name and the address that HAProxy uses."""
@@ -111,6 +115,8 @@ def invalid_routes(swarm: Swarm) -> dict[str, str]:
     for service in swarm.services:
         try:
             _backends(service, (), swarm, ())
+        except PortNotChosen:
+            continue
         except SwarmError as error:
             mistakes[service["name"]] = str(error)
     return mistakes
@@ -269,14 +275,16 @@ def _published_port(route: Route, service: Shown) -> int:
     if not ports:
         wanted = f"container port {route.port}" if route.port else "a TCP port"
         raise SwarmError(f"{route.where}: the service does not publish {wanted}. Add it to `publish`.")
-    if len(ports) > 1:
+    if len({port["target_port"] for port in ports}) > 1:
         numbers = ", ".join(str(port["target_port"]) for port in ports)
         raise SwarmError(f"{route.where}: the service publishes several TCP ports ({numbers}). Select one with the label {PREFIX}port.")
-    port = ports[0]
-    if not port.get("published_port"):
-        reason = f"each task publishes port {port['target_port']} on a random port"
-        raise SwarmError(f"{route.where}: {reason}. Set `published_port` in `publish`.")
-    return int(port["published_port"])
+    known = [int(port["published_port"]) for port in ports if port.get("published_port")]
+    if known:
+        return min(known)
+    if any(port["mode"] == "ingress" for port in ports):
+        raise PortNotChosen(f"{route.where}: Docker has not chosen the published port yet. Run again, or set `published_port`.")
+    reason = f"each task publishes port {ports[0]['target_port']} on a random port"
+    raise SwarmError(f"{route.where}: {reason}. Set `published_port` in `publish`.")
 
 
 def _conflicts(backends: Sequence[Backend], taken: Mapping[int, str]) -> list[str]:

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._base.core.item import Item
 from ...module_utils._services.spec.placement import meets
-from ...module_utils._services.spec.ports import parse_ports, show_ports
+from ...module_utils._services.spec.ports import merge_ports, parse_ports, show_ports
 
 Shown = Mapping[str, Any]
 UNREPORTED = ("engine.labels.", "node.platform.arch")
@@ -88,7 +88,9 @@ class Swarm:
                 continue
             given = {option: entry[option] for option in ("labels", "placement") if entry.get(option) is not None}
             if entry.get("publish") is not None:
-                given["ports"] = show_ports(parse_ports(entry["publish"]))
+                # a port that Docker has chosen stays
+                current = parse_ports(services.get(name, {}).get("ports", ()))
+                given["ports"] = show_ports(merge_ports(parse_ports(entry["publish"]), current))
             services[name] = {"name": name, "ports": [], **services.get(name, {}), **given}
         later = replace(self, services=list(services.values()))
         staying = [task for task in self.tasks if task["service"] in services and later.can_run(task["service"], task["node_id"])]

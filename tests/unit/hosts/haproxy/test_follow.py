@@ -9,8 +9,9 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.haproxy.model import parse, servers_in, with_backends
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings, titles
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import Changes, module_warnings, titles
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.follow import Edge, leads_to, other_addresses
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import lost_routes
 from fakes.edge import API, NODES, OF_1_7, WIKI, node, role_plan, service, swarm, written
 
 MOVED_WIKI = service("wiki", 8083, host="wiki.test")
@@ -96,11 +97,26 @@ def test_a_deploy_has_the_old_and_the_new_port_until_it_ends():
     assert followed(during, swarm(API, MOVED_WIKI)) == written(swarm(API, MOVED_WIKI))
 
 
+@pytest.mark.parametrize(
+    "ports", [[{}], [{"target_port": 81}], [{"published_port": 8090}, {"published_port": 8081}]], ids=["chosen", "new target", "two"]
+)
+def test_a_route_keeps_its_servers_if_docker_chooses_its_port_or_it_gets_a_second_one(ports):
+    target = WIKI["ports"][0]["target_port"]
+    entry = {"name": "wiki", "publish": [{"target_port": target, **port} for port in ports]}
+    assert lost_routes(swarm(), swarm().after([entry])) == []
+    assert followed(written(swarm()), swarm(), entry) == written(swarm())
+
+
 def test_a_server_goes_before_another_service_gets_its_port():
     text = written(swarm())
     assert servers(followed(text, swarm(), service("admin", 8082, "host", "node.hostname == node1")), "api") == "2:8082 3:8082"
     assert servers(followed(text, swarm(), MOVED_WIKI, service("admin", 8081)), "wiki") == "1:8083 2:8083 3:8083"
     assert servers(followed(text, swarm(API, service("admin", 8081))), "wiki") == ""
+
+
+def test_the_plan_knows_the_route_whose_port_another_service_takes():
+    assert Changes({"wiki": WIKI}, {"wiki": MOVED_WIKI}).displaced_routes == []
+    assert titles(Changes({"wiki": WIKI}, {"wiki": MOVED_WIKI, "admin": service("admin", 8081)}).displaced_routes) == "wiki.test"
 
 
 def test_a_deploy_that_docker_will_refuse_takes_no_server():
