@@ -113,6 +113,7 @@ class Firewalld:
         self.slow = 0
         self.version = "2.3.1"
         self.direct: list[list[str]] = []
+        self.passthroughs = ""
         self.policies: dict[str, dict[str, list[str]]] = {}
         self.sets: dict[str, list[str]] = {}
         self.zones = {"public": self._zone("ssh"), "docker": self._zone()}
@@ -191,6 +192,8 @@ class Firewalld:
         permanent = words[0] == "--permanent"
         option, *rule = words[permanent:]
         rules = self._direct_file() if permanent else self.direct
+        if option == "--get-all-passthroughs":
+            return "" if permanent else self.passthroughs
         if option == "--get-all-rules":
             return "".join(f"{shlex.join(rule)}\n" for rule in rules)
         if option == "--add-rule":

@@ -36,8 +36,8 @@ NO_REPLY = "Did not receive a reply"
 STATE_ATTEMPTS = 4
 """How often to ask for the state during a reload. firewalld answers only after the reload, so each attempt can time out."""
 RELOAD_IMPACT = (
-    "no new connections for about a second; encryption, and with Docker Engine before 29.0.0 also published ports and isolation, can fail "
-    "until `systemctl restart docker`"
+    "no new connections for about a second; if it flushes iptables, programs such as fail2ban lose their rules, and encryption, before "
+    "Engine 29 also published ports and isolation, can fail until `systemctl restart docker`"
 )
 START_IMPACT = (
     "the zones of firewalld decide which other ports of this host are open; published ports and encrypted networks fail until "
@@ -69,7 +69,7 @@ class Reading:
 
 
 class Firewalld:
-    """The backend. `read` runs four programs, and two more if firewalld must reload."""
+    """The backend. `read` runs four programs, and at least three more if firewalld must reload."""
 
     def __init__(self, host: Host) -> None:
         self._host = host
@@ -148,11 +148,16 @@ class Firewalld:
 
     def _unsaved_rules(self, runtime: str) -> tuple[str, ...]:
         """Return the direct rules of others that are not permanent. To add them again after a reload would flush the rules of Docker."""
-        of_others = [line for line in runtime.splitlines() if line.strip() and not firewalld_direct.read_runtime(line)]
-        if not of_others or read_setting(self._host, "FlushAllOnReload") in ("no", "false"):
+        if read_setting(self._host, "FlushAllOnReload") in ("no", "false"):
             return ()
-        permanent = self._host.output(Command(("firewall-cmd", "--permanent", "--direct", "--get-all-rules"))).splitlines()
-        return tuple(line for line in of_others if line not in permanent)
+        passthroughs = self._host.output(Command(("firewall-cmd", "--direct", "--get-all-passthroughs")))
+        unsaved: list[str] = []
+        for kind, text in (("rule", runtime), ("passthrough", passthroughs)):
+            of_others = [line for line in text.splitlines() if line.strip() and not firewalld_direct.read_runtime(line)]
+            if of_others:
+                permanent = self._host.output(Command(("firewall-cmd", "--permanent", "--direct", f"--get-all-{kind}s"))).splitlines()
+                unsaved += [f"--add-{kind} {line}" for line in of_others if line not in permanent]
+        return tuple(unsaved)
 
     def problems(self, desired: Desired, found: Observed) -> tuple[Problem, ...]:
         """Return why the desired rules cannot be applied."""
@@ -161,7 +166,7 @@ class Firewalld:
         if desired.present and found.reading.unsaved:
             rules = join_words([f"`{rule}`" for rule in found.reading.unsaved])
             reason = f"it must reload to read a new policy, and would drop these direct rules: {rules}"
-            fix = "save each one with `firewall-cmd --permanent --direct --add-rule RULE`, or remove it, and run again"
+            fix = "save each one with `firewall-cmd --permanent --direct RULE`, or remove it, and run again"
             return (Problem("firewalld", reason, fix),)
         return ()
 

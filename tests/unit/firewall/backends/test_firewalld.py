@@ -45,7 +45,7 @@ def test_only_the_first_run_reloads_firewalld(host: Any, firewalld: Any, options
         "block 2377/tcp, 4789/udp, 7946/tcp and 7946/udp for other hosts; apply these rules to incoming packets"
     )
     assert descriptions(first) == [f"permanent: {words}", f"reload firewalld: {words}"]
-    assert "with Docker Engine before" in first.steps[1].impact
+    assert "before Engine 29" in first.steps[1].impact
     assert firewalld.reloads == 1
     assert firewalld.sets == {"meshwork-swarm-4": ["10.9.0.11", "10.9.0.12"], "meshwork-swarm-6": ["fd00:9::11"]}
     assert descriptions(run(host, options)) == []
@@ -269,9 +269,16 @@ def test_the_rule_for_local_vxlan_is_a_direct_rule(host: Any, firewalld: Any, op
 def test_the_first_reload_drops_no_direct_rule_of_the_user(host: Any, firewalld: Any, options: dict[str, Any]) -> None:
     rule = "ipv4 mangle PREROUTING 0 -p tcp --dport 9100 -j DROP"
     firewalld.direct.append(rule.split())
-    with pytest.raises(SwarmError, match=f"would drop these direct rules: `{rule}`"):
+    with pytest.raises(SwarmError, match=f"would drop these direct rules: `--add-rule {rule}`"):
         run(host, options)
     assert firewalld.reloads == 0
     firewalld.answer(("firewall-cmd", "--permanent", "--direct", "--add-rule", *rule.split()))
     run(host, options)
     assert (firewalld.reloads, firewalld.direct) == (1, [rule.split()])
+
+
+def test_the_first_reload_drops_no_passthrough_of_the_user(host: Any, firewalld: Any, options: dict[str, Any]) -> None:
+    firewalld.passthroughs = "ipv4 -A INPUT -s 192.0.2.10 -j DROP\n"
+    with pytest.raises(SwarmError, match="--add-passthrough ipv4 -A INPUT"):
+        run(host, options)
+    assert firewalld.reloads == 0
