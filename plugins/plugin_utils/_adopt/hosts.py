@@ -14,7 +14,7 @@ from ...module_utils._base.core.errors import SwarmError, sentence
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.nodes.model import DATA_LABELS
-from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes
+from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes, with_left_nodes_down
 from ...module_utils._cluster.nodes.windows import WINDOWS
 from ...module_utils._networks.definitions.model import SHORT_ID
 from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
@@ -73,6 +73,7 @@ def members(nodes: Sequence[Node], hosts: Sequence[Host], notes: list[str]) -> d
     notes += [f"{host.name} was not read: {sentence(host.error)}" for host in hosts if host.error]
     outside = [host.name for host in hosts if not host.error and host.membership.node_id not in known]
     notes += [f"{name} is not a node of this swarm. If it is an edge host, add it to the group edge." for name in outside]
+    nodes = with_left_nodes_down(nodes, {node_id: host.membership.node_addr for node_id, host in read.items()})
     stale = stale_nodes(nodes, read)
     by_name = named_nodes(nodes)
     names = {node["id"]: name for name, node in by_name.items()}

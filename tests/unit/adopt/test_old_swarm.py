@@ -48,6 +48,13 @@ def test_a_stale_node_gets_no_host(hostname, address):
     assert f"removal_node={old['ID']}" in adopted.notes[0]
 
 
+def test_the_old_node_of_a_host_that_has_just_joined_again_gets_no_host():
+    engine = RecordedEngine()
+    expected = loaded(adopt([host(engine)]))
+    engine.answers["/nodes"].append({**copy.deepcopy(node(engine, "node1")), "ID": "0" * 25})
+    assert loaded(adopt([host(engine)])) == expected
+
+
 def test_the_virtual_addresses_of_a_keepalived_are_read(tmp_path, monkeypatch):
     (tmp_path / "keepalived.conf").write_text(KEEPALIVED)
     monkeypatch.setattr(read_foreign, "FOLDER", str(tmp_path))

@@ -10,7 +10,7 @@ So no run removes or changes a node because it is stale.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from ..._base.core.table import Document
 
@@ -47,6 +47,13 @@ def _successor(node: Document, ready: Sequence[Document]) -> str:
     if node.get("state") == "down":
         matches += [same_address, same_hostname]
     return next((str(min(ids)) for ids in matches if len(ids) == 1), "")
+
+
+def with_left_nodes_down(nodes: Sequence[Document], advertised: Mapping[str, str]) -> list[Document]:
+    """A node stays ready for three heartbeats after its host left. `advertised` has the address that each host reports, by its ID."""
+    machines = {(node["hostname"], advertised[node["id"]]) for node in nodes if node["id"] in advertised}
+    left = {node["id"] for node in nodes if (node["hostname"], node["address"]) in machines} - advertised.keys()
+    return [{**node, "state": "down"} if node["id"] in left else node for node in nodes]
 
 
 def without_stale(nodes: Sequence[Document]) -> list[Document]:
