@@ -82,6 +82,7 @@ class Runner:
         monkeypatch.setattr(basic.AnsibleModule, "warn", keep_warning)
         # the ports of this machine are not those of a simulated host, and their search reads each of its processes
         monkeypatch.setattr(read_listeners, "programs", dict)
+        monkeypatch.setattr(read_listeners, "listening", dict)
         # a signal must stop pytest. A module would take it as its own, and its test would fail with the result of an interrupted run
         monkeypatch.setattr(read_controller, "SIGNALS", ())
         if not real_time:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import copy
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
@@ -14,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.plan import DOWNTIME
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read_listeners import with_containers
 from fakes.endpoints import EndpointEngine
 from fakes.engine import Delays, FakeEngine
 from fakes.published import Killed
@@ -335,6 +337,7 @@ def test_starts_that_spoil_the_count_of_a_network_fail_the_run(swarm, monkeypatc
     [
         ("29.7.2", VIP, {}, True),
         ("29.7.2", VIP | GLOBAL, {}, True),
+        ("29.7.2", VIP, {"programs": {}, "loopback": ["8080/tcp"]}, True),
         ("28.5.2", VIP, {}, False),
         ("29.7.2", {}, {}, False),
         ("29.7.2", VIP | {"replicas": 0}, {}, False),
@@ -347,4 +350,12 @@ def test_a_taken_port_is_refused_only_where_it_disconnects_other_tasks(swarm, ru
     listeners = [{"name": "node1", "node_id": swarm.engine.node["ID"], "programs": {"8080/tcp": "nginx"}, **host}]
     services = [{"name": "web", "image": "web:1", **HOST, **entry}]
     result = run_module("services", swarm.engine, {"services": services, "_listeners": listeners}, True)
-    assert result["failed"] == ("8080/tcp is in use by nginx on node1" in result.get("msg", "")) == is_refused
+    assert result["failed"] == ("8080/tcp is in use by" in result.get("msg", "")) == is_refused
+
+
+def test_only_a_standalone_container_counts_as_another_program():
+    task = {"Id": "a", "Labels": {"com.docker.swarm.task.id": "t"}, "Ports": [{"PublicPort": 80, "Type": "tcp"}]}
+    standalone = {"Id": "b", "Ports": [{"PublicPort": 81, "Type": "tcp"}, {"PrivatePort": 82, "Type": "tcp"}]}
+    ports = {"programs": {"80/tcp": "docker-proxy", "81/tcp": "docker-proxy"}}
+    found = with_containers(ports, SimpleNamespace(get=lambda _path: [task, standalone]))
+    assert found["programs"] == {"80/tcp": "docker-proxy", "81/tcp": "container b"}

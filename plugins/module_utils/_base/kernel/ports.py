@@ -9,10 +9,8 @@ from __future__ import annotations
 import ipaddress
 import itertools
 import os
-import re
 import socket
 import struct
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -22,9 +20,8 @@ CONNECT_SECONDS = 3.0
 SOCKETS = Path("/proc/thread-self/net")
 FIRST_FILES = 256
 """A server opens its ports first. It can have a million other files."""
-QUEUES = 4
 INODE = 9
-"""Columns of /proc/net/tcp."""
+"""A column of /proc/net/tcp."""
 LISTENING = {"tcp": "0A", "udp": "07"}
 """The state of a socket that waits for clients: TCP_LISTEN, and TCP_CLOSE for UDP (net/tcp_states.h)."""
 
@@ -34,7 +31,7 @@ def listening() -> dict[str, list[str]]:
     found: dict[tuple[int, str], list[str]] = {}
     for protocol, state in LISTENING.items():
         for name in (protocol, f"{protocol}6"):
-            for address, port, _columns in _sockets(name, state):
+            for address, port, _columns in sockets_in(name, state):
                 found.setdefault((port, protocol), []).append(address)
     return {f"{port}/{protocol}": sorted(set(addresses)) for (port, protocol), addresses in sorted(found.items())}
 
@@ -43,7 +40,7 @@ def programs() -> dict[str, str]:
     """Return the program on each port that other hosts can reach: {"22/tcp": "sshd"}. It is "" if unknown or in a container."""
     ports = {}
     for protocol, state in LISTENING.items():
-        for address, port, columns in (*_sockets(protocol, state), *_sockets(f"{protocol}6", state)):
+        for address, port, columns in (*sockets_in(protocol, state), *sockets_in(f"{protocol}6", state)):
             if not ipaddress.ip_address(address.removeprefix("::ffff:")).is_loopback:
                 ports[f"socket:[{columns[INODE]}]"] = f"{port}/{protocol}"
     found = dict.fromkeys(ports.values(), "")
@@ -63,22 +60,11 @@ def _first_files(process: Path) -> Iterator[str]:
                 yield os.readlink(file.path)
 
 
-def unaccepted() -> dict[str, int]:
-    """Return how many connections wait until a program accepts them, for each port that has any."""
-    waiting = {}
-    for name in ("tcp", "tcp6"):
-        for _address, port, columns in _sockets(name, LISTENING["tcp"]):
-            count = int(columns[QUEUES].partition(":")[2], 16)
-            if count:
-                waiting[f"{port}/tcp"] = count
-    return waiting
-
-
 def listens(program: str, port: int) -> bool:
     """Return whether this program listens on a TCP port."""
     own: set[str] = set()
     for name in ("tcp", "tcp6"):
-        own.update(f"socket:[{columns[INODE]}]" for _address, number, columns in _sockets(name, LISTENING["tcp"]) if number == port)
+        own.update(f"socket:[{columns[INODE]}]" for _address, number, columns in sockets_in(name, LISTENING["tcp"]) if number == port)
     return bool(own) and not own.isdisjoint(_open_files(program))
 
 
@@ -91,7 +77,7 @@ def _open_files(program: str) -> Iterator[str]:
                     yield str(file.readlink())
 
 
-def _sockets(name: str, state: str) -> Iterator[tuple[str, int, list[str]]]:
+def sockets_in(name: str, state: str) -> Iterator[tuple[str, int, list[str]]]:
     """Yield address, port and columns of each socket in a state. Listening TCP sockets come first, so the rest is not read."""
     try:
         with (SOCKETS / name).open(encoding="ascii") as lines:
@@ -102,40 +88,17 @@ def _sockets(name: str, state: str) -> Iterator[tuple[str, int, list[str]]]:
                     if name.startswith("tcp"):
                         return
                     continue
-                yield (*_endpoint(columns[1]), columns)
+                yield (*parse_endpoint(columns[1]), columns)
     except (OSError, StopIteration):
         # the kernel has no IPv6
         return
 
 
-def _endpoint(column: str) -> tuple[str, int]:
+def parse_endpoint(column: str) -> tuple[str, int]:
     address, _colon, port = column.partition(":")
     words = struct.unpack(f">{len(address) // 8}I", bytes.fromhex(address))
     packed = struct.pack(f"={len(words)}I", *words)
     return socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16)
-
-
-def used_source_ports(ports: range, at_least: int) -> list[str]:
-    """Return the servers to which this namespace has that many TCP connections from `ports`, also closed ones in TIME_WAIT."""
-    # the lists of sockets are slow to read, and these sums are not
-    sums = re.findall(r"^TCP6?: inuse (\d+)(?: .*\btw (\d+))?", _read("sockstat") + _read("sockstat6"), re.M)
-    if sum(int(opened) + int(closed or 0) for opened, closed in sums) < at_least:
-        return []
-    counts: Counter[str] = Counter()
-    for name in ("tcp", "tcp6"):
-        for line in _read(name).splitlines()[1:]:
-            _number, local, remote, _rest = line.split(maxsplit=3)
-            if int(local.partition(":")[2], 16) in ports:
-                counts[remote] += 1
-    servers = [_endpoint(remote) for remote, count in counts.items() if count >= at_least]
-    return [f"{address.removeprefix('::ffff:')}:{port}" for address, port in servers if port]
-
-
-def _read(name: str) -> str:
-    """Return a file about sockets. Those of IPv6 can be missing."""
-    with suppress(OSError):
-        return (SOCKETS / name).read_text()
-    return ""
 
 
 def tcp_port_free(port: int) -> bool:

@@ -22,7 +22,7 @@ from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.kernel import host_network
 from ..._base.kernel.namespaces import Namespace
-from ..._base.kernel.ports import unaccepted
+from ..._base.kernel.socket_load import unaccepted
 from ..._cluster.membership.model import instant
 from ..._services.http_checks.model import Check, parse_check
 from ..._services.http_checks.send_http import send_check

@@ -18,7 +18,8 @@ from contextlib import ExitStack, suppress
 
 from ..._base.kernel import netlink
 from ..._base.kernel.namespaces import Namespace
-from ..._base.kernel.ports import SOCKETS, used_source_ports
+from ..._base.kernel.ports import SOCKETS
+from ..._base.kernel.socket_load import used_source_ports
 from ..._hosts.settings.read import read_parameter
 from ..._networks.connectivity import dns
 from ..._networks.connectivity.read_capture import SO_RCVBUFFORCE, attach_filter

@@ -18,7 +18,8 @@ from ..._base.system.port_limits import read_limits
 from ..._cluster.membership.read_interfaces import interfaces
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ..._networks.definitions.read_overlays import overlays, with_services
-from ..._services.spec.read_listeners import read_listeners, read_published
+from ..._services.spec.listeners import OpenPorts
+from ..._services.spec.read_listeners import read_listeners, read_published, with_containers
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 from .read_data import read_bound_services, read_machine, read_volume_names
 
@@ -42,7 +43,7 @@ def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
     if PORTS in gather and params["docker_host"].startswith("unix:"):
         host["_listeners"] = read_listeners()
     try:
-        return {**host, **read_engine(params)}
+        return {**host, **read_engine(params, host.get("_listeners"))}
     except (EngineUnreachable, MissingLibrary) as error:
         if not params["offline"]:
             raise
@@ -63,7 +64,7 @@ def read_for_task(module: Any) -> Mapping[str, Any]:
     return {**info, **{part: empty for part, empty in planned.items() if part in module.params["gather"]}}
 
 
-def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
+def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -> Mapping[str, Any]:
     """Return the results from the Engine and the kernel."""
     gather, engine = params["gather"], reading_engine(params)
     host = {ADDRESSES: host_addresses(engine)} if ADDRESSES in gather else {}
@@ -81,6 +82,8 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
     if PORTS in gather:
         cluster["_limits"] = read_limits(Host())
         cluster["_volumes"] = read_volume_names(engine)
+    if listeners:
+        cluster["_listeners"] = with_containers(listeners, engine)
     if RELEASES in gather and cluster["membership"]["live_manager"]:
         from .read_releases import read_releases
 

@@ -25,7 +25,7 @@ from .engines import MISCOUNTS_TASKS, nodes_with
 
 OTHER_PORT = "Publish another port"
 OF_DOCKER = ("", "dockerd", "docker-proxy")
-"""The programs on the ports of containers, which the same run can remove."""
+"""The programs on the ports of tasks, which the same run can replace."""
 STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
@@ -89,13 +89,17 @@ def _endangered(service: Item, port: Port, hosts: Sequence[Listeners], candidate
     if port.mode != "host" or service.values["replicas"] == 0 or not (networks or is_in_mesh):
         return []
     nodes = {node.id for node in nodes_with(MISCOUNTS_TASKS, candidates.active(service.values))}
-    taken = [host for host in hosts if host.programs.get(_name(port), "") not in OF_DOCKER]
+    taken = [host for host in hosts if _user(host, port) not in OF_DOCKER]
     return [host for host in taken if host.node_id in nodes and not host.outdated]
+
+
+def _user(host: Listeners, port: Port) -> str:
+    return "a program at a loopback address" if _name(port) in host.loopback else host.programs.get(_name(port), "")
 
 
 def _cuts_off(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[Problem]:
     if hosts:
-        users = list_names([f"{host.programs[_name(port)]} on {host.name}" for host in hosts])
+        users = list_names([f"{_user(host, port)} on {host.name}" for host in hosts])
         reason = f"{_name(port)} is in use by {users}. When a task fails at this port, Engine 29 disconnects other tasks from its network"
         yield Problem(where, reason, f"{OTHER_PORT}, stop the program, or exclude the node with a placement constraint")
 

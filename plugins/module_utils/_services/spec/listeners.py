@@ -14,10 +14,11 @@ from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT
 
 
 class OpenPorts(TypedDict):
-    """The key `_listeners` in the report of a host: the program on each port, and the ports of SSH."""
+    """The key `_listeners` in the report of a host: the program on each port, the ports of SSH, and those in use on loopback only."""
 
     programs: Mapping[str, str]
     ssh: Sequence[str]
+    loopback: Sequence[str]
 
 
 @dataclass(frozen=True)
@@ -30,6 +31,7 @@ class Listeners:
     data_path_port: int = DATA_PATH_PORT
     programs: Mapping[str, str] = field(default_factory=dict)
     ssh: Sequence[str] = ()
+    loopback: Sequence[str] = ()
     unread: bool = False
     outdated: bool = False
     """Whether tasks of the user can have stopped a program since the host was read."""

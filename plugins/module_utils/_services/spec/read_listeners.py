@@ -10,20 +10,34 @@ from collections.abc import Sequence
 
 from ..._base.core.table import Json, dig
 from ..._base.engine.client import Engine
-from ..._base.kernel.ports import programs
+from ..._base.kernel.ports import listening, programs
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
+from ..._networks.definitions.model import SHORT_ID, TASK_LABEL
 from .listeners import Listeners, OpenPorts
 
 SSH_SERVERS = ("sshd", "dropbear")
 
 
 def read_listeners() -> OpenPorts:
-    """Return the `programs` and the `ssh` ports of this host."""
+    """Return the ports in use on this host."""
     found = programs()
     # with socket activation, the port of this connection belongs to systemd
     connected = (Host().ssh_connection() or "").rpartition(" ")[2]
-    return {"programs": found, "ssh": [port for port, name in found.items() if name in SSH_SERVERS or port == f"{connected}/tcp"]}
+    ssh = [port for port, name in found.items() if name in SSH_SERVERS or port == f"{connected}/tcp"]
+    return {"programs": found, "ssh": ssh, "loopback": [port for port in listening() if port not in found]}
+
+
+def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
+    """Name the standalone containers behind Docker's proxies. Unlike a task, they keep their ports during a deploy."""
+    if "docker-proxy" not in ports["programs"].values():
+        return ports
+    named = dict(ports["programs"])
+    for container in engine.get("/containers/json") or ():
+        if TASK_LABEL not in (container.get("Labels") or {}):
+            own = {f"{port.get('PublicPort')}/{port['Type']}" for port in container.get("Ports") or ()}
+            named.update(dict.fromkeys(own & named.keys(), f"container {container['Id'][:SHORT_ID]}"))
+    return {**ports, "programs": named}
 
 
 def read_published(engine: Engine) -> Json:
@@ -46,4 +60,5 @@ def known_listeners(engine: Engine, given: Sequence[Json]) -> list[Listeners]:
         return [Listeners(**host) for host in given]
     info = engine.get("/info")
     port = dig(info, ("Swarm", "Cluster", "DataPathPort")) or DATA_PATH_PORT
-    return [Listeners(info.get("Name") or "this manager", dig(info, ("Swarm", "NodeID")) or "", True, port, **read_listeners())]
+    ports = with_containers(read_listeners(), engine)
+    return [Listeners(info.get("Name") or "this manager", dig(info, ("Swarm", "NodeID")) or "", True, port, **ports)]

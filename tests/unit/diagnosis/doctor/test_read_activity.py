@@ -15,7 +15,7 @@ from unittest.mock import MagicMock
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.ports import used_source_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.socket_load import used_source_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_network_state, read_task_mounts
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.journal import failed_lookups
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_attempts import failed_names

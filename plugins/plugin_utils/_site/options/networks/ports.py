@@ -84,7 +84,8 @@ def wants_taken_port(run: Run) -> bool:
         return False
     new = new_ports(run.site[run.live_manager], run.info_of(run.live_manager))
     names = {f"{port.published}/{port.protocol}" for port in new if port.mode == "host"}
-    return any(names.intersection(listening_ports(run.info_of(host))) for host in run.active)
+    hosts = [_listeners(run, name) for name in run.active]
+    return any(names.intersection([*host.programs, *host.loopback]) for host in hosts)
 
 
 def listeners_option(run: Run) -> Json:
