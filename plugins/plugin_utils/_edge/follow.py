@@ -137,6 +137,20 @@ class Edge:
             servers += _additional(servers, future)
         return list(backend_lines({**shown, "servers": [server._asdict() for server in servers if is_safe(server)]}))
 
+    def covered_listeners(self, later: Swarm) -> Iterator[str]:
+        """Yield a problem for each TCP route whose port the routing mesh would take from HAProxy, if this host is a node."""
+        own = {listener["port"] for listener in self.configured.listeners}
+        for backend in valid_backends(later, self.addresses):
+            route = backend.route
+            if route.listen not in own or "ingress" in self.swarm.publishers(route.listen).values():
+                continue
+            for name, mode in later.publishers(route.listen).items():
+                if mode == "ingress" and name != route.service:
+                    yield (
+                        f"service {name}: HAProxy listens on port {route.listen} of a node for service {route.service}, and the routing "
+                        f"mesh would send its clients to {name}. Publish another port, or remove the labels of that route."
+                    )
+
     def missing_routes(self) -> list[Route]:
         """Return the routes in the labels that the host lacks, or sends to the backend of another route."""
         missing = []

@@ -105,7 +105,11 @@ class EdgeHosts:
 
     def problems(self) -> list[str]:
         """Return the coming changes that no host can follow."""
-        return lost_routes(self.swarm, self._later) if self.edges else []
+        problems = lost_routes(self.swarm, self._later) if self.edges else []
+        for host, edge in self.edges.items():
+            if host in self._run.site.groups.hosts:
+                problems += edge.covered_listeners(self._later)
+        return list(dict.fromkeys(problems))
 
     def updates(self) -> dict[str, Json]:
         """Return the option `update` of the module `_edge_reload`, for each host that needs it."""

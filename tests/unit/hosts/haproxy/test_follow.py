@@ -119,6 +119,14 @@ def test_the_plan_knows_the_route_whose_port_another_service_takes():
     assert titles(Changes({"wiki": WIKI}, {"wiki": MOVED_WIKI, "admin": service("admin", 8081)}).displaced_routes) == "wiki.test"
 
 
+def test_the_routing_mesh_must_not_take_the_port_of_a_tcp_route():
+    database = {**service("db", 8102), "labels": {"io.meshwork.edge.mode": "tcp", "io.meshwork.edge.listen": "9000"}}
+    edge = edge_of(written(swarm(database)), swarm(database))
+    (problem,) = edge.covered_listeners(swarm(database, service("admin", 9000)))
+    assert problem.startswith("service admin: HAProxy listens on port 9000 of a node for service db")
+    assert not list(edge.covered_listeners(swarm(service("db", 8102), service("admin", 9000))))
+
+
 def test_a_deploy_that_docker_will_refuse_takes_no_server():
     assert followed(written(swarm()), swarm(), service("admin", 8081)) == written(swarm())
 
