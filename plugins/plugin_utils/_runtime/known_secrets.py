@@ -62,6 +62,8 @@ def learn(secrets: Iterable[str]) -> None:
         KNOWN.update((quote(data), quote(data, safe=""), quote_plus(data), base64.b64encode(data).decode()))
         KNOWN.update(_inside_of_base64(data))
         KNOWN.update((secret.replace("$$", "$"), secret.replace("$", "$$")))
+        if len(secret) >= SHORT and not secret.isalpha():
+            KNOWN.update((secret.lower(), secret.upper()))
         # Ansible splits a text at its commas if the option is a list, and the search joins a list with spaces
         KNOWN.add(secret.replace(",", " "))
         # a command as one text loses its quotes and backslashes

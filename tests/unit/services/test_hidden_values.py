@@ -177,6 +177,11 @@ def test_a_password_is_found_in_the_base64_of_a_longer_text(deploy, text):
     assert encoded not in json.dumps(result)
 
 
+def test_a_secret_stays_hidden_in_lowercase():
+    learn(["Tide-One1"])
+    assert "tide" not in json.dumps(censored({"steps": [], "diff": [{"before": {}, "after": {"web": {"args": ["tide-one1"]}}}]}))
+
+
 def test_a_secret_with_a_comma_stays_hidden_in_the_parts_of_a_list():
     learn(["tide-one1,tide-two2"])
     diff = {"before": {}, "after": {"web": {"args": ["x", "tide-one1", "tide-two2"]}}}
