@@ -19,7 +19,7 @@
       ansible.builtin.include_role:
         name: meshwork.swarm.live_manager
       vars:
-        live_manager_gather: [services]
+        live_manager_gather: [services, _ports]
         live_manager_needs: [swarm, manager]
 
     - name: Make the changes

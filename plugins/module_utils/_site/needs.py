@@ -32,6 +32,8 @@ class Needs:
         listed = {service["name"]: service for service in report.get("services", ())}
         if any(_needs_other_mounts(service, listed.get(service["name"], {})) for service in self.services):
             reasons.append("a service has new mounts")
+        if any(_has_no_node(listed.get(service["name"], {})) for service in self.services):
+            reasons.append("only the hosts know where a stopped service has its data")
         published = report.get("_published", self.ports)
         if any(published.get(port) != mode for port, mode in self.ports.items()):
             reasons.append("a published port is new")
@@ -47,6 +49,10 @@ def _needs_other_mounts(requested: Document, found: Document) -> bool:
     if not _sources(requested) or "placement" not in requested or requested.get("pinned"):
         return False
     return bool(_constraints(found) - _constraints(requested))
+
+
+def _has_no_node(found: Document) -> bool:
+    return bool(_sources(found)) and found.get("replicas") == 0 and not found.get("pinned")
 
 
 def _sources(service: Document) -> set[str]:

@@ -106,6 +106,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "exec": exec_command.choose_task,
     "rotate": commands.rotate,
     "scale": commands.scale,
+    "scaled_volumes": services.scaled_volumes,
     "verify_plan": verify.plan,
     "verify_report": verify.combine,
 }

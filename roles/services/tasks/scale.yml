@@ -17,10 +17,17 @@
         tasks_from: note
       when: __services_differ
 
+    - name: Find the nodes with the volumes of stopped services
+      meshwork.swarm._decide:
+        what: scaled_volumes
+      register: __services_volumes
+      run_once: true
+
     - name: Scale the services and wait for their tasks
       meshwork.swarm.services:
         services: "{{ scale_plan.services }}"
         _backups: "{{ scale_plan._backups | default(omit) }}"
+        _volume_nodes: "{{ __services_volumes._volume_nodes | default(omit) }}"
         _timeout_name: services_wait_timeout
         wait_timeout: "{{ scale_plan.wait_timeout }}"
       run_once: true

@@ -12,6 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_manager import needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, KIND, SELECTION, limited, select
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.services import scaled_volumes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import waits_last
@@ -114,6 +115,13 @@ def test_other_hosts_are_read_only_if_they_can_change_the_plan(service, variable
     assert (found["reason"], found["read"]) == (reason, ["w1"] if reason else [])
 
 
+@pytest.mark.parametrize(("pinned", "others"), [(False, ["w1"]), (True, [])])
+def test_all_hosts_are_read_for_the_volume_of_a_stopped_service_without_a_pin(pinned, others):
+    stopped = [{**service, "replicas": 0, "pinned": pinned} for service in INFO["services"]]
+    read = {"results": [{**INFO, "services": stopped, "nodes": [{}, {}], "stacks_host": "m1"}]}
+    assert needed_hosts(selected("service", service="db", swarm_services=[DB], __stacks_managers=read))["read"] == others
+
+
 def test_a_broken_service_of_a_stack_stops_only_the_changes_that_depend_on_it(tmp_path):
     services = "{db: {image: a}, flaky: {image: a}, api: {image: a, depends_on: {db: {condition: service_healthy}}}}"
     (tmp_path / "compose.yml").write_text(f"services: {services}")
@@ -149,3 +157,9 @@ def test_a_deploy_that_prunes_images_claims_everything(shop):
 def test_a_wrong_queue_timeout_is_refused(shop, seconds):
     with pytest.raises(SwarmError, match="deploy_queue_timeout"):
         selected("stack", stack="shop", swarm_stacks=[shop], deploy_queue_timeout=seconds)
+
+
+def test_scale_knows_the_node_with_the_volume_of_a_service():
+    manager = {**report(1, "manager", live_manager=True), "services": [{"name": "db", "mounts": [{"source": "data"}]}]}
+    hosts = {"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": {**report(2, "worker"), "_volumes": ["data"]}}}
+    assert scaled_volumes(run_of(hosts, common={"live_manager_host": "m1"})) == {"_volume_nodes": {"data": ["n2"]}}

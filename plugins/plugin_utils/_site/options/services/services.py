@@ -111,6 +111,11 @@ def _volume_nodes(run: Run, entries: Sequence[Json]) -> Json:
     return {"_volume_nodes": nodes} if nodes and len(run.reports) > 1 else {}
 
 
+def scaled_volumes(run: Run) -> Json:
+    """Return the same for the playbook scale, whose entries have no mounts."""
+    return _volume_nodes(run, run.info_of(run.live_manager).get("services", ()))
+
+
 def contents(kind: str) -> Options:
     """Return the options that create secrets or configs before the services change. These switch to them with their other changes."""
 
