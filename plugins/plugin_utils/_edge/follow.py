@@ -135,6 +135,9 @@ class Edge:
         servers = [Server(**server) for server in shown["servers"]]
         if future:
             servers += _additional(servers, future)
+        if future and future.route.check != backend.route.check:
+            # each release can lack the path of the other one
+            shown["check"] = ""
         return list(backend_lines({**shown, "servers": [server._asdict() for server in servers if is_safe(server)]}))
 
     def covered_listeners(self, later: Swarm) -> Iterator[str]:

@@ -127,6 +127,14 @@ def test_the_routing_mesh_must_not_take_the_port_of_a_tcp_route():
     assert not list(edge.covered_listeners(swarm(service("db", 8102), service("admin", 9000))))
 
 
+def test_no_path_is_checked_while_a_deploy_changes_it():
+    old, new = (service("wiki", 8081, host="wiki.test", check=path) for path in ("/healthz", "/ready"))
+    during = followed(written(swarm(old)), swarm(old), new)
+    assert "httpchk" not in during
+    assert followed(during, swarm(new)) == written(swarm(new))
+    assert followed(during, swarm(old)) == written(swarm(old))
+
+
 def test_a_deploy_that_docker_will_refuse_takes_no_server():
     assert followed(written(swarm()), swarm(), service("admin", 8081)) == written(swarm())
 
