@@ -5,8 +5,8 @@
 """The automatic rollback of a change of the firewall, unless a new SSH connection confirms the change in time.
 
 Before the change, systemd starts a script with the commands of the rollback. The script waits until the module has ended, for any reason,
-and then for the confirmation. So a slow change does not use up the time. The files are in /run: a host that reboots meanwhile loads its
-permanent rules.
+and then for the confirmation. So a slow change does not use up the time. A shutdown ends the wait, since the host would boot with the new
+rules. The files are in /run, so a hard reset keeps these.
 
 Only one side can win: the script renames itself before it starts the rollback (rename(2)), and a confirmation removes it.
 """
@@ -45,7 +45,7 @@ def with_rollback(plan: Plan[Observed], rollback: Sequence[Action], seconds: int
     if not changes or not seconds:
         return plan
     description = f"schedule a rollback to the current rules {seconds} s after this run, unless a new SSH connection confirms the new ones"
-    start = Command(("systemd-run", "--quiet", "--collect", f"--unit={UNIT}", "/bin/sh", SCRIPT))
+    start = Command(("systemd-run", "--quiet", "--collect", "--property=KillMode=mixed", f"--unit={UNIT}", "/bin/sh", SCRIPT))
     write = WriteFile(SCRIPT, script(rollback, seconds, process))
     first = Step("rollback", UNIT, description, Commands((RemoveFile(STARTED), write, start)))
     index = plan.steps.index(changes[0])
@@ -65,7 +65,11 @@ def rollback_actions(plan: Plan[Observed], backend: Backend) -> list[Action]:
 
 def script(actions: Sequence[Action], seconds: int, process: int) -> str:
     """Return the actions as a script for sh. It continues after an error, to restore as much as possible."""
-    wait = (f"timeout {MAX_RUN_SECONDS} tail --pid={process} -f /dev/null", f"sleep {seconds}", f"mv {SCRIPT} {STARTED} || exit 0")
+    wait = (
+        """trap '[ "$(systemctl is-system-running)" = stopping ] || exit 0' TERM""",
+        f"{{ timeout {MAX_RUN_SECONDS} tail --pid={process} -f /dev/null; sleep {seconds}; }} & wait",
+        f"mv {SCRIPT} {STARTED} || exit 0",
+    )
     pause_guard = f"[ -w {LOCK} ] && exec 9>{LOCK} && flock --shared --wait 30 9"
     lines = (*wait, pause_guard, *map(_shell, actions))
     return "".join(f"{line}\n" for line in lines)
@@ -96,7 +100,7 @@ def rollback_problems(host: Host, seconds: int) -> tuple[Problem, ...]:
     if not (pending or host.exists(STARTED)) or host.run(Command(("systemctl", "is-active", UNIT))).status != 0:
         return ()
     if pending:
-        fix = "confirm it with state=confirmed, or wait until the host has restored its previous rules"
+        fix = f"wait until the host has restored its previous rules. To keep the new ones, run `{CONFIRM_COMMAND}` there as root"
         return (Problem("firewall", "an earlier change of the rules is not confirmed yet", fix),)
     reason = "this host is restoring its previous rules, because no new SSH connection confirmed the last change"
     return (Problem("firewall", reason, f"wait until it has finished (`systemctl status {UNIT}`)"),)

@@ -81,7 +81,8 @@ def test_the_rollback_is_scheduled_first_and_cancelled_by_the_confirmation(host:
     )
     scheduled = [command for command in host.commands if command.startswith("systemd-run")]
     assert scheduled == [
-        "systemd-run --quiet --collect --unit=meshwork-swarm-firewall-rollback.service /bin/sh /run/meshwork-swarm/firewall-rollback.sh"
+        "systemd-run --quiet --collect --property=KillMode=mixed "
+        "--unit=meshwork-swarm-firewall-rollback.service /bin/sh /run/meshwork-swarm/firewall-rollback.sh"
     ]
     assert host.commands.index(scheduled[0]) < min(place for place, each in enumerate(host.commands) if "restore" in each)
     assert "-X MESHWORK-SWARM" in host.files[apply_rollback.SCRIPT]
@@ -90,7 +91,7 @@ def test_the_rollback_is_scheduled_first_and_cancelled_by_the_confirmation(host:
         run(FirewallWork(options, host))
     without: list[dict[str, Any]] = [{"state": "absent"}, {"confirm_within": 0, "block_others": False}]
     for changed in without:
-        with pytest.raises(SwarmError, match=r"is not confirmed yet\. Confirm it with state=confirmed"):
+        with pytest.raises(SwarmError, match=r"is not confirmed yet\. Wait until .* run `rm "):
             run(FirewallWork({**options, **changed}, host))
     assert run(apply_rollback.Confirmation(host)) == ["confirm the new rules and cancel the rollback"]
     assert host.commands[-1] == "systemctl stop meshwork-swarm-firewall-rollback.service"
@@ -206,3 +207,18 @@ def test_the_script_waits_for_the_end_of_the_module_and_the_confirmation(tmp_pat
         change.kill()
     assert back.wait(20) == 0
     assert (tmp_path / "back").exists() is (tmp_path / "firewall-rollback-started.sh").exists() is not confirmed
+
+
+@pytest.mark.parametrize(("system", "rolls_back"), [("stopping", True), ("running", False)])
+def test_a_shutdown_rolls_back_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, system: str, rolls_back: bool) -> None:
+    (tmp_path / "systemctl").write_text(f"#!/bin/sh\necho {system}\n")
+    # in place of the wait for the module, this stops the script as systemd does
+    (tmp_path / "timeout").write_text('#!/bin/sh\nkill "$SCRIPT"; tail --pid="$SCRIPT" -f /dev/null\n')
+    for program in tmp_path.iterdir():
+        program.chmod(0o755)
+    script = tmp_path / "firewall-rollback.sh"
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    text = apply_rollback.script([WriteFile(str(tmp_path / "restored"), "")], 0, NO_PROCESS)
+    script.write_text("export SCRIPT=$$\n" + text.replace(apply_rollback.FOLDER, str(tmp_path)))
+    subprocess.run(["/bin/sh", str(script)], check=True, timeout=300)
+    assert (tmp_path / "restored").exists() == rolls_back

@@ -132,9 +132,7 @@ class NamespaceHost(Host):
         """Run the rollback script without its waits, with files below the folder and a simulated systemctl."""
         shell, script = self._starts
         disabling = f'systemctl() {{ case $1 in disable) rm -f {self.place(UNITS)}/*.wants/"$3";; esac; }}\n'
-        text = "".join(
-            line for line in self.place(script).read_text().splitlines(keepends=True) if not line.startswith(("timeout ", "sleep "))
-        )
+        text = "".join(line for line in self.place(script).read_text().splitlines(keepends=True) if not line.startswith("{ timeout "))
         for folder in ("/etc/meshwork-swarm", "/etc/firewalld", UNITS, "/run/meshwork-swarm"):
             text = text.replace(folder, str(self.place(folder)))
         super().run(Command(("ip", "netns", "exec", self._namespace, shell, "-c", disabling + text)))
