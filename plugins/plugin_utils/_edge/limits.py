@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The new limits of published ports that would block an edge host."""
+"""The changes to the limits of published ports that would block an edge host."""
 
 from __future__ import annotations
 
@@ -11,13 +11,14 @@ from contextlib import suppress
 from ipaddress import ip_address, ip_network
 
 from ...module_utils._base.core.errors import SwarmError
-from ...module_utils._base.core.table import Unfit
+from ...module_utils._base.core.table import Unfit, dig
 from ...module_utils._firewall.limits import is_enforced, limit_of
 from ...module_utils._firewall.rules.model import Published, is_address, parse_published
 from .._site.model.partial_entries import partial_entries
 from .._site.model.run import Run
 from .._site.model.variables import Variables
 from .._site.options.networks.limits import requested_limits
+from .._site.options.networks.ports import HOST_PLAN_RESULT
 from .deploys import edge_hosts
 from .plan import Backend, valid_backends
 from .swarm import Swarm
@@ -35,7 +36,8 @@ def blocked_edges(run: Run) -> tuple[list[str], list[str]]:
         return problems, warnings
     own = run.site[manager]
     current = parse_published(run.info_of(manager).get("_limits") or ())
-    limits = [limit for limit in requested_limits(own) if not is_enforced(limit, current)]
+    leaving = _leaving_peers(run, manager)
+    limits = [limit for limit in requested_limits(own) if leaving or not is_enforced(limit, current)]
     # a node always reaches its own ports
     outside = [host for host in edge_hosts(run) if host not in run.site.groups.hosts]
     peers = own.firewall_peers or ()
@@ -45,6 +47,8 @@ def blocked_edges(run: Run) -> tuple[list[str], list[str]]:
             address = run.site[host].text("ansible_host") or host
             if limit is None or _is_in(address, _sources(limit, peers)):
                 continue
+            if is_enforced(limit, current) and not (limit.peers and address in leaving):
+                continue
             is_certain = not _sources(limit, peers) or _is_in(address, _local_subnets(run, manager))
             messages = problems if is_certain else warnings
             messages.append(
@@ -52,6 +56,16 @@ def blocked_edges(run: Run) -> tuple[list[str], list[str]]:
                 "needs. Add the address from which this host reaches the nodes."
             )
     return problems, warnings
+
+
+def _leaving_peers(run: Run, manager: str) -> set[str]:
+    """Return the peers that the plan of `site` removes. A former node can still be an edge host."""
+    plan = run.site[manager].result(HOST_PLAN_RESULT).get("plans", {}).get("firewall", {})
+
+    def peers(side: str) -> set[str]:
+        return {peer for diff in plan.get("diff", ()) for peer in dig(diff, (side, "in force", "peers")) or ()}
+
+    return peers("before") - peers("after") if peers("after") else set()
 
 
 def _backends(own: Variables) -> list[Backend]:

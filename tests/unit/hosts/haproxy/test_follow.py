@@ -11,8 +11,10 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.haproxy.model import parse, servers_in, with_backends
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import Changes, module_warnings, titles
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.follow import Edge, leads_to, other_addresses
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import lost_routes
 from fakes.edge import API, NODES, OF_1_7, WIKI, node, role_plan, service, swarm, written
+from fakes.site import report, run_of, site
 
 MOVED_WIKI = service("wiki", 8083, host="wiki.test")
 
@@ -174,3 +176,22 @@ def test_the_role_removes_no_route_of_another_swarm():
     assert "would lose its routes: wiki.test." in role_plan(swarm(API), configured=of_other)["problems"][0]
     assert role_plan(swarm(), configured=of_other)["problems"] == []
     assert role_plan(swarm(API), configured=own)["problems"] == []
+
+
+@pytest.mark.parametrize(("leaving", "is_refused"), [("10.0.0.7", True), ("10.0.0.8", False)])
+def test_an_edge_host_must_not_lose_its_routes_with_its_place_among_the_peers(leaving, is_refused):
+    limit = {"port": "8081", "protocol": "tcp", "sources": ["peers"]}
+    diff = {"before": {"in force": {"peers": ["10.0.0.1", leaving]}}, "after": {"in force": {"peers": ["10.0.0.1"]}}}
+    manager = {
+        "live_manager_info": {**report(1, "manager", live_manager=True), "_limits": [limit]},
+        "site_host_plan": {"plans": {"firewall": {"diff": [diff]}}},
+    }
+    common = {
+        "groups": {"all": ["m1", "e1"], "swarm": ["m1"], "swarm_managers": ["m1"], "edge": ["e1"]},
+        "live_manager_host": "m1",
+        "swarm_published": [limit],
+        "swarm_services": [{key: WIKI[key] for key in ("name", "image", "publish", "labels")}],
+    }
+    hosts = {"m1": {**common, **manager}, "e1": {"ansible_host": "10.0.0.7"}}
+    problems, warnings = blocked_edges(replace(run_of({"m1": hosts["m1"]}), site=site(hosts, common["groups"])))
+    assert ("lack the edge host e1" in str(problems), warnings) == (is_refused, [])
