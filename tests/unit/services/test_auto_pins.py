@@ -95,6 +95,11 @@ def test_a_new_database_starts_on_the_only_node_with_its_volume(swarm, options):
     assert (swarm.homes(), pin(swarm)) == ({"db": "node3"}, "node3")
 
 
+def test_the_plan_names_the_nodes_with_a_copy_of_a_new_database(swarm):
+    result = swarm.deploy(FREE_DB, _volume_nodes={"db": [swarm.node("node1"), swarm.node("node3")]})
+    assert "node1, node3 each have their own volume db" in result
+
+
 def test_a_volume_on_several_nodes_or_of_another_server_gives_no_pin(swarm):
     swarm.deploy(FREE_DB | {"name": "primary"}, _volume_nodes={"db": [swarm.node("node1"), swarm.node("node3")]})
     swarm.deploy(FREE_DB | {"placement": {"constraints": ["node.hostname != node1"]}}, _volume_nodes={"db": [swarm.node("node3")]})

@@ -18,6 +18,7 @@ from typing import Any
 
 from .plan import Problem
 
+NAME_OPTION = "com.docker.network.bridge.name"
 DOCKER0, GWBRIDGE = "docker0", "docker_gwbridge"
 OPTION = "_bridges"
 """The private option with the fields of LocalAddresses that only the controller knows."""

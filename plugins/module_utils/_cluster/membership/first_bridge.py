@@ -9,12 +9,11 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TypeVar
 
-from ..._base.core.bridge_subnets import GWBRIDGE, LocalAddresses, choose_subnet, needs_choice, no_subnet_problem
+from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION, LocalAddresses, choose_subnet, needs_choice, no_subnet_problem
 from ..._base.core.plan import Call, Plan, Step
 
 State = TypeVar("State")
 
-NAME_OPTION = "com.docker.network.bridge.name"
 DOCKER_OPTIONS = {
     NAME_OPTION: GWBRIDGE,
     "com.docker.network.bridge.enable_icc": "false",

@@ -17,13 +17,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import GWBRIDGE, LocalAddresses
+from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION, LocalAddresses
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, Table, differences, parse
 from ..._cluster.membership.addresses import overlap
-from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, NAME_OPTION, SUBNET_OPTION
+from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, SUBNET_OPTION
 from ..._cluster.membership.model import Membership
 from ..._cluster.membership.problems import own_problem
 from ..._cluster.membership.quorum import arithmetic, majority

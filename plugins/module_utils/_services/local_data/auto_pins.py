@@ -163,6 +163,8 @@ class AutoPins(Pins):
         """Return the constraint that keeps a database on its node, "" if it needs none. Without `homes`, its tasks show the node."""
         databases = [data for data in _kept_data(change) if data in change.new.databases]
         homes = homes or data_nodes(change.tasks, self.nodes)
+        if databases and not homes:
+            self._warn_of_copies(change, databases[0])
         if not databases or len(homes) != 1 or len(change.suitable) < 2:
             return ""
         (home,) = homes
@@ -175,6 +177,14 @@ class AutoPins(Pins):
             f"If it may start on other nodes, name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}."
         )
         return self.constraint(home)
+
+    def _warn_of_copies(self, change: Change, database: LocalData) -> None:
+        copies = [hostname(node) for node in change.suitable if node.id in self.volume_nodes.get(database.source, ())]
+        if len(copies) > 1:
+            self.warnings.append(
+                f"service {change.name}: {', '.join(copies)} each have their own {database}, and Docker starts the database on any node. "
+                "To choose the copy, set `pinned` and the constraint `node.hostname == HOSTNAME`."
+            )
 
     def _kept_pin(self, change: Change) -> str:
         """Return the pin if its data is still in use. Not each run can see that this data is a database."""
