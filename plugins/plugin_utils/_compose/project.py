@@ -25,6 +25,7 @@ from .names import references
 
 NAME = "COMPOSE_PROJECT_NAME"
 PROFILES = "COMPOSE_PROFILES"
+VARIABLE = re.compile(r"\$\{?([A-Za-z_]\w*)")
 RESTART = re.compile("(no|always|unless-stopped|on-failure)(:[0-9]{0,9})?|")
 DEFAULT = "default"
 """The network of services without networks."""
@@ -47,6 +48,8 @@ def build_project(
         raise place.error("the file has no services. Add them under `services`.")
     active = _active(merged["services"], {*(profiles or map(str.strip, files.variables.get(PROFILES, "").split(",")))}, place)
     inactive = {service: options for service, options in merged["services"].items() if service not in active}
+    if os.path.islink(dotenv) and not os.path.exists(dotenv):
+        _check_lost_defaults(files, paths, files.place(dotenv), uses_profiles=bool(inactive and not profiles))
     errors = OptionErrors()
     services = {}
     for service, options in active.items():
@@ -66,6 +69,17 @@ def build_project(
     for fix, source in {fix: source for source, fix in fixes.items()}.items():
         place.warn(f"a service mounts {source}. {fix}")
     return Project(files.variables[NAME], services, **sections, warnings=tuple(tally.warnings), source_fixes=fixes)
+
+
+def _check_lost_defaults(files: Files, paths: Sequence[str], dotenv: Place, uses_profiles: bool) -> None:
+    """Raise InvalidFile if the missing target of a link can have a variable that the stack uses."""
+    names = {PROFILES} if uses_profiles else set()
+    for path in paths:
+        names.update(VARIABLE.findall(files.texts.text(path, dotenv).replace("$$", "")))
+    unset = sorted(names.difference(files.variables))
+    if unset:
+        raise dotenv.error(f"the target of this link is missing, and can set {', '.join(unset)}. Correct or remove the link.")
+    dotenv.warn("the target of this link is missing. Correct or remove the link.")
 
 
 def _active(services: Mapping[str, Json], profiles: set[str], place: Place) -> dict[str, Json]:

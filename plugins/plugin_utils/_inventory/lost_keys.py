@@ -42,6 +42,13 @@ def listed_entries(text: str, name: str) -> Iterator[dict[str, str]]:
             yield {key.value: value.value for key, value in pairs(entry) if value.id == "scalar"}
 
 
+def hides_entries(text: str, name: str) -> bool:
+    """Return whether a variable can have entries that `listed_entries` does not find: the text is no YAML, or they are in a mapping."""
+    root = yaml_root(text)
+    values = [node for mapping in _mappings(root) for node in _values(mapping, name)]
+    return root is None or any(pairs(entry) for node in values for _key, entry in pairs(node))
+
+
 def _values(mapping: Any, name: str) -> list[Any]:
     return [value for key, value in pairs(mapping) if key.value == name]
 

@@ -18,7 +18,7 @@ from ...module_utils._base.core.errors import SwarmError
 from .._compose.read_files import read_text
 from .._runtime.loaded_inventory import LoadedInventory
 from .file_kinds import NOT_IN_USE, SUFFIXES, YAML_SUFFIXES, meant_parser
-from .lost_keys import Lines, keys_below_vars, listed_entries, repeated_keys
+from .lost_keys import Lines, hides_entries, keys_below_vars, listed_entries, repeated_keys
 from .source import short_path, where
 
 GROUP_VARS, HOST_VARS = "group_vars", "host_vars"
@@ -141,7 +141,17 @@ def dangling_links(inventory: LoadedInventory) -> Iterator[str]:
 
 def entries_at(place: str, name: str) -> Iterator[dict[str, str]]:
     """Yield the entries of a list in the file of one of the `places`."""
-    return listed_entries(_text(Path(place.rpartition(":")[0] or place)), name)
+    return listed_entries(_text(_file_of(place)), name)
+
+
+def has_unknown_entries(place: str, name: str) -> bool:
+    """Return whether such a file can have further entries."""
+    file = _file_of(place)
+    return file.suffix in (".yml", ".yaml") and hides_entries(_text(file), name)
+
+
+def _file_of(place: str) -> Path:
+    return Path(place.rpartition(":")[0] or place)
 
 
 def _homes(inventory: LoadedInventory) -> list[Path]:

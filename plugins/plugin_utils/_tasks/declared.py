@@ -17,7 +17,7 @@ from .._site.model.call_variables import with_own_entries
 from .._site.model.partial_entries import partial_entries
 from .._site.model.run import Declared, Run
 from .._site.model.variables import Variables
-from .._site.model.without_effect import misplaced_entries, missing_files
+from .._site.model.without_effect import misplaced_entries, unknown_files
 from .._site.options.exclusive import KEYS, entry_name
 from .._site.options.networks.moved_ports import unread_limits
 from .._site.options.networks.networks import names, present
@@ -27,7 +27,7 @@ UNKNOWN_NAMES = (
     "the names in another call of the role {role} are not known yet: they depend on {place}. "
     "Define them before the play, or use `state: absent`."
 )
-DANGLING = "the target of the link {path} is missing, and can have more {role}. Correct or remove the link."
+UNKNOWN_FILE = "{reason}, and can have more {role}. Correct or remove it."
 UNREAD = (
     "it cannot tell which tasks {place} includes, and these can have more {role}. "
     "Name the files or roles in a plain `loop`, or use `state: absent`."
@@ -60,8 +60,8 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
     if calls.unread:
         unknown[None] = UNREAD.format(role=role, place=calls.unread[0])
     found.update(entry_name(role, entry) for _place, entry in misplaced_entries(run.own, f"{role}_list"))
-    for path in missing_files(run.own):
-        unknown[None] = DANGLING.format(path=path, role=role)
+    for reason in unknown_files(run.own, f"{role}_list").values():
+        unknown[None] = UNKNOWN_FILE.format(reason=reason, role=role)
     return Declared(found, unknown)
 
 
@@ -76,10 +76,10 @@ def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
     for place, entry in misplaced_entries(own, f"{module}_list"):
         options["_declared"] = [*options.get("_declared", ()), entry_name(module, entry)]
         warn(f"{place}: this list applies to no host. exclusive does not remove its {module}.")
-    for path in missing_files(own):
+    for reason in unknown_files(own, f"{module}_list").values():
         options["exclusive"] = False
         options.pop("exclusive_team", None)
-        warn(f"exclusive removes nothing, because {DANGLING.format(path=path, role=module)}")
+        warn(f"exclusive removes nothing, because {UNKNOWN_FILE.format(reason=reason, role=module)}")
 
 
 def _variables(action: Any, raw: Mapping[str, Any]) -> Variables:

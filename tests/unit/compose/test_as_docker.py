@@ -202,6 +202,20 @@ def test_folder_named_dotenv_is_skipped(tmp_path: Path) -> None:
     assert set(specs(load_folder(tmp_path, {**service(""), ".env/pyvenv.cfg": "home = /usr/bin"}))) == {"s_a"}
 
 
+@pytest.mark.parametrize(
+    ("files", "unknown"),
+    [
+        (service("command: ${PW:-dev}"), "PW"),
+        (service("", "  b: {image: b, profiles: [prod]}"), "COMPOSE_PROFILES"),
+        (service("command: $HOME $$PW"), ""),
+    ],
+)
+def test_a_lost_dotenv_does_not_count_as_an_empty_one(tmp_path: Path, files: dict[str, str], unknown: str) -> None:
+    (tmp_path / ".env").symlink_to("../shared/prod.env")
+    problems = load_folder(tmp_path, files).problems
+    assert bool(problems) == (f"can set {unknown}." in str(problems)) == bool(unknown)
+
+
 def test_password_in_dotenv_can_begin_with_a_hash(tmp_path: Path) -> None:
     assert container(load_folder(tmp_path, {**service("environment: {P: '${P}'}"), ".env": "P=#abc\n"}))["Env"] == ["P=#abc"]
 

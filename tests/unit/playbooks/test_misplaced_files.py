@@ -29,6 +29,14 @@ def test_the_entries_of_a_misplaced_file_stay(play, folder):
     assert options_of(done, "firewall")[0]["_leaving"] == [{"port": "8081", "protocol": "tcp", "place": "group_vars/swram.yml:2"}]
 
 
+@pytest.mark.parametrize("text", ["swarm_services: [{name: blog}]\nx: a: b", "swarm_services: {blog: {image: blog}}"])
+def test_nothing_is_removed_while_the_entries_of_a_misplaced_file_are_unknown(play, folder, text):
+    (folder / "swram.yml").write_text(text)
+    done = play(playbook(PLAY), ONE)
+    assert not options_of(done)[0]["exclusive"]
+    assert "removes nothing, because swarm_services in group_vars/swram.yml:1 applies to no host" in done.text
+
+
 def test_nothing_is_removed_while_the_target_of_a_link_is_missing(play, folder):
     (folder / "all.yml").symlink_to("../shared/apps.yml")
     done = play(playbook(PLAY), ONE)
@@ -45,6 +53,13 @@ def test_a_port_whose_limit_is_misplaced_is_not_published(play, folder, way):
     done = play(name, ONE, swarm_services=[{"name": "admin", "image": "app:1", "publish": ["8081:80"]}], **selection)
     assert done.returncode and not done.of("services"), done.output
     assert "this limit of 8081/tcp applies to no host" in done.text
+
+
+def test_no_port_opens_while_the_target_of_a_link_is_missing(play, folder):
+    (folder / "all.yml").symlink_to("../shared/limits.yml")
+    done = play("service", ONE, service="admin", swarm_services=[{"name": "admin", "image": "app:1", "publish": ["8081:80"]}])
+    assert done.returncode and not done.of("services"), done.output
+    assert "would open 8081/tcp for any client" in done.text
 
 
 def test_the_modules_in_a_task_of_the_user_keep_them_too(play, folder):

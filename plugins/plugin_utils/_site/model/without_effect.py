@@ -13,7 +13,7 @@ from typing import Any
 from ..._inventory.facts import OF_ALL_HOSTS
 from ..._inventory.guesses import guessed_variable
 from ..._inventory.names import meant_variable
-from ..._inventory.read_unused import Unused, dangling_links, entries_at, unused_variables
+from ..._inventory.read_unused import Unused, dangling_links, entries_at, has_unknown_entries, unused_variables
 from ..._inventory.source import located, where
 from ..._inventory.template_names import referenced_names
 from ..._inventory.variables import VARIABLES
@@ -30,24 +30,36 @@ def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
     return list(dict.fromkeys([*_for_no_host(site[hosts[0]]), *_guesses(site.variables_of_all(hosts))]))
 
 
-def missing_files(own: Variables) -> list[str]:
-    """Return the files of variables whose content is unknown."""
+def unknown_files(own: Variables, variable: str) -> dict[str, str]:
+    """Return the files that can have any entry for this variable of a role, each with the reason."""
+    files = {path: f"the target of the link {path} is missing" for path in _missing_files(own)}
+    for place, name in _misplaced(own, variable):
+        if has_unknown_entries(place, name):
+            files[place] = f"{name} in {place} applies to no host"
+    return files
+
+
+def _missing_files(own: Variables) -> list[str]:
     inventory = inventory_of_task(own.raw)
     return list(dangling_links(inventory)) if inventory else []
 
 
 def misplaced_entries(own: Variables, variable: str) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield the place and the options of each entry for this variable of a role that applies to no host. A run must not remove it."""
+    for place, name in _misplaced(own, variable):
+        yield from ((place, entry) for entry in entries_at(place, name) if entry.get("state") != "absent")
+
+
+def _misplaced(own: Variables, variable: str) -> Iterator[tuple[str, str]]:
     names = {variable, OF_INVENTORY.get(variable, variable)}
     names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
     for unused in _ours_for_no_host(own):
         for name in sorted(names.intersection(unused.places)):
-            place = unused.places[name]
-            yield from ((place, entry) for entry in entries_at(place, name) if entry.get("state") != "absent")
+            yield unused.places[name], name
 
 
 def _for_no_host(own: Variables) -> Iterator[str]:
-    for path in missing_files(own):
+    for path in _missing_files(own):
         yield f"{path}: the target of this link is missing, so Ansible skips its variables. Correct or remove the link."
     for unused in _ours_for_no_host(own):
         first, *rest = unused.places

@@ -22,7 +22,7 @@ from ...._runtime.messages import with_variables
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
-from ...model.without_effect import misplaced_entries
+from ...model.without_effect import misplaced_entries, unknown_files
 from .ports import container_ports, listening_ports, requested_ports, swarm_ports
 
 CHECKED = "__firewall_limits"
@@ -170,13 +170,20 @@ def _misplaced_limits(run: Run, manager: str) -> list[str]:
     own, report = run.site[manager], run.info_of(manager)
     problems = []
     for place, entry in misplaced_entries(own, "firewall_published"):
-        limits = [*requested_limits(own), *parse_published(report.get("_limits") or ())]
-        for name, port in requested_ports(own).items():
-            is_meant = port.published in port_range(entry.get("port")) and port.protocol == entry.get("protocol", "tcp")
-            if is_meant and name not in report.get("_published", ()) and not limits_for(limits, [port]):
+        for name, port in _new_open_ports(own, report).items():
+            if port.published in port_range(entry.get("port")) and port.protocol == entry.get("protocol", "tcp"):
                 reason = f"this limit of {name} applies to no host, so the run would open the port for any client"
                 problems.append(f"{place}: {reason}. Move the entry to the list that applies, or remove it.")
+    for reason in unknown_files(own, "firewall_published").values():
+        if ports := ", ".join(_new_open_ports(own, report)):
+            problems.append(f"The run would open {ports} for any client, but {reason}, and can have a limit. Correct or remove it.")
     return problems
+
+
+def _new_open_ports(own: Variables, report: Mapping[str, Any]) -> dict[str, Port]:
+    limits = [*requested_limits(own), *parse_published(report.get("_limits") or ())]
+    new = {name: port for name, port in requested_ports(own).items() if name not in report.get("_published", ())}
+    return {name: port for name, port in new.items() if not limits_for(limits, [port])}
 
 
 def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:

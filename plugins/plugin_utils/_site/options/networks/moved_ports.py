@@ -18,7 +18,7 @@ from .....module_utils._services.spec.ports import Port, parse_ports
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
-from ...model.without_effect import misplaced_entries, missing_files
+from ...model.without_effect import misplaced_entries, unknown_files
 from ..hosts.hosts import firewall
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits, verdict
 from .ports import HOST_PLAN_RESULT
@@ -137,7 +137,7 @@ def unread_limits(own: Variables) -> Iterator[Json]:
     """Yield the ports whose limit is, or can be, in a file that Ansible does not apply."""
     for place, entry in misplaced_entries(own, "firewall_published"):
         yield {"port": entry.get("port"), "protocol": entry.get("protocol", "tcp"), "place": place}
-    for path in missing_files(own):
+    for path in unknown_files(own, "firewall_published"):
         yield from ({"port": "1-65535", "protocol": protocol, "place": path} for protocol in ("tcp", "udp", "sctp"))
 
 

@@ -1,0 +1,6 @@
+---
+bugfixes:
+  - firewall - a reboot before the confirmation restores the previous rules, so the host does not boot with rules that block SSH.
+  - stack, service, scale - a database that the docker CLI has scaled to 0 starts on the only node with its volume.
+  - stacks - a link ``.env`` without its target no longer counts as an empty file.
+  - edge - the container port of a route can have several published ports.
