@@ -100,6 +100,15 @@ def test_the_plan_names_the_nodes_with_a_copy_of_a_new_database(swarm):
     assert "node1, node3 each have their own volume db" in result
 
 
+def test_an_automatic_pin_names_the_node_with_the_earlier_data(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    tasks = swarm.engine.managed().tasks
+    ended = {"ID": "old", "DesiredState": "shutdown", "Status": {**tasks[-1]["Status"], "State": "shutdown"}}
+    tasks.insert(0, {**tasks[-1], **ended, "NodeID": swarm.node("node3")})
+    assert "its earlier data is on node3" in swarm.deploy(FREE_DB | {"env": {"A": "1"}})
+    assert pin(swarm) == "node2"
+
+
 def test_a_volume_on_several_nodes_or_of_another_server_gives_no_pin(swarm):
     swarm.deploy(FREE_DB | {"name": "primary"}, _volume_nodes={"db": [swarm.node("node1"), swarm.node("node3")]})
     swarm.deploy(FREE_DB | {"placement": {"constraints": ["node.hostname != node1"]}}, _volume_nodes={"db": [swarm.node("node3")]})

@@ -134,7 +134,13 @@ class AutoPins(Pins):
         is_started = "replicas" in changed and not change.tasks_before and not current.values["pinned"]
         if not (is_forced or is_updated or is_stopped or is_started or current.id in self.stale):
             return ""
-        return self.new_pin(change, () if started_tasks(change.tasks) else self.node_with_volumes(item.name))
+        pin = self.new_pin(change, () if started_tasks(change.tasks) else self.node_with_volumes(item.name))
+        if pin and (earlier := [node_name(node) for node in self._nodes_with_copies(current) if not meets(pin, node)]):
+            self.warnings.append(
+                f"service {item.name}: Docker has moved it, and its earlier data is on {', '.join(earlier)}. "
+                'To return, see "If the pin is lost" in docs/data/databases.md.'
+            )
+        return pin
 
     def _pin_of_return(self, item: Item, exact: bool) -> str:
         """Return the pin of a new service to the node on which a removed one has left its database."""
