@@ -21,6 +21,7 @@ from .backends.nftables_parse import Rule, read_ruleset
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_overlays import read_encrypted_vnis, read_lost_tunnels, read_overlays, read_tunnels
+from .read_stale_targets import read_misdirected
 from .rules import guard
 from .rules.model import Desired
 from .rules.user_chain import user_rules
@@ -55,7 +56,7 @@ class DockerRules:
     """The existing and the missing rules of Docker.
 
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
-    ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports of the mesh.
+    ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports.
     `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
     the chains of Docker.
     """
@@ -131,6 +132,8 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
         # Docker can have published a port since the rules were read.
         found = parse_rules(host.output(Command(("iptables-save",))), mesh)
     missing = list(found.missing)
+    if writes:
+        missing += port_names(read_misdirected(host, saved))
     # Without a routing mesh, the bridge can be a leftover that Docker does not know.
     lacks_gwbridge = mesh is not None and not _FROM_GWBRIDGE.search(saved)
     if writes and (lacks_gwbridge or not forwards):

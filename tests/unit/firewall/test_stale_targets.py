@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A restored rule of Docker that leads to the address of an earlier task."""
+
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_stale_targets import read_misdirected
+
+RULE = "-A DOCKER ! -i docker_gwbridge -p tcp -m tcp --dport 9100 -j DNAT --to-destination 172.18.0.{}:8080\n"
+OLD, NEW = RULE.format(4), RULE.format(6)
+PROXY = "812 /usr/bin/docker-proxy -proto tcp -host-ip 0.0.0.0 -host-port 9100 -container-ip 172.18.0.6 -container-port 8080\n"
+
+
+@pytest.mark.parametrize(
+    ("before", "proxies", "after", "is_wrong"),
+    [
+        (OLD, PROXY, OLD, True),
+        (OLD + NEW, PROXY, OLD + NEW, True),
+        (NEW, PROXY, NEW, False),
+        (OLD, PROXY, NEW, False),
+        (OLD, "", OLD, False),
+    ],
+    ids=["restored", "in front of the new rule", "current", "replaced meanwhile", "without a proxy"],
+)
+def test_a_rule_must_lead_to_the_container_of_its_proxy(before, proxies, after, is_wrong):
+    host = SimpleNamespace(has=lambda _program: True, run=lambda _command: SimpleNamespace(output=proxies), output=lambda _command: after)
+    assert read_misdirected(host, before) == ({(9100, "tcp")} if is_wrong else set())
