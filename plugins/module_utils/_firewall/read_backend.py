@@ -124,7 +124,9 @@ def _read_nftables(host: Host) -> tuple[tuple[str, ...], bool, tuple[str, ...]]:
     tables = read_ruleset(chains) if chains else {}
     signs = ["nftables.service"] if any(host.exists(link) for link in WANTED_LINKS) else []
     for key, table in tables.items():
-        administrators = key != KEY and not table.of_program
+        # firewalld with its backend iptables creates this table, too
+        is_of_ebtables = key == ("bridge", "filter") and "INPUT" in table.chains
+        administrators = key != KEY and not table.of_program and not is_of_ebtables
         if administrators and any(chain.on_input() and not chain.of_iptables for chain in table.chains.values()):
             signs.append(f"table {' '.join(key)}")
     return tuple(signs), KEY in tables, tuple(family for family, name in tables if name == DOCKER_TABLE)

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import CommandFailed
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_backend
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_backend import (
     FIREWALLD_LINK,
     FIREWALLD_UNIT,
@@ -198,3 +199,11 @@ def test_the_enabled_service_of_nftables_is_a_sign(host) -> None:
     assert read_active(host) == NOTHING, "without nft there is no ruleset"
     host.programs.add("nft")
     assert read_active(host) == SERVICE
+
+
+@pytest.mark.parametrize(("chain", "signs"), [("INPUT", ()), ("input", ("table bridge filter",))])
+def test_the_table_of_ebtables_is_no_sign_of_nftables(host, monkeypatch, chain: str, signs: tuple[str, ...]) -> None:
+    listed = {"family": "bridge", "table": "filter", "name": chain, "handle": 1, "type": "filter", "hook": "input", "prio": -200}
+    monkeypatch.setattr(host, "has", lambda program: program == "nft")
+    monkeypatch.setattr(read_backend, "_chains", lambda _host: json.dumps({"nftables": [{"chain": {**listed, "policy": "accept"}}]}))
+    assert read_backend.read_active(host).nftables == signs
