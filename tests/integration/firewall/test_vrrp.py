@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 
+from stories.machines import eventually
 from test_hosts.base import FirewallHost
 
 
@@ -20,7 +21,8 @@ def test_vrrp_is_open_for_the_peers_until_it_is_closed(host: FirewallHost) -> No
     assert vrrp_rules(host) and all(re.search(r"meshwork-swarm-[46]|@(\w+_)?peers[46]", line) for line in vrrp_rules(host))
     assert not host.run(vrrp=True, persistent=True).changed and not host.run(persistent=True).changed
     host.run(vrrp=False, persistent=True)
-    assert vrrp_rules(host) == []
+    # firewalld lists its old permanent rules until it notices the changed file
+    eventually(lambda: vrrp_rules(host), lambda rules: rules == [], 60, "no rule for VRRP is left")
 
 
 def test_an_edge_host_has_no_rules_for_the_ports_of_the_swarm(host: FirewallHost) -> None:
