@@ -109,7 +109,7 @@ class _Reader:
             raise place.error("the value of !!binary is not a text in Base64. Write the text without !!binary.") from None
         place.tally.count(place, written.count("$"), len(written))
         try:
-            value = substitute(written, self._variables, self._unset)
+            value = substitute(written, self._variables, self._unset, place.tally.absent)
         except ValueError as error:
             raise place.error(str(error)) from None
         place.tally.count(place, characters=max(len(value) - len(written), 0))

@@ -20,16 +20,17 @@ _VARIABLE = re.compile(r"\$(?:(\$)|([A-Za-z_][A-Za-z0-9_]*)|\{)")
 _BRACED = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(?:(:?)([-+?])|\Z)")
 
 
-def substitute(text: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
+def substitute(text: str, variables: Mapping[str, str], unset: Callable[[str], None], absent: set[str] | None = None) -> str:
     """Return the text with the values of its variables.
 
-    Calls `unset` with the name of each variable that has neither a value nor a default. Raises ValueError if the text is not valid, or
-    if it requires a variable that is not set.
+    Calls `unset` with the name of each variable that has neither a value nor a default. `absent` also gets those with a default.
+    Raises ValueError if the text is not valid, or if it requires a variable that is not set.
     """
     if "$" not in text:
         return text
     parts, length = [], 0
-    for part in _Template(text, variables, unset, _pairs_of_braces(text)).parts(0, len(text), 0):
+    template = _Template(text, variables, unset, set() if absent is None else absent, _pairs_of_braces(text))
+    for part in template.parts(0, len(text), 0):
         parts.append(part)
         length += len(part)
         if length > MAX_FILE:
@@ -58,6 +59,7 @@ class _Template:
     text: str
     variables: Mapping[str, str]
     unset: Callable[[str], None]
+    absent: set[str]
     closing: Mapping[int, int]
 
     def parts(self, position: int, stop: int, level: int) -> Iterator[str]:
@@ -80,6 +82,7 @@ class _Template:
     def _value(self, name: str) -> str:
         if name not in self.variables:
             self.unset(name)
+            self.absent.add(name)
         return self.variables.get(name, "")
 
     def _braced(self, start: int, stop: int, level: int) -> Iterator[str]:
@@ -89,6 +92,8 @@ class _Template:
             raise ValueError("a variable is not valid. Use a name such as ${TAG}, or write $$ for a dollar sign.")
         name, colon, operator = found.groups()
         value = self.variables.get(name)
+        if value is None:
+            self.absent.add(name)
         present = bool(value) if colon else value is not None
         if operator is None:
             yield self._value(name)

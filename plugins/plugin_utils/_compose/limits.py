@@ -47,6 +47,8 @@ class Tally:
     """The names after dollar signs that Jinja has put into a template. Each can be the rest of a password."""
     inserted: dict[str, list[Inserted]] = field(default_factory=dict, repr=False)
     """The values with special characters that Jinja has put into each template."""
+    absent: set[str] = field(default_factory=set, repr=False)
+    """The variables that the Compose files use and nobody sets, also those with a default."""
     encrypted: set[str] = field(default_factory=set)
     """The files that are in the vault."""
 

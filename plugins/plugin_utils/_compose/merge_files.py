@@ -104,6 +104,7 @@ class Files:
         """Return the service, with the values of the variables that it passes on to its containers."""
         passed = {name: self.variables.get(name) for name, value in service.get("environment", {}).items() if value is None}
         self.tally.count(self.folder, characters=sum(len(value or "") for value in passed.values()))
+        self.tally.absent.update(name for name, value in passed.items() if value is None)
         if not passed:
             return service
         environment = {**service["environment"], **passed}

@@ -25,7 +25,6 @@ from .names import references
 
 NAME = "COMPOSE_PROJECT_NAME"
 PROFILES = "COMPOSE_PROFILES"
-VARIABLE = re.compile(r"\$\{?([A-Za-z_]\w*)")
 RESTART = re.compile("(no|always|unless-stopped|on-failure)(:[0-9]{0,9})?|")
 DEFAULT = "default"
 """The network of services without networks."""
@@ -49,7 +48,7 @@ def build_project(
     active = _active(merged["services"], {*(profiles or map(str.strip, files.variables.get(PROFILES, "").split(",")))}, place)
     inactive = {service: options for service, options in merged["services"].items() if service not in active}
     if os.path.islink(dotenv) and not os.path.exists(dotenv):
-        _check_lost_defaults(files, paths, files.place(dotenv), uses_profiles=bool(inactive and not profiles))
+        _check_lost_defaults(files, files.place(dotenv), uses_profiles=bool(inactive and not profiles))
     errors = OptionErrors()
     services = {}
     for service, options in active.items():
@@ -71,12 +70,11 @@ def build_project(
     return Project(files.variables[NAME], services, **sections, warnings=tuple(tally.warnings), source_fixes=fixes)
 
 
-def _check_lost_defaults(files: Files, paths: Sequence[str], dotenv: Place, uses_profiles: bool) -> None:
+def _check_lost_defaults(files: Files, dotenv: Place, uses_profiles: bool) -> None:
     """Raise InvalidFile if the missing target of a link can have a variable that the stack uses."""
-    names = {PROFILES} if uses_profiles else set()
-    for path in paths:
-        names.update(VARIABLE.findall(files.texts.text(path, dotenv).replace("$$", "")))
-    unset = sorted(names.difference(files.variables))
+    unset = sorted(files.tally.absent)
+    if uses_profiles and PROFILES not in files.variables:
+        unset.append(PROFILES)
     if unset:
         raise dotenv.error(f"the target of this link is missing, and can set {', '.join(unset)}. Correct or remove the link.")
     dotenv.warn("the target of this link is missing. Correct or remove the link.")

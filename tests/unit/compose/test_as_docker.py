@@ -208,6 +208,9 @@ def test_folder_named_dotenv_is_skipped(tmp_path: Path) -> None:
         (service("command: ${PW:-dev}"), "PW"),
         (service("", "  b: {image: b, profiles: [prod]}"), "COMPOSE_PROFILES"),
         (service("command: $HOME $$PW"), ""),
+        (service("command: run  # or with ${PW}"), ""),
+        (service("environment: [PW]"), "PW"),
+        ({"compose.yml": "include: [db.yml]", "db.yml": "services: {db: {image: 'db:${TAG:-1}'}}"}, "TAG"),
     ],
 )
 def test_a_lost_dotenv_does_not_count_as_an_empty_one(tmp_path: Path, files: dict[str, str], unknown: str) -> None:
