@@ -14,6 +14,7 @@ from __future__ import annotations
 import json
 import os
 import shlex
+import shutil
 import sys
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -29,6 +30,9 @@ RESULTS = FOLDER / "results.json"
 LOGS = FOLDER / "logs"
 INVENTORY = FOLDER / "inventory"
 PEER = FOLDER / "peer"
+HOME = FOLDER / "home"
+CACHES = HOME / "meshwork.swarm"
+"""What the controller keeps between runs. A cold run begins without it, as a CI job does."""
 LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
@@ -116,6 +120,7 @@ def environment() -> dict[str, str]:
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
         # both tools keep their bytecode, as they do by default
         "PYTHONDONTWRITEBYTECODE": "",
+        "ANSIBLE_HOME": str(HOME),
         "ANSIBLE_NOCOLOR": "1",
         "ANSIBLE_SSH_EXECUTABLE": str(CHECKOUT / "tests" / "bench" / "ssh"),
         "BENCH_MODULE_RUNS": str(LOGS / "module-runs.txt"),
@@ -142,7 +147,7 @@ def new_nodes(job: Job) -> None:
 
 
 def measure(job: Job) -> Json:
-    """The seconds of the first run and of a converged run of each tool, and the module runs on each host."""
+    """The seconds of the first run, which is cold, and of a converged run of each tool, and the module runs on each host."""
     write_variables(objects(job))
     all_running = f"""until [ "$({REPLICAS} | grep -cx 1/1)" = {job.running} ]; do sleep 0.5; done"""
     results = {}
@@ -151,6 +156,7 @@ def measure(job: Job) -> Json:
         new_nodes(job)
         create = Phase(f"{tool.name}: create {job.services} services on {job.nodes} nodes", tool.command, LOGS / f"{name}-first.log")
         wait = Phase("wait until all tasks run", [*MANAGER, f"timeout 600 sh -c {shlex.quote(all_running)}"], LOGS / f"{name}-wait.log")
+        shutil.rmtree(CACHES, ignore_errors=True)
         perform(create)
         perform(wait)
         again = Phase(f"{tool.name}: run again", tool.command, LOGS / f"{name}-converged.log")
@@ -158,6 +164,9 @@ def measure(job: Job) -> Json:
         results[tool.name] = {"first": create.seconds + wait.seconds, **converged(again, check_recap=True)}
         if job.with_tags:
             results[tool.name]["objects"] = converged(part, check_recap=True)["converged"]
+        if tool.name == SITE:
+            repeated = {"converged": again, "objects": part} if job.with_tags else {"converged": again}
+            results[SITE]["cold"] = {kind: cold_seconds(phase) for kind, phase in repeated.items()}
     return results
 
 
@@ -189,15 +198,27 @@ def measure_deploys() -> Json:
         perform(phase)
         seconds.append(phase.seconds)
     results["stack.yml, without the comparison"] = min(seconds)
+    shutil.rmtree(CACHES, ignore_errors=True)
+    cold = Phase("stack.yml: deploy with a cold controller", playbook(RUNS), LOGS / "deploy-cold.log")
+    perform(cold)
+    results["stack.yml, cold"] = cold.seconds
+    results["stack.yml, converged and cold"] = cold_seconds(cold)
     return results
 
 
-def converged(again: Phase, check_recap: bool) -> Json:
+def cold_seconds(again: Phase) -> float:
+    """The seconds of a run without a change, for which only the hosts have their caches."""
+    return float(converged(again, check_recap=True, cold=True)["converged"])
+
+
+def converged(again: Phase, check_recap: bool, cold: bool = False) -> Json:
     """The seconds of the fastest run, and its module runs on each host. With `check_recap`, a change raises PhaseFailed."""
     module_runs = LOGS / "module-runs.txt"
     seconds: list[float] = []
     while len(seconds) < RUNS and sum(seconds) < RUN_SECONDS:
         module_runs.write_text("")
+        if cold:
+            shutil.rmtree(CACHES, ignore_errors=True)
         phase = Phase(again.title, again.command, again.log)
         perform(phase)
         if check_recap:
@@ -253,6 +274,8 @@ def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
         seconds = {name: result[kind] for name, result in results.items()}
         row: Json = {"services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
         row[f"{SITE} / {COMMUNITY}"] = f"{seconds[SITE] / seconds[COMMUNITY]:.2f}"
+        if cold := results[SITE].get("cold", {}).get(kind):
+            row[f"{SITE}, cold"] = f"{cold:.1f} s"
         if kind == "converged":
             row["module runs per host"] = f"{module_runs(results[SITE])} ({COMMUNITY}: {module_runs(results[COMMUNITY])})"
         rows.append(row)
