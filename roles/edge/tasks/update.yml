@@ -14,7 +14,8 @@
     step: report
   register: __edge_report
 
-- name: Record that a failed deploy must update the backends again
+# a handler would not run before the deploy fails
+- name: Record that a failed deploy must update the backends again  # noqa: no-handler
   ansible.builtin.set_fact:
     __edge_has_changed: true
   when: __edge_written is changed
