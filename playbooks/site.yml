@@ -35,7 +35,7 @@
             name: "meshwork.swarm.{{ site_phase.role }}"
             tasks_from: "{{ site_phase.tasks }}"
             rolespec_validate: false
-          loop: "{{ site_plan._includes | reject('in', site_plan._shared) | list }}"
+          loop: "{{ site_plan._includes }}"
           loop_control:
             loop_var: site_phase
             label: "{{ site_phase.tasks }}"

@@ -59,23 +59,20 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.servi
     services_to_verify,
     unchecked_services,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.early_checks import is_settled, kept_baseline, kept_comparison
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.early_checks import is_settled, kept_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.verification import resumed_note, unverified_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.check_waits import await_aloud
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import (
-    CHECKS,
-    CONNECTION_OPTIONS,
-    DEPLOY,
-    outcomes_of,
-    together,
-)
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import DEPLOY, outcomes_of, together
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 NOTE = "note"
 COMPARE = "compare"
 READ = "read"
 WHOLE_RUN = "run"
+CHECKS = "_answers"
+CONNECTION_OPTIONS = ("docker_host", "timeout")
+"""`module_defaults` can set them."""
 
 
 class ActionModule(ActionBase):
@@ -220,10 +217,10 @@ class ActionModule(ActionBase):
         return self._judge(request, answers, verified=urls_work and results.verified)
 
     def _early_results(self, request: Request) -> CheckResults | None:
-        """Return what the manager has answered together with the plan, or with the last change."""
+        """Return what the manager has answered together with the plan."""
         if self._is_role or not self._judges_release:
             return None
-        return kept_baseline(request) if self._step == NOTE else kept_comparison()
+        return kept_baseline(request) if self._step == NOTE else None
 
     def _collect(self, request: Request) -> Json:
         """Add the answers of the remote checks to the baseline, or judge them."""

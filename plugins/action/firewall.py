@@ -9,24 +9,18 @@ A separate task would be too late: it starts after the slowest host, and the fir
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from functools import reduce
 from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.renames import with_old_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import outcomes_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
 
 MODULE = "meshwork.swarm.firewall"
-PREPARE = "meshwork.swarm._prepare"
 NEW_CONNECTION = "-o ControlMaster=no -o ControlPath=none"
 """Arguments for ssh to open a connection of its own. ssh uses the first value of each option."""
 
@@ -43,15 +37,9 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         end_with_ansible()
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
-        locking = this_run(self, task_vars)
-        options = {**self._task.args, **locking}
-        before = options.pop(SHARED, {}).get("before", {})
+        options = {**self._task.args, **this_run(self, task_vars)}
         try:
-            if before:
-                runs = [(name, {**given, **locking}) for name, given in before.items()]
-                result = self._run_together([*runs, ("firewall", options)], task_vars or {})
-            else:
-                result = self._execute_module(MODULE, options, task_vars=task_vars, wrap_async=in_background)
+            result: dict[str, Any] = self._execute_module(MODULE, options, task_vars=task_vars, wrap_async=in_background)
         except AnsibleError as error:
             if not options.get("_only_limits"):
                 raise
@@ -64,12 +52,6 @@ class ActionModule(ActionBase):
                 result = merge(result, self._confirm(task_vars))
         self._remove_tmp_path(self._connection._shell.tmpdir)
         return result
-
-    def _run_together(self, runs: Sequence[ModuleRun], task_vars: dict[str, Any]) -> dict[str, Any]:
-        """Return the results of the modules as one, up to the first failure."""
-        modules = [{"name": name, "options": options} for name, options in runs]
-        result = self._execute_module(PREPARE, {"modules": modules}, task_vars=task_vars)
-        return reduce(merge_results, outcomes_of(result, task_vars["inventory_hostname"]))
 
     def _needs_confirmation(self, result: Mapping[str, Any]) -> bool:
         # A rollback would not restore the rules of Docker, and would delay their repair.

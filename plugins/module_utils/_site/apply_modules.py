@@ -2,22 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the modules of a deploy in one process, with its checks and the release of its locks."""
+"""Runs the modules of a deploy in one process, or its checks with the release of its locks."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import asdict
 from typing import Any
 
 from .._base.core import reconcile
-from .._base.core.apply_lock import this_process
 from .._base.core.errors import SwarmError
 from .._base.core.progress import Watch
 from .._base.core.table import Document, Json
-from .._base.engine.lock import SwarmLock
 from .._base.engine.plain import reading_engine
 from .apply_inner import InnerModule, outcome_of, run_inner
 from .apply_plans import LOCAL_ENGINE
@@ -39,11 +36,8 @@ def run_modules(modules: Sequence[ModuleCall], run: Document | None, unlocks: bo
             options = _with_shorter_pause(module["options"], time.monotonic() - started)
             outcome = _run_changes(module["name"], options, outer)
             is_complete = "until" not in outcome.get("progress", {})
-        elif outcomes and not _has_lock(run):
-            # the record of a release can be that of another run
-            return {"outcomes": outcomes}
         else:
-            outcome = run_checks(_with_releases(module["options"], outcomes))
+            outcome = run_checks(module["options"])
             is_complete = bool(outcome.get("check_results", {}).get("verified"))
         outcomes.append(outcome)
         if outcome.get("failed") or not is_complete:
@@ -76,26 +70,6 @@ def _with_shorter_pause(options: Document, elapsed: float) -> Document:
         return options
     pause = max(Watch.pause, progress["pause"] - elapsed)
     return {**options, "_progress": {**progress, "pause": pause}}
-
-
-def _with_releases(options: Document, outcomes: Sequence[Document]) -> Document:
-    """Let the checks also cover the releases of the earlier modules."""
-    from .._services.http_checks.check_results import Request
-
-    request = Request.read(options["request"]).after_modules(outcomes)
-    return {**options, "request": asdict(request)}
-
-
-def _has_lock(run: Document | None) -> bool:
-    """Return False if the run keeps the lock of the swarm, and has lost it or cannot read it."""
-    if not run or not run.get("lock"):
-        return True
-    with suppress(SwarmError):
-        lock = SwarmLock(reading_engine(LOCAL_ENGINE), this_process(run, CHECKS))
-        lock.resume(run["lock"])
-        lock.renew(write=False)
-        return True
-    return False
 
 
 def _unlock(run: Document) -> bool:

@@ -5,7 +5,7 @@
 """Runs the modules of the tasks `services` and `stacks`, and shows the progress of services.
 
 A module has no output before it ends. So it ends when a service has made progress, and runs again to continue the wait.
-After a plan, all modules of a task run inside of the module `_deploy`. If nothing follows, it also sends the checks and releases the locks.
+After a plan, all modules of a task run inside of the module `_deploy`.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, replace
 from typing import Any
 
 from ansible import constants
@@ -26,15 +25,12 @@ from .._runtime.messages import without_causes
 from .._runtime.output import UNREAD_HEALTH, is_ours, remember
 from .._runtime.results import merge_results
 from .._runtime.this_run import COLLECTION, forget_locks, this_run
-from .._site.plan.early_checks import RELEASE_FILES, Ending, ending_of, keep_comparison
+from .._site.options.services.failed_checks import SERVICES, STACKS
 from .._stacks.request import ModuleRun
-from .check_waits import FIRST_SECONDS
-from .task import current_run
 
 DEPLOY = f"{COLLECTION}_deploy"
-CHECKS = "_answers"
-CONNECTION_OPTIONS = ("docker_host", "timeout")
-"""`module_defaults` can set them."""
+RELEASE_FILES = (SERVICES, STACKS, {**SERVICES, "tasks": "await"}, {**STACKS, "tasks": "await"})
+"""Each of these files of tasks has one task that runs modules."""
 OF_PROCESS = ("warnings", "deprecations", "ansible_facts")
 """Ansible returns these once for all modules of a run."""
 ON_TERMINAL = sys.stdout.isatty()
@@ -75,20 +71,16 @@ class ModuleRuns:
 
     def run(self, name: str, options: Json) -> Json:
         """Run one module after a failure, and return its result."""
-        (result,) = self._run_all([(name, options)], Ending())
+        (result,) = self.run_all([(name, options)])
         return result
 
     def run_all(self, runs: Sequence[ModuleRun]) -> list[Json]:
         """Run all modules of the task in their order. Returns their results, up to the first failure."""
-        ending = ending_of(current_run(self._action, self._variables)) if self._follows_plan else Ending()
-        return self._run_all(runs, ending)
-
-    def _run_all(self, runs: Sequence[ModuleRun], ending: Ending) -> list[Json]:
         results: list[Json] = []
         unfinished: Json = {}
         progress: Json = {}
         while len(results) < len(runs):
-            for outcome in self._execute(runs[len(results) :], progress, _with_releases(ending, results)):
+            for outcome in self._execute(runs[len(results) :], progress):
                 self._show_logs(outcome)
                 progress = outcome.pop("progress", None) or {}
                 unfinished.pop("failures", None)
@@ -102,7 +94,7 @@ class ModuleRuns:
                 unfinished, progress = {}, {}
         return results
 
-    def _execute(self, runs: Sequence[ModuleRun], progress: Json, ending: Ending) -> list[Json]:
+    def _execute(self, runs: Sequence[ModuleRun], progress: Json) -> list[Json]:
         """Start one module run, and return the results of the first few `runs`. The first one continues the wait in `progress`."""
         locking = this_run(self._action, self._variables)
         complete: list[ModuleRun] = []
@@ -113,16 +105,8 @@ class ModuleRuns:
         if not self._follows_plan:
             name, options = complete[0]
             return [self._action._execute_module(COLLECTION + name, options, task_vars=self._variables, wrap_async=self._in_background)]
-        if ending.request:
-            request = replace(ending.request, seconds=min(FIRST_SECONDS, max(ending.request.seconds, 0)))
-            _name, options = complete[0]
-            connection = {option: options[option] for option in CONNECTION_OPTIONS if option in options}
-            complete.append((CHECKS, {**connection, "request": asdict(request)}))
-        result = self._action._execute_module(DEPLOY, {**together(complete, ending.unlocks), **locking}, task_vars=self._variables)
-        outcomes = outcomes_of(result, self._action._task.delegate_to or self._variables["inventory_hostname"])
-        if "check_results" in outcomes[-1]:
-            keep_comparison(outcomes[-1]["check_results"])
-        return outcomes[: len(runs)]
+        result = self._action._execute_module(DEPLOY, {**together(complete, unlocks=False), **locking}, task_vars=self._variables)
+        return outcomes_of(result, self._action._task.delegate_to or self._variables["inventory_hostname"])
 
     def _with_output(self, options: Json, progress: Json) -> Json:
         """Return the options of the module `services` with those for its logs and its progress."""
@@ -171,10 +155,3 @@ class ModuleRuns:
         elif reports and not self._action._task.no_log:
             Display().display(f"\n{reports}", color=constants.COLOR_ERROR)
         return result
-
-
-def _with_releases(ending: Ending, results: Sequence[Json]) -> Ending:
-    """Let the checks also cover the releases of the modules that have finished."""
-    if not ending.request:
-        return ending
-    return replace(ending, request=ending.request.after_modules(results))

@@ -90,5 +90,4 @@ def test_every_module_that_names_nodes_gets_the_inventory() -> None:
     modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
     without_names = {"_count_packets", "_engine_documents", "_maintenance_host", "_wait_for_tasks", "trace_probe"}
-    # the action plugin of the firewall runs it
-    assert modules - actions - set(routing) - {"_prepare"} == without_names
+    assert modules - actions - set(routing) == without_names

@@ -64,7 +64,7 @@ def run(name, options):
         answer = {{"plans": {{entry["name"]: {{**empty, **answer.get(entry["name"], answer["*"])}} for entry in options["plans"]}}}}
     return {{"changed": False, **answer}}
 
-if name in ("_deploy", "_prepare"):
+if name == "_deploy":
     sys.path[:0] = {paths!r}
     from simulated_deploy import serve
     print(json.dumps(serve(options, run)))

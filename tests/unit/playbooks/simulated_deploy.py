@@ -2,11 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The modules `_deploy` and `_prepare` of a simulated host. They do the jobs of other modules, and `run` logs and answers each of them."""
+"""The module `_deploy` of a simulated host. It does the jobs of other modules, and `run` logs and answers each of them."""
 
 from __future__ import annotations
-
-from dataclasses import asdict
 
 
 def serve(options, run):
@@ -53,18 +51,10 @@ def _plan(options, run):
     return {**result, "baseline": {"request": {**request, "checks": []}, "check_results": checked["check_results"]}}
 
 
-def _after_modules(request, outcomes):
-    from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
-
-    return asdict(Request.read(request).after_modules(outcomes))
-
-
 def _run_modules(options, run):
     outcomes = []
     for module in options["modules"]:
         own = {**module["options"], "_inventory": options.get("_inventory")}
-        if module["name"] == "_answers" and outcomes:
-            own["request"] = _after_modules(own["request"], outcomes)
         outcome = run(module["name"], own)
         outcomes.append(outcome)
         is_unverified = module["name"] == "_answers" and not outcome.get("check_results", {}).get("verified")

@@ -43,11 +43,11 @@ STEPS = {"steps": [{**CHANGED["steps"][0], "item": "service shop_web", "call": "
 
 
 @pytest.mark.daily
-def test_a_stack_takes_two_runs_for_all_its_waves(shop, play):
+def test_a_stack_takes_three_runs_for_all_its_waves(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[shop])
     assert done.returncode == 0, done.output
     assert modules(done) == ["cluster_info", "host_plan", "_answers", "services", "services", "_answers", "_unlock"]
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == ONE_RUN * 3
 
 
 def test_an_unchanged_stack_takes_one_run(shop, play):
@@ -61,15 +61,15 @@ def test_a_variable_of_the_last_deploy_takes_one_more_run(shop, play):
     assert done.returncode == 0, done.output
     assert modules(done).count("host_plan") == 1
     assert done.of("services")["m1"]["services"][0]["image"] == "web:3"
-    assert done.runs == ONE_RUN * 3
+    assert done.runs == ONE_RUN * 4
 
 
 @pytest.mark.parametrize(("playbook", "variables"), [("service", WEB), ("restart", {"stack": "shop"}), ("rollback", {"stack": "shop"})])
-def test_a_change_of_services_takes_two_runs(play, playbook, variables):
+def test_a_change_of_services_takes_three_runs(play, playbook, variables):
     done = play(playbook, HOSTS, listing=LISTING, **variables)
     assert done.returncode == 0, done.output
     assert modules(done) == RELEASE
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == ONE_RUN * 3
 
 
 def test_a_secret_that_does_not_change_takes_no_run(play):
@@ -77,7 +77,7 @@ def test_a_secret_that_does_not_change_takes_no_run(play):
     plans = {"*": {"secrets": {"results": {"secrets": [{"name": "key", "object": "key-1"}]}}}}
     done = play("service", HOSTS, plans=plans, service="web", swarm_services=services, swarm_secrets=[{"name": "key", "content": "abc"}])
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == ONE_RUN * 3
 
 
 ROTATED = {"name": "key", "object": "key-3", "old_objects": ["key"]}
@@ -106,7 +106,7 @@ def test_changed_secrets_and_configs_and_their_old_objects_go_with_the_services(
     assert done.returncode == 0, done.output
     assert modules(done)[3:] == ["secrets", "configs", "services", "secrets", "_answers", "_unlock"]
     assert done.of("secrets")["m1"]["secrets"] == [{"name": "key", "state": "present", "keep_previous": False}]
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == ONE_RUN * 3
     assert "key-3 True False" in done.output
     assert "hunter2" not in done.output
 

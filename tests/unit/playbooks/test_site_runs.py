@@ -36,13 +36,10 @@ def test_the_module_runs_of_a_first_site(play: Play) -> None:
     assert done.returncode == 0, done.output
     assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
     assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services"]
-    started = [module for host, module in done.runs if host == "m1"]
-    assert started == ["cluster_info", "preflight_host", "host_plan", "_prepare", "cluster", "cluster_info", "cluster_info", "_deploy"]
-    assert "_shared" not in done.of("firewall")["m1"]
 
 
 @pytest.mark.parametrize(("failing", "later"), [("host", "firewall"), ("networks", "services")])
-def test_a_shared_module_run_ends_with_its_first_failure(play: Play, failing: str, later: str) -> None:
+def test_a_first_site_ends_with_its_first_failure(play: Play, failing: str, later: str) -> None:
     done = first_site(play, refusing=failing)
     assert done.returncode == 2, done.output
     assert "The host has refused." in done.text
@@ -65,14 +62,13 @@ def test_networks_do_not_pass_a_phase_that_is_before_the_services(play: Play) ->
     assert ("m1", "networks") in done.runs
 
 
-def test_the_first_services_of_a_swarm_are_compared_in_their_own_module_run(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_first_services_of_a_swarm_are_compared(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
     answers = conftest.answers
     no_services = {"failed": False, "check_results": {"answers": [], "remote_checks": [], "fingerprints": {}, "verified": True}}
     monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "_answers": no_services})
     done = play("site", {"m1": Node("manager")}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
     assert done.returncode == 0, done.output
     assert runs(done, "m1")[-2:] == ["services", "_answers"]
-    assert done.runs[-1] == ("m1", "_deploy")
     assert done.of("_answers")["m1"]["request"]["only_services"] == []
 
 

@@ -105,18 +105,6 @@ class Request:
         """Return the request of a deploy that changes nothing. It only sends the checks of its own services."""
         return replace(self, only_services=self.deployed, ports=False)
 
-    def after_modules(self, results: Sequence[Document]) -> Request:
-        """Return the request that also verifies the releases in these results of modules, and asks the services that they have created."""
-        verifies = list(self.verifies)
-        created = []
-        for result in results:
-            release = result.get("_release", {})
-            verifies += release.get("unverified", ())
-            created += release.get("created", ())
-        if self.only_services is None:
-            return replace(self, verifies=verifies)
-        return replace(self, verifies=verifies, only_services=[*self.only_services, *created])
-
     def changed_by_others(self, now: CheckResults) -> set[str]:
         """Return the services that another run has created, changed or removed since the baseline of a deploy."""
         if self.before is None or self.deployed is None:

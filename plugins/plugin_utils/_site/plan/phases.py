@@ -156,7 +156,7 @@ def _with_shared(task: Task) -> Task:
     return replace(task, options=options, problems=problems)
 
 
-TASKS.update({name: _with_shared(TASKS[name]) for name in ("firewall", "services")})
+TASKS["services"] = _with_shared(TASKS["services"])
 
 
 @dataclass(frozen=True)

@@ -11,12 +11,11 @@ from dataclasses import asdict
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import NoLeader
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.read_masking import HAS_MASKING
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import NAME as LOCK
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckResults, Request
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_queue
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.needs import Needs
@@ -49,13 +48,13 @@ def first_run(shop, options, blanks):
     return shop.run_module("_deploy", shop.engine, arguments)
 
 
-def release(shop, *modules, run=RUN):
+def release(shop, *modules):
     """Plan the release of the tag 2, and run these modules before the comparison."""
     baseline = first_run(shop, web(2), Blanks("m1", 0, Needs()))["_planned"]["baseline"]["check_results"]
-    comparison = ("_answers", {"request": {"ports": False, "before": baseline, "seconds": 1}})
-    runs = [(name, {**options, "_run": run}) for name, options in modules]
+    comparison = ("_answers", {"request": {"ports": False, "before": baseline, "seconds": 1, "verifies": ["shop_web"]}})
+    runs = [(name, {**options, "_run": RUN}) for name, options in modules]
     listed = [{"name": name, "options": options} for name, options in (*runs, comparison)]
-    return shop.run_module("_deploy", shop.engine, {"modules": listed, "unlock": True, "_run": run})
+    return shop.run_module("_deploy", shop.engine, {"modules": listed, "unlock": True, "_run": RUN})
 
 
 def test_one_run_reads_plans_locks_and_takes_the_baseline(shop):
@@ -101,33 +100,11 @@ def test_a_check_that_fails_keeps_the_record_and_the_lock(shop):
     assert len(shop.configs()) == 2
 
 
-@pytest.mark.parametrize(("is_new", "asked"), [(True, ["shop_web"]), (False, [])], ids=["created", "updated"])
-def test_after_a_baseline_without_services_the_checks_ask_only_the_created_ones(shop, is_new, asked):
-    options = web(2, _skip_checks=True)
-    if is_new:
-        shop.engine.do(Call("DELETE", f"/services/{shop.document()['ID']}"))
-        del options["services"][0]["stack"]
-    port = {"published_port": int(shop.web["ports"][0].partition(":")[0]), "target_port": 80}
-    options["services"][0].update(publish=[port], labels=shop.web["deploy"]["labels"])
-    request = asdict(Request(ports=False, before=CheckResults(), only_services=[]))
-    modules = [{"name": "services", "options": options}, {"name": "_answers", "options": {"request": request}}]
-    changed, *checks = shop.run_module("_deploy", shop.engine, {"modules": modules})["outcomes"]
-    assert not changed.get("failed"), changed["msg"]
-    (checked,) = checks
-    assert [answer["service"] for answer in checked["check_results"]["answers"]] == asked
-
-
 def test_the_run_ends_for_progress_before_the_next_module(shop):
     result = release(shop, ("services", web("stuck", _progress={"pause": 1})), ("services", web(2)))
     (outcome,) = result["outcomes"]
     assert "until" in outcome["progress"]
     assert LOCK in shop.configs()
-
-
-def test_a_run_that_has_lost_its_lock_verifies_nothing(shop):
-    result = release(shop, ("services", web(1)), run={**RUN, "id": "ci/2", "lock": "held"})
-    assert len(result["outcomes"]) == 1
-    assert not result.get("unlocked")
 
 
 def test_an_election_at_the_release_of_the_locks_repeats_no_step(shop, monkeypatch):
