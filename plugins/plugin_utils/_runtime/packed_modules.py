@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import dataclasses
 import fcntl
-import gc
 import hashlib
 import os
 import sys
@@ -28,14 +27,22 @@ from ansible.plugins.loader import module_utils_loader
 
 from ...module_utils._base.core.code_cache import MIB, CodeCache
 from ...module_utils._base.core.payload import ACCESS, READ, WRITE
+from .packing import COLLECTION, quick_packing
 from .startup import PLUGINS, kept_folder
 
 TESTED_CORES = ("2.19", "2.20", "2.21")
 """This file uses private names of ansible-core. `make unit-cores` tests it with these versions."""
 SWITCH = "MESHWORK_SWARM_CACHE"
 LIMIT = 128 * MIB
-COLLECTION = Path(__file__).parents[3]
-START_OF_MODULE = b'\nif __name__ == "__main__":\n'
+PACK_IS_READY = b"\n        sys.path.insert(0, modlib_path)\n"
+"""After this line, the script that Ansible sends to the host can import from the pack."""
+USE_BYTECODE = """\
+        import contextlib, os
+        os.environ[{variable!r}] = {access!r}
+        with contextlib.suppress(Exception):
+            import {plugins}.module_utils._base.core
+"""
+"""Starts our importer before the files of Ansible are compiled. After an error, the module repeats the import and reports it."""
 
 
 def keep_packed_modules(version: str) -> None:
@@ -52,9 +59,8 @@ def keep_packed_modules(version: str) -> None:
         with _kept_pack(path.stem, request["b_module_data"], request["module_compression"]):
             built = build(**request)
         access = _access_on_host(path.stem, request["module_args"])
-        # a module imports its code before it reads its options
-        setting = f"\nimport os; os.environ[{ACCESS!r}] = {access!r}".encode()
-        return dataclasses.replace(built, b_module_data=built.b_module_data.replace(START_OF_MODULE, setting + START_OF_MODULE))
+        lines = USE_BYTECODE.format(variable=ACCESS, access=access, plugins=PLUGINS).encode()
+        return dataclasses.replace(built, b_module_data=built.b_module_data.replace(PACK_IS_READY, PACK_IS_READY + lines, 1))
 
     module_common._find_module_utils = build_with_caches
 
@@ -76,7 +82,7 @@ def _kept_pack(module: str, source: bytes, compression: str) -> Iterator[None]:
         # one worker does the work for all hosts
         fcntl.lockf(turn, fcntl.LOCK_EX)
         if not pack.exists():
-            with _restored_or_stored(pack, source), _without_garbage_collection():
+            with _restored_or_stored(pack, source), quick_packing():
                 yield
             return
     yield
@@ -98,18 +104,6 @@ def _restored_or_stored(pack: Path, source: bytes) -> Iterator[None]:
         # A file that has changed meanwhile can be in the pack with other content than in the key.
         if not kept and pack.exists() and _source_files() == files:
             cache.put(key, pack.read_bytes())
-
-
-@contextmanager
-def _without_garbage_collection() -> Iterator[None]:
-    """Syntax trees have so many objects that Python would search for garbage all the time."""
-    was_enabled = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        if was_enabled:
-            gc.enable()
 
 
 def _source_files() -> dict[str, int]:

@@ -34,7 +34,8 @@ compiled = []
 sys.addaudithook(lambda event, values: event == "compile" and compiled.append(values[1]))
 from ansible_collections.meshwork.swarm.plugins.module_utils._base import release
 module = AnsibleModule({"word": {}}, supports_check_mode=True)
-module.exit_json(version=release.VERSION, compiled=release.__file__ in compiled, word=module.params["word"])
+importer = type(sys.modules[AnsibleModule.__module__].__loader__).__name__
+module.exit_json(version=release.VERSION, compiled=release.__file__ in compiled, word=module.params["word"], importer=importer)
 """
 ACTION = """
 from ansible.plugins.action.normal import ActionModule
@@ -130,6 +131,19 @@ def test_the_second_run_reuses_our_code_and_no_option(machine):
     machine.set_tasks(PROBE)
     assert machine.play("-e", "word=marlin", ANSIBLE_PYTHON_INTERPRETER="auto_silent", ANSIBLE_PIPELINING="false") == WARM
     assert '"word": "marlin"' in machine.output
+    assert '"importer": "CachingImporter"' in machine.output, "the files of Ansible in the pack have bytecode, too"
+
+
+def test_a_pack_has_the_files_that_ansible_alone_would_choose(machine):
+    lazy = "def rare():\n    from .core.reconcile import run\n    from .core import compile_once, wording\n"
+    machine.source.write_text(f"VERSION = 1\n{lazy}")
+    shutil.copytree(CHECKOUT / "plugins/module_utils/_base", machine.source.parent, dirs_exist_ok=True)
+    packs = []
+    for is_cached in ("true", "false"):
+        machine.play(**{SWITCH: is_cached})
+        packs.append(set(re.findall(r"Including module_utils file (\S+)", machine.output)))
+    assert packs[0] == packs[1]
+    assert {"reconcile.py", "wording.py", "basic.py"} <= set(map(os.path.basename, packs[0]))
 
 
 def test_an_edited_file_runs_although_it_has_the_old_date_and_size(machine):
