@@ -219,7 +219,8 @@ def test_a_lost_dotenv_does_not_count_as_an_empty_one(tmp_path: Path, files: dic
     assert bool(problems) == (f"can set {unknown}." in str(problems)) == bool(unknown)
 
 
-def test_password_in_dotenv_can_begin_with_a_hash(tmp_path: Path) -> None:
+def test_password_in_dotenv_can_begin_with_a_hash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delenv("P", raising=False)
     assert container(load_folder(tmp_path, {**service("environment: {P: '${P}'}"), ".env": "P=#abc\n"}))["Env"] == ["P=#abc"]
 
 
