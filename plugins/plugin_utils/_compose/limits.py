@@ -48,7 +48,7 @@ class Tally:
     inserted: dict[str, list[Inserted]] = field(default_factory=dict, repr=False)
     """The values with special characters that Jinja has put into each template."""
     absent: set[str] = field(default_factory=set, repr=False)
-    """The variables that the Compose files use and nobody sets, also those with a default."""
+    """The unset variables that the Compose files use, also those with a default."""
     encrypted: set[str] = field(default_factory=set)
     """The files that are in the vault."""
 
