@@ -273,8 +273,9 @@ class _Walk:
         for name, value in (values or {}).items():
             is_one_of_several = task.when and name in progress.pending
             progress.pending[name] = UNKNOWN if is_one_of_several else value
-        if task.register:
-            progress.pending[task.register] = UNKNOWN
+        # from ansible-core 2.21 on, it maps each name to a part of the result
+        registered = [task.register] if isinstance(task.register, str) else task.register
+        progress.pending.update(dict.fromkeys(registered or (), UNKNOWN))
 
     def _add_module(self, task: Any) -> None:
         as_role = {
