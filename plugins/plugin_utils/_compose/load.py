@@ -68,12 +68,11 @@ def _parse(text: str, place: Place) -> list[Node]:
         if wrong := re.search("^ *\xa0|:\xa0|^ *-\xa0", text, re.MULTILINE):
             line = text.count("\n", 0, wrong.start())
             raise place.error(f"line {line + 1} has a no-break space, as in text from a web page. Replace it with a space.") from None
-        # PyYAML without libyaml quotes the text
-        problem = re.sub(" '.*'$", "", error.problem or "")
+        problem = _without_found_text(error.problem or "")
         lines = {line}
-        if problem == "could not find expected" and error.context_mark:
+        if problem == "could not find expected ':'" and error.context_mark:
             # the parser notices a missing colon only at the next name
-            line, problem = error.context_mark.line, "could not find expected ':'"
+            line = error.context_mark.line
             lines.add(line)
         has_inserted = any(value.line in lines for value in place.tally.inserted.get(place.file, ()))
         fix = FOR_YAML if has_inserted else "Correct the YAML syntax there."
@@ -81,6 +80,13 @@ def _parse(text: str, place: Place) -> list[Node]:
     if place.tally.inserted.get(place.file):
         check_yaml(list(yaml.scan(text, _Loader)), place)
     return roots
+
+
+def _without_found_text(problem: str) -> str:
+    """PyYAML without libyaml quotes the text of the file, which can be a secret. What the parser expected is none."""
+    if problem.startswith(("expected ", "did not find expected ", "could not find expected ")):
+        return problem.partition(", but ")[0]
+    return re.sub(" '.*'$", "", problem)
 
 
 class _Composer:

@@ -166,6 +166,15 @@ def test_yaml_mistakes_have_the_line_and_no_content() -> None:
     assert "s3cret" not in str(error.value)
 
 
+@pytest.mark.parametrize("loader", [load._Loader, yaml.SafeLoader])
+@pytest.mark.parametrize(("value", "expected"), [("['a' s3cret]", "',' or ']'"), ("{a: 'b' s3cret}", "',' or '}'")])
+def test_yaml_mistakes_name_what_is_missing(monkeypatch, loader, value, expected):
+    monkeypatch.setattr(load, "_Loader", loader)
+    with pytest.raises(SwarmError) as error:
+        load_files({"compose.yml": f"services: {value}"})
+    assert str(error.value).endswith(f"expected {expected}. Correct the YAML syntax there.")
+
+
 def test_password_that_looks_like_an_alias_is_not_in_the_message(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(load, "_Loader", yaml.SafeLoader)
     with pytest.raises(SwarmError, match="line 1: found undefined alias") as error:

@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - stacks - the message about a missing comma or bracket in a Compose file did not say what is missing.
