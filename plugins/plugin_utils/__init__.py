@@ -9,9 +9,10 @@ from __future__ import annotations
 from ansible.release import __version__ as ansible_version
 
 from ._runtime.packed_modules import keep_packed_modules
-from ._runtime.startup import flush_each_line, keep_bytecode, require_supported_ansible
+from ._runtime.startup import flush_each_line, keep_bytecode, require_supported_ansible, wants_caches
 
 require_supported_ansible(ansible_version)
-keep_bytecode()
-keep_packed_modules(ansible_version)
+if wants_caches():
+    keep_bytecode()
+    keep_packed_modules(ansible_version)
 flush_each_line()

@@ -22,7 +22,6 @@ from typing import Any
 
 from ansible import constants, context, release
 from ansible.executor import module_common
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.loader import module_utils_loader
 
 from ...module_utils._base.core.code_cache import MIB, CodeCache
@@ -32,7 +31,6 @@ from .startup import PLUGINS, kept_folder
 
 TESTED_CORES = ("2.19", "2.20", "2.21")
 """This file uses private names of ansible-core. `make unit-cores` tests it with these versions."""
-SWITCH = "MESHWORK_SWARM_CACHE"
 LIMIT = 128 * MIB
 PACK_IS_READY = b"\n        sys.path.insert(0, modlib_path)\n"
 """After this line, the script that Ansible sends to the host can import from the pack."""
@@ -46,9 +44,8 @@ USE_BYTECODE = """\
 
 
 def keep_packed_modules(version: str) -> None:
-    """Turn both caches on, unless the user has turned them off or this version of ansible-core is not tested."""
-    is_wanted = boolean(os.environ.get(SWITCH) or True, strict=False)
-    if not is_wanted or ".".join(version.split(".")[:2]) not in TESTED_CORES:
+    """Turn both caches on, unless this version of ansible-core is not tested."""
+    if ".".join(version.split(".")[:2]) not in TESTED_CORES:
         return
     build = module_common._find_module_utils
 

@@ -9,19 +9,24 @@ from __future__ import annotations
 import io
 import os
 import sys
-import zlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
+from functools import cache
 from importlib.machinery import FileFinder, ModuleSpec, SourceFileLoader
 from types import CodeType
 
 from ansible import constants
 from ansible.errors import AnsibleError
+from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.utils.collection_loader import AnsibleCollectionConfig
+
+from ...module_utils._base.core.code_cache import MIB, CodeCache
 
 OLDEST_ANSIBLE = (2, 19)
 PLUGINS = __name__.rsplit(".", 3)[0]
 PACKAGES = (f"{PLUGINS}.plugin_utils.", f"{PLUGINS}.module_utils.")
+SWITCH = "MESHWORK_SWARM_CACHE"
+BYTECODE_LIMIT = 64 * MIB
 
 
 def require_supported_ansible(version: str) -> None:
@@ -44,6 +49,11 @@ def flush_each_line() -> None:
         sys.stdout.reconfigure(line_buffering=True)
 
 
+def wants_caches() -> bool:
+    """Return False if the user has turned the caches off."""
+    return bool(boolean(os.environ.get(SWITCH) or True, strict=False))
+
+
 def kept_folder(name: str) -> str:
     """Return a folder for what the controller keeps between runs."""
     return os.path.join(constants.ANSIBLE_HOME, "meshwork.swarm", name)
@@ -53,22 +63,19 @@ class BytecodeLoader(SourceFileLoader):
     """Python's own loader, with its bytecode in the home folder of Ansible.
 
     The folder of the collection can be read-only, and `ansible-galaxy collection verify` would
-    report a __pycache__ in it.
+    report a __pycache__ in it. Python also fails at a .pyc file that a full disk has cut.
     """
 
-    def path_stats(self, path: str) -> Mapping[str, int]:
-        """Identify the source by a checksum. Some packages give the files of all versions one date."""
-        source = self.get_data(path)
-        return {"mtime": zlib.crc32(source), "size": len(source)}
-
-    def get_code(self, fullname: str) -> CodeType | None:
+    def get_code(self, fullname: str) -> CodeType:
         """Return the stored bytecode, or compile the source if it has changed."""
-        prefix = sys.pycache_prefix
-        sys.pycache_prefix = prefix or kept_folder("bytecode")
-        try:
-            return super().get_code(fullname)
-        finally:
-            sys.pycache_prefix = prefix
+        kept = _cache_in(kept_folder("plugins"))
+        return kept.bytecode(self.get_data(self.path), self.path, may_write=not sys.dont_write_bytecode)
+
+
+@cache
+def _cache_in(folder: str) -> CodeCache:
+    """Return the same object for all files, since each new one lists its folder."""
+    return CodeCache(folder, BYTECODE_LIMIT)
 
 
 class BytecodeFinder:

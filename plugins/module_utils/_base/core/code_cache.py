@@ -6,11 +6,15 @@
 
 from __future__ import annotations
 
+import _imp
 import hashlib
+import marshal
 import os
 import stat
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from types import CodeType
 
 MIB = 1024 * 1024
 KEPT_FREE = 32 * MIB
@@ -54,6 +58,19 @@ class CodeCache:
                     os.unlink(key, dir_fd=folder)
                 with _opened(key, os.O_WRONLY | os.O_CREAT | os.O_EXCL, folder) as file:
                     os.write(file, stored)
+
+    def bytecode(self, source: bytes, path: str, may_write: bool) -> CodeType:
+        """Return the kept bytecode of a source file, or compile it."""
+        key = hashlib.sha256(f"{sys.version} {sys.flags.optimize} ".encode() + source).hexdigest()
+        if kept := self.get(key):
+            code: CodeType = marshal.loads(kept)
+            # it can be from another folder; importlib does the same for a moved .pyc file
+            _imp._fix_co_filename(code, path)  # type: ignore[attr-defined]
+            return code
+        code = compile(source, path, "exec", dont_inherit=True)
+        if may_write:
+            self.put(key, marshal.dumps(code))
+        return code
 
     @contextmanager
     def _folder(self) -> Iterator[int]:

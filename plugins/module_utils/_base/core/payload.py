@@ -6,11 +6,8 @@
 
 from __future__ import annotations
 
-import _imp
 import atexit
 import gc
-import hashlib
-import marshal
 import os
 import sys
 from types import CodeType, ModuleType
@@ -49,16 +46,7 @@ class CachingImporter(PayloadImporter):
     def get_code(self, fullname: str) -> CodeType:
         """Return the bytecode of a module."""
         path = self.get_filename(fullname)
-        key = hashlib.sha256(f"{sys.version} {sys.flags.optimize} ".encode() + self.get_data(path)).hexdigest()
-        if kept := self._cache.get(key):
-            code: CodeType = marshal.loads(kept)
-            # each run has the ZIP file in another folder; importlib does the same for a moved .pyc file
-            _imp._fix_co_filename(code, path)  # type: ignore[attr-defined]
-            return code
-        code = super().get_code(fullname)
-        if self._may_write:
-            self._cache.put(key, marshal.dumps(code))
-        return code
+        return self._cache.bytecode(self.get_data(path), path, self._may_write)
 
     def create_module(self, spec: object) -> None:
         """Let Python create the module."""

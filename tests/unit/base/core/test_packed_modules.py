@@ -20,7 +20,8 @@ import pytest
 import yaml
 from ansible.executor import module_common
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.payload import FOLDER
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.packed_modules import SWITCH, keep_packed_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.packed_modules import keep_packed_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.startup import SWITCH
 
 pytestmark = pytest.mark.playbook
 
@@ -207,8 +208,7 @@ def test_the_end_of_reset_leaves_no_bytecode(machine):
     assert not machine.bytecode.exists()
 
 
-def test_an_untested_ansible_stays_as_it_is(monkeypatch):
-    monkeypatch.delenv(SWITCH)
+def test_an_untested_ansible_stays_as_it_is():
     before = module_common._find_module_utils
     keep_packed_modules("2.99.0")
     assert module_common._find_module_utils is before

@@ -41,14 +41,36 @@ def test_a_host_compiles_a_file_once_and_can_read_its_source(tmp_path: Path) -> 
     assert compiled_by(code, PYTHONPATH=str(archive)).count("private.py") == 1
 
 
-def test_the_second_run_of_the_controller_uses_the_bytecode_of_the_first(tmp_path: Path) -> None:
+def controller_compiles(home, collections=CHECKOUT / ".build/collections", **environment):
     code = (
         "from ansible.plugins.loader import init_plugin_loader\n"
-        f"init_plugin_loader([{str(CHECKOUT / '.build/collections')!r}])\n"
+        f"init_plugin_loader([{str(collections)!r}])\n"
         "import ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.text_table"
     )
-    assert "text_table.py" in compiled_by(code, ANSIBLE_HOME=str(tmp_path))
-    assert "text_table.py" not in compiled_by(code, ANSIBLE_HOME=str(tmp_path))
+    return "text_table.py" in compiled_by(code, ANSIBLE_HOME=str(home), **environment)
+
+
+def test_the_controller_uses_the_bytecode_of_an_earlier_run_also_from_another_folder(tmp_path):
+    (tmp_path / "job").symlink_to(CHECKOUT / ".build/collections")
+    assert controller_compiles(tmp_path)
+    assert not controller_compiles(tmp_path)
+    assert not controller_compiles(tmp_path, tmp_path / "job")
+
+
+@pytest.mark.parametrize("damage", [lambda file: os.truncate(file, 100), lambda file: file.chmod(0o666)], ids=["cut", "open to all"])
+def test_the_controller_replaces_bytecode_that_it_cannot_trust(tmp_path, damage):
+    controller_compiles(tmp_path)
+    for file in filter(Path.is_file, tmp_path.glob("meshwork.swarm/**/*")):
+        damage(file)
+    assert controller_compiles(tmp_path)
+    assert not controller_compiles(tmp_path)
+
+
+def test_the_switch_also_turns_off_the_bytecode_of_the_controller(tmp_path):
+    controller_compiles(tmp_path, MESHWORK_SWARM_CACHE="false")
+    assert not (tmp_path / "meshwork.swarm").exists()
+    controller_compiles(tmp_path)
+    assert controller_compiles(tmp_path, MESHWORK_SWARM_CACHE="false")
 
 
 @pytest.mark.parametrize("home", ["home", "version.py/not-writable"])
