@@ -148,11 +148,15 @@ def test_two_hosts_with_the_same_node_id(cluster: Machines, ansible: Ansible, ho
     (message,) = refusals(ansible.playbook(*ONLY_CLUSTER))
     assert message.startswith(f"{original}, {host}: these hosts are the same node ({node_id(cluster, host)}), because one is a copy")
     assert "On each copy, make the host leave its swarm" in message
+    assert "Then restart Docker on the original" in message
 
     leave(cluster, ansible, host)
+    cluster.shell(original, RESTART, timeout=120)
     join(cluster, host)
     assert node_id(cluster, host) != node_id(cluster, original)
     assert state(cluster, original) == "active"
+    url = f"http://{cluster.addresses[original]}:8080/"
+    eventually(lambda: {cluster.curl(url) for _request in range(4)} - {None}, lambda tasks: len(tasks) == 2, 180, "both tasks answer")
 
 
 def test_a_join_without_a_connection_to_the_manager(cluster: Machines, ansible: Ansible, host: str) -> None:
