@@ -72,3 +72,5 @@
     state: absent
   # each run of this role fills the cache again
   changed_when: false
+  # a read-only cache has only code, and ends with the next boot
+  failed_when: false

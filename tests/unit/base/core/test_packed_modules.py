@@ -53,6 +53,7 @@ def pack(*arguments, original=module_common.recursive_finder):
     return result
 module_common.recursive_finder = pack
 """
+END_OF_RESET = yaml.safe_load((CHECKOUT / "roles/reset/tasks/main.yml").read_text())[-1]
 PROBE = {"meshwork.swarm.probe": {"word": "{{ word | default('') }}"}}
 
 
@@ -184,7 +185,9 @@ def test_two_runs_at_once_repair_damaged_caches(machine):
 
 @pytest.mark.parametrize("options", ["ro,mode=700", "size=4k,mode=700", "nr_inodes=1,mode=700", "mode=777"])
 def test_a_read_only_full_or_foreign_cache_does_not_fail_a_run(machine, options):
-    mounts = f"for path in {machine.packs} {FOLDER}; do mkdir -p $path; mount -n -t tmpfs -o {options} none $path; done"
+    machine.set_tasks(PROBE, END_OF_RESET)
+    caches = f"{machine.packs} {machine.packs.with_name('plugins')} {FOLDER}"
+    mounts = f"for path in {caches}; do mkdir -p $path; mount -n -t tmpfs -o {options} none $path; done"
     assert machine.play(mounts=mounts) == COLD
 
 
@@ -202,8 +205,7 @@ def test_one_variable_turns_both_off(machine):
 
 
 def test_the_end_of_reset_leaves_no_bytecode(machine):
-    last_task = yaml.safe_load((CHECKOUT / "roles/reset/tasks/main.yml").read_text())[-1]
-    machine.set_tasks(PROBE, last_task, {"meshwork.swarm._lock": {}})
+    machine.set_tasks(PROBE, END_OF_RESET, {"meshwork.swarm._lock": {}})
     machine.play()
     assert not machine.bytecode.exists()
 
