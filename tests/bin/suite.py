@@ -81,7 +81,6 @@ ON_ONE_CLUSTER = (
 )
 """The stories that use the cluster of molecule/default."""
 ON_THEIR_OWN_LABS = (
-    ("test_old_swarm.py",),
     ("test_stock_hosts.py",),
     ("test_changes.py",),
     ("test_guard.py",),
@@ -323,7 +322,7 @@ def main() -> bool:
     if arguments.target == "test":
         return run_lists(daily())
     if arguments.target == "check":
-        return run_lists(slow())
+        return run_lists(slow(), record=recorder())
     if arguments.target == "test-release":
         return run_release()
     if arguments.target == "test-parts":
