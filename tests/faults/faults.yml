@@ -920,8 +920,8 @@ F45-connected-but-down:
 F124-port-changed-with-start-first:
   says: [start-first, update --force first]
   inject: |
-    on node1 "start first --replicas 2 --update-order start-first --publish 8082:8080 meshwork-lab:1; wait_for replicas first 2/2
-      docker service update --quiet --publish-add 8083:8080 first"
+    on node1 "start first --replicas 2 --update-order start-first --publish 8082:8081 meshwork-lab:1; wait_for replicas first 2/2
+      docker service update --quiet --publish-rm 8081 --publish-add 8082:8080 first"
   undo: on node1 docker service rm first
 
 F124-port-changed-after-a-move:

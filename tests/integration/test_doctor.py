@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import json
 import re
+import time
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import WAITING_SECONDS
 from stories.machines import Machines, eventually
 from stories.playing import Ansible
 
@@ -63,6 +65,32 @@ def test_doctor_reports_who_was_attached_by_hand(cluster: Machines, ansible: Ans
         "F122 swarm: service agent on network front",
         "F122 swarm: service web on network front",
     ]
+
+
+def test_doctor_agrees_with_curl_after_the_docker_cli_has_changed_ports(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
+    """It depends on the version of the Engine which of these changes closes a port."""
+    ports = {"added": 8083, "retargeted": 8084}
+    create = "docker service create --quiet --no-resolve-image --update-order start-first"
+    update = "docker service update --quiet --no-resolve-image"
+    lines = [
+        f"{create} --name added --publish 8082:8080 meshwork-lab:1",
+        f"{create} --name retargeted --publish 8084:8081 meshwork-lab:1",
+        f"{update} --publish-add 8083:8080 added",
+        f"{update} --publish-rm 8081 --publish-add 8084:8080 retargeted",
+    ]
+    try:
+        cluster.shell(cluster.manager, " && ".join(lines), timeout=600)
+        containers = "docker ps --quiet --filter name=added --filter name=retargeted"
+        eventually(lambda: len("".join(cluster.everywhere(containers).values()).split()), (2).__eq__, 120, "the old tasks have ended")
+        # the doctor ignores younger changes
+        time.sleep(WAITING_SECONDS)
+        closed = [name for name, port in ports.items() if not cluster.curl(f"http://{cluster.addresses[cluster.manager]}:{port}")]
+        done = ansible.playbook("doctor.yml")
+    finally:
+        cluster.shell(cluster.manager, "docker service rm added retargeted", check=False)
+    figures.append(f"services with a closed port after the change: {closed}")
+    assert sorted(re.findall(r"^F\d+ .*", done.output, re.MULTILINE)) == [f"F124 swarm: ports of service {name}" for name in closed]
+    assert bool(done.returncode) == bool(closed)
 
 
 def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, ansible: Ansible) -> None:

@@ -265,7 +265,9 @@ def _service(name: str, service: Document, settings: Document, state: Mapping[st
     link = next(
         (name for name, interface in state["links"].items() if set(settings["endpoints"]).intersection(addresses_of(interface))), "eth0"
     )
-    if not any(vip in addresses_of(interface) for interface in state["links"].values()):
+    has_vip = any(vip in addresses_of(interface) for interface in state["links"].values())
+    # the routing mesh marks packets by their port, and Engine 29.7 drops its virtual IP after a change of the ports
+    if not has_vip and not settings["ingress"]:
         yield f"virtual IP {vip} of {name} is missing", (("ip", "address", "add", f"{vip}/32", "dev", link),)
     if state.get("marks") is not None and state["marks"].get(vip) != service["mark"]:
         rule = ("iptables", "-t", "mangle", "-A", "INPUT", "-d", f"{vip}/32", "-j", "MARK", "--set-mark", mark)

@@ -27,16 +27,16 @@ def check_port_changes(cluster: Cluster) -> Iterator[Case]:
         stale = {
             cluster.host_name(task["node"]): text for task in cluster.running(service["name"]) for text in _stale(cluster, service, task)
         }
-        ports = listed(sorted(_published(service, "ingress")))
+        lost = _lost_everywhere(cluster.active, service)
         if stale:
             seen = f"a task on {listed(sorted(stale))} {stale[min(stale)]}"
             cause = "Docker does not replace a task for a change of the ports if its placement constraints differ from those of its service"
             yield _case(service, seen, cause, "old ports stay open, and new ones do not reach this task")
-        elif ports and cluster.running(service["name"]) and _lost_everywhere(cluster.active, service["name"]):
+        elif lost and cluster.running(service["name"]):
             cause = f"{UNKNOWN}. All Engines know the service, and none has its virtual IP"
             if service["order"] == "start-first":
                 cause = "the Engines remove the load balancer of a service with the order start-first when its ports change"
-            yield _case(service, f"no node forwards port {ports} to its tasks", cause, "its published ports are closed on all nodes")
+            yield _case(service, f"no node forwards port {listed(lost)} to its tasks", cause, "these ports are closed on all nodes")
 
 
 def _published(service: Document, mode: str) -> set[str]:
@@ -61,16 +61,25 @@ def _stale(cluster: Cluster, service: Document, task: Document) -> Iterator[str]
             yield f"has earlier ports in host mode ({listed(container['ports']) or 'none'})"
 
 
-def _lost_everywhere(hosts: Sequence[HostState], service: str) -> bool:
-    """Return whether each Engine knows tasks of a service on the ingress network, and no load balancer has its virtual IP."""
-    for host in hosts:
-        known = next((network["services"].get(service) for network in host.networks.values() if network["ingress"]), None)
-        sandbox = host.namespaces.get("ingress_sbox")
-        if not known or not known["vip"] or not known["tasks"] or not sandbox or sandbox.get("ipvs") is None:
-            return False
-        if any(known["vip"] in addresses_of(link) for link in sandbox["links"].values()):
-            return False
-    return bool(hosts)
+def _lost_everywhere(hosts: Sequence[HostState], service: Document) -> list[str]:
+    lost = [_lost_ports(host, service) for host in hosts]
+    return sorted(set.intersection(*lost)) if lost else []
+
+
+def _lost_ports(host: HostState, service: Document) -> set[str]:
+    """Return the ports that an Engine has closed together with the virtual IP of a service, although it knows its tasks."""
+    known = next((network["services"].get(service["name"]) for network in host.networks.values() if network["ingress"]), None)
+    sandbox = host.namespaces.get("ingress_sbox")
+    if not known or not known["vip"] or not known["tasks"] or not sandbox or sandbox.get("ipvs") is None:
+        return set()
+    if any(known["vip"] in addresses_of(link) for link in sandbox["links"].values()):
+        return set()
+    ports = _published(service, "ingress")
+    if str(known["mark"]) not in sandbox["ipvs"]:
+        return ports
+    # Engine 29.7 keeps IPVS, and the routing mesh needs no virtual IP
+    rules = host.firewall.get("published") or {}
+    return {port for port in ports if port in rules and not rules[port]["to"]}
 
 
 def _case(service: Document, seen: str, cause: str, impact: str) -> Case:

@@ -81,13 +81,28 @@ def test_a_covered_source(hosts: Hosts) -> None:
     assert (found.id, found.host, found.cause) == ("F126", "node2", "/mnt/share was mounted after the container had started")
 
 
-def test_ports_that_all_nodes_have_closed_are_one_finding_without_a_restart(hosts: Hosts) -> None:
+def drop_virtual_ip(hosts: Hosts, node: str, network: str) -> None:
+    vip = hosts[node]["networks"][network]["services"]["web"]["vip"]
+    for link in balancer(hosts, node, network)["links"].values():
+        link["addresses"] = [each for each in link["addresses"] if not each.startswith(f"{vip}/")]
+
+
+def test_only_the_routing_mesh_works_without_a_virtual_ip(hosts: Hosts) -> None:
+    for node in hosts:
+        drop_virtual_ip(hosts, node, "ingress")
+        assert diagnose(hosts) == ()
+    drop_virtual_ip(hosts, "node2", "front")
+    (found,) = diagnose(hosts)
+    assert (found.id, found.host) == ("F49", "node2") and "ip address add" in found.fix
+
+
+@pytest.mark.parametrize("keeps_ipvs", [False, True], ids=["any change on 26.1", "another target on 29.7"])
+def test_ports_that_all_nodes_have_closed_are_one_finding_without_a_restart(hosts: Hosts, keeps_ipvs: bool) -> None:
     service(hosts, "web")["order"] = "start-first"
     for name, evidence in hosts.items():
-        sandbox, known = balancer(hosts, name, "ingress"), evidence["networks"]["ingress"]["services"]["web"]
-        sandbox.update(ipvs={}, marks={}, ports={})
-        for link in sandbox["links"].values():
-            link["addresses"] = [each for each in link["addresses"] if not each.startswith(f"{known['vip']}/")]
+        drop_virtual_ip(hosts, name, "ingress")
+        if not keeps_ipvs:
+            balancer(hosts, name, "ingress").update(ipvs={}, marks={}, ports={})
         evidence["firewall"]["published"]["8080/tcp"]["to"] = ""
     (found,) = diagnose(hosts)
     assert (found.id, found.repair) == ("F124", None)
