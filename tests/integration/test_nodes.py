@@ -43,18 +43,19 @@ def test_labels_are_merged_or_exact(cluster: Machines, ansible: Ansible) -> None
 
 
 def test_the_tasks_of_a_drained_node_move_to_other_nodes(cluster: Machines, ansible: Ansible) -> None:
-    worker = next(node for node in cluster.tasks("web").values() if node in cluster.workers)
-    assert set_node(cluster, ansible, worker, {"availability": "drain"})
-    assert not set_node(cluster, ansible, worker, {"availability": "drain"})
+    # after other stories, both tasks can be on the manager
+    drained = max(cluster.tasks("web").values())
+    assert set_node(cluster, ansible, drained, {"availability": "drain"})
+    assert not set_node(cluster, ansible, drained, {"availability": "drain"})
 
     def placed() -> dict[str, list[str]]:
         return {name: sorted(cluster.tasks(name).values()) for name in ("web", "api")}
 
     try:
         moved = eventually(placed, lambda seen: len(seen["web"]) == 2 and len(seen["api"]) == 2, 60, "all tasks run on other nodes")
-        assert not any(worker in nodes for nodes in moved.values())
+        assert not any(drained in nodes for nodes in moved.values())
     finally:
-        assert set_node(cluster, ansible, worker, {"availability": "active"})
+        assert set_node(cluster, ansible, drained, {"availability": "active"})
     eventually(lambda: sorted(cluster.tasks("agent").values()), lambda seen: seen == cluster.workers, 60, "the agent runs on all workers")
 
 
