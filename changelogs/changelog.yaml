@@ -1321,9 +1321,10 @@ releases:
           which ended SSH. The run now chooses another subnet.
         - site, membership - the old node of a reinstalled manager loses its vote.
           Before, it counted as reachable, and ``reboot`` could lose the majority.
-        - stacks - ``keep_env`` no longer overrules a change of another client. It drops
-          the value of a release that was rolled back, and keeps a value that only a
-          config uses. It no longer runs an old migration in the deploy of another variable.
+        - stacks - ``keep_env`` no longer overrules a change of another client. It
+          drops the value of a release that was rolled back, and keeps a value that
+          only a config uses. It no longer runs an old migration in the deploy of
+          another variable.
       minor_changes:
         - Several application roles can bring their entries as dependencies, in their
           defaults, as role parameters and under ``when``. Compose files are also
@@ -1336,7 +1337,8 @@ releases:
           limits ``exclusive`` to one team. In a role, ``exclusive`` keeps the services
           and networks of the other roles of the run.
         - services, stacks - ``allow_interruption`` (in playbooks ``swarm_allow_interruption``)
-          accepts the downtime of a change of ports or names that stops all tasks first.
+          accepts the downtime of a change of ports or names that stops all tasks
+          first.
         - site - with only the tags ``networks``, ``services`` and ``stacks``, it
           reads one manager, unless a change needs the other hosts. A first run needs
           fewer module runs.
@@ -1377,3 +1379,157 @@ releases:
           name: validate
           namespace: null
     release_date: '2027-01-01'
+  1.8.0:
+    changes:
+      bugfixes:
+        - A database without a pin stays on its node if a change that stops all its
+          tasks fails or is killed, such as one of ``endpoint_mode``. It also stays
+          if a failed update has added ``pinned`` or a constraint.
+        - A node that is down, and whose hostname or address a ready node has, gets
+          no host from adopt, does not fail verify, and is shown with its ID. A rotation
+          of the root CA, which could not end, stops before its first change.
+        - After a full disk on the controller, each run could fail with ``marshal
+          data too short``. The folder ``~/.ansible/meshwork.swarm/bytecode`` also
+          grew with each path of the collection. It is no longer used, and you can
+          delete it.
+        - After recover, the lost managers no longer count in the plans of site and
+          reboot, and remove_node can remove them.
+        - Floating addresses and gwbridge work with any name of the ingress network.
+        - If Engine 29 rejects a task with ``context canceled``, the run continues
+          a rollback, a rotation of a secret or config, and a replacement of a network
+          or of the ingress network.
+        - Playbooks, roles and modules change nothing if Ansible could not read a
+          file, a script or a plugin of the inventory. Such a run could remove services
+          and open limited ports.
+        - The folders of Docker no longer count as the data of a global service.
+        - The module ``services`` no longer returns an automatic pin as the option
+          ``pinned``, so a returned entry reports no change.
+        - The plan of the firewall's ``absent`` names each port that opens. If the
+          remaining firewall would block the swarm, the run stops before any change,
+          and prints the rules to add.
+        - The plan refuses to stop all tasks of a replicated service while no suitable
+          node is active.
+        - The plan warns about a job with a schedule that can run on a node where
+          its own volume is empty.
+        - The playbook ``rollback`` restores labels such as ``traefik.http.routers.keycloak.rule``
+          after a restart or a scale.
+        - The playbook ``rollback`` undoes only the last deploy, also if Docker still
+          shows an earlier update as ``paused``.
+        - The retry of a run that was killed during the rollback of such a change
+          returns to the last working release.
+        - '``services_exclusive``, ``networks_exclusive`` and ``attachments_exclusive``
+          keep what another playbook of the command line or a later task declares.
+          If the run cannot know these entries, as with ``with_fileglob`` or ``group_by``,
+          it removes nothing, and a warning names the task.'
+        - doctor - on Engine 29.7, ports that answer were reported as closed (F124
+          or F49) after a rolling change of the ports.
+        - edge - a route to a port in host mode follows a task that moves to another
+          node.
+        - edge - runs that change a port, a placement or the nodes update the backends
+          of HAProxy. If they cannot, they name the routes that can fail.
+        - edge - the container port of a route can have several published ports.
+        - engine - RHEL 10 gets the modules of its running kernel also beside those
+          of a newer one, and for the variants x86_64_v2 and 64k.
+        - engine - with ``engine_source=auto``, a new host follows its swarm. Ubuntu's
+          docker.io could not exchange encrypted traffic with other Engines. ``site``
+          and the role ``cluster`` refuse a join that would split an encrypted network.
+          Docker 28.2.2 counts as such a version, too.
+        - firewall - a reboot before the confirmation restores the previous rules,
+          so the host does not boot with rules that block SSH.
+        - firewall - the guard no longer drops the encrypted traffic of a node that
+          corrects its source address with SNAT.
+        - firewall - the module fails if its change has removed rules of Docker, and
+          returns them in ``lost_docker_rules``. The role repairs them, or stops the
+          run.
+        - firewall - the role and ``site`` now repair a node on which a tool such
+          as netfilter-persistent loaded an older copy of Docker's rules. Before,
+          the run succeeded, and the published ports of this node stayed closed.
+        - firewall - the role repairs a port in host mode whose restored rule leads
+          to the address of an earlier task.
+        - firewall - the table of ebtables no longer counts as a second firewall,
+          which refused firewalld with ``FirewallBackend=iptables`` on iptables-nft.
+        - firewall - the warnings about nftables.service follow its unit and its included
+          files, so they also appear on RHEL.
+        - firewall - with the default backend of firewalld 2, the first limit or encrypted
+          network removed all rules of Docker, which closed the published ports. The
+          limits are now in a table of nftables, and the next run of the role moves
+          existing ones there.
+        - host - the file that keeps forwarding on gets its SELinux label.
+        - reboot - hundreds of jobs no longer slow down the search for running ones.
+        - services - a database without ``pinned`` could leave its node with a new
+          volume, and then started empty after a return to the old one.
+        - services - while a database was down after a failed deploy, another volume
+          or major version was only a warning.
+        - services, stacks - on Engine 29, a task that fails at its port in host mode
+          can disconnect other tasks from their overlay network. A change to host
+          mode now waits for the routing mesh to close the port, and the plan refuses
+          a port that another program uses. ``doctor`` finds the disconnected tasks
+          (F105).
+        - site advised a forced leave for two hosts that are one machine, and could
+          demote a manager behind a NAT that was only switched off.
+        - stack, service, scale - a database that the docker CLI has scaled to 0 starts
+          on the only node with its volume.
+        - stacks - a link ``.env`` without its target no longer counts as an empty
+          file.
+        - stacks - the message about a missing comma or bracket in a Compose file
+          did not say what is missing.
+        - status, verify and cluster_info no longer count the last tasks of a node
+          that is down as running.
+        - validate - a correct inventory passes without its vault password, and an
+          encrypted ``.env`` or secret hides only its values.
+        - validate - messages about stacks have the right file and line, and a missing
+          fact hides no other mistake.
+      minor_changes:
+        - Runs are faster. The controller keeps the packed modules in ``~/.ansible/meshwork.swarm``,
+          and each host keeps their bytecode in ``/run/meshwork-swarm-bytecode``.
+          The environment variable ``MESHWORK_SWARM_CACHE=false`` turns all caches
+          off.
+        - The page "Stop using the collection" keeps a swarm, and removes the collection
+          from its hosts.
+        - The plan and ``doctor`` name allowed clients in the subnet of the ingress
+          network or of docker_gwbridge (F204), and hosts that ignore memory limits.
+        - The plan, the roles and ``validate`` warn about variables that apply to
+          no host, about names such as ``swarm_published_ports``, and about a limit
+          with the target port or the wrong protocol.
+        - edge - the role lists its routes. ``verify`` and ``doctor`` ask each of
+          them (F197, F198).
+        - remove_node and adopt name the virtual addresses of other programs, and
+          recover names the published ports that do not answer yet.
+        - services - a replicated service with a port in host mode can have ``start-first``,
+          if a node has this port free.
+        - site - the plan has one line for each requested change of the firewall,
+          and the first plan names the guard.
+        - validate - checks ports, placement and subnet sizes with the hosts of the
+          inventory as nodes, and counts what it checked.
+      release_summary: If your hosts use firewalld, upgrade and run ``site`` soon.
+        With its default backend, the first limit or encrypted network of an earlier
+        version removed all rules of Docker, which closed the published ports. This
+        version also stops if Ansible could not read a part of the inventory, keeps
+        values from the vault out of more messages, and runs faster. ``docs/upgrading.md``
+        lists what behaves differently.
+      security_fixes:
+        - The record of a deploy no longer has the earlier value of an option from
+          the vault, such as a log tag, a mount or the image.
+        - Values from the vault were visible in the line ``[ERROR]``, in the progress,
+          in the plan of a rollback, and in a diff if they came from ``hostvars``
+          of another host. If others can read the logs of such runs, change these
+          values.
+    fragments:
+      - 0-firewalld.yml
+      - 1.8.0.yml
+      - caches.yml
+      - database-down.yml
+      - doctor-ports.yml
+      - edge-follows.yml
+      - exclusive.yml
+      - firewall-removal.yml
+      - hidden-values.yml
+      - old-swarm.yml
+      - other-distributions.yml
+      - saved-docker-rules.yml
+      - taken-ports.yml
+      - unknown-state.yml
+      - unread-inventory.yml
+      - writes-of-services.yml
+      - yaml-syntax.yml
+    release_date: '2027-01-02'
