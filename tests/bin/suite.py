@@ -48,9 +48,10 @@ SCENARIOS = tuple(sorted(path.parent.name for path in CHECKOUT.glob("molecule/*/
 
 SSH_ROLLBACK = ("firewall/test_rollback.py", "test_a_host_without_ssh_restores_its_previous_rules[iptables]")
 """It starts a lab with one node, and changes its firewall."""
+EACH_PLAYBOOK = ("test_credentials.py",)
+"""It leaves packages and an edge on the hosts, which those of a first run do not have."""
 WITH_NEW_CLUSTERS = (
     ("test_before_change.py", "test_a_stack_cannot_take_ssh"),
-    ("test_credentials.py",),
     ("test_first_run.py",),
 )
 """The stories of a release that begin without a swarm. Each is a file, with the names of its tests if not all of them run."""
@@ -182,10 +183,11 @@ def release() -> list[Iterable[Phase]]:
     def lab_down(name: str) -> Phase:
         return Phase(f"remove the lab: {name}", ["make", "--no-print-directory", "lab-down"], RESULTS / f"lab-down-{name}.log")
 
-    before_any_cluster = [story(SSH_ROLLBACK), lab_down("firewall"), contract(), lab_down("contract")]
+    alone = [story(SSH_ROLLBACK), contract(), story(EACH_PLAYBOOK)]
+    on_new_labs = chain.from_iterable((phase, lab_down(phase.log.stem)) for phase in alone)
     queue = map(story, ON_THEIR_OWN_LABS)
     return [
-        chain(before_any_cluster, map(story, WITH_NEW_CLUSTERS + AFTER_THE_FIRST_RUN), [lab_down("first-run")], queue),
+        chain(on_new_labs, map(story, WITH_NEW_CLUSTERS + AFTER_THE_FIRST_RUN), [lab_down("first-run")], queue),
         chain(topologies(), [make("molecule")], map(story, ON_ONE_CLUSTER), [lab_down("molecule")], queue),
     ]
 
