@@ -62,8 +62,13 @@ def _stale(cluster: Cluster, service: Document, task: Document) -> Iterator[str]
 
 
 def _lost_everywhere(hosts: Sequence[HostState], service: Document) -> list[str]:
-    lost = [_lost_ports(host, service) for host in hosts]
-    return sorted(set.intersection(*lost)) if lost else []
+    lost = _published(service, "ingress") if hosts else set()
+    for host in hosts:
+        # a healthy service ends here, so the time does not grow with hosts times services
+        if not lost:
+            break
+        lost &= _lost_ports(host, service)
+    return sorted(lost)
 
 
 def _lost_ports(host: HostState, service: Document) -> set[str]:
