@@ -65,13 +65,20 @@ def rollback_actions(plan: Plan[Observed], backend: Backend) -> list[Action]:
 
 def script(actions: Sequence[Action], seconds: int, process: int) -> str:
     """Return the actions as a script for sh. It continues after an error, to restore as much as possible."""
-    wait = (
-        """trap '[ "$(systemctl is-system-running)" = stopping ] || exit 0' TERM""",
-        f"{{ timeout {MAX_RUN_SECONDS} tail --pid={process} -f /dev/null; sleep {seconds}; }} & wait",
-        f"mv {SCRIPT} {STARTED} || exit 0",
-    )
+    only_at_shutdown = '[ "$(systemctl is-system-running)" = stopping ] || exit 0'
     pause_guard = f"[ -w {LOCK} ] && exec 9>{LOCK} && flock --shared --wait 30 9"
-    lines = (*wait, pause_guard, *map(_shell, actions))
+    lines = (
+        "roll_back() {",
+        f"trap '{only_at_shutdown}' TERM",
+        f"mv {SCRIPT} {STARTED} || exit 0",
+        pause_guard,
+        *map(_shell, actions),
+        "}",
+        # The trap does the work itself, because a signal that comes just before `wait` does not end it.
+        f"trap '{only_at_shutdown}; roll_back; exit $?' TERM",
+        f"{{ timeout {MAX_RUN_SECONDS} tail --pid={process} -f /dev/null; sleep {seconds}; }} & wait",
+        "roll_back",
+    )
     return "".join(f"{line}\n" for line in lines)
 
 

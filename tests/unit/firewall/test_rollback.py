@@ -209,16 +209,28 @@ def test_the_script_waits_for_the_end_of_the_module_and_the_confirmation(tmp_pat
     assert (tmp_path / "back").exists() is (tmp_path / "firewall-rollback-started.sh").exists() is not confirmed
 
 
+STOP = 'kill "$SCRIPT"'
+"""Stops the script as systemd does."""
+UNTIL_ASLEEP = 'until grep -q "^State:.S" "/proc/$SCRIPT/status"; do sleep 0.01; done'
+UNTIL_ITS_END = 'tail --pid="$SCRIPT" -f /dev/null'
+
+
+@pytest.mark.parametrize("shell", [["/bin/sh"], ["bash", "--posix"]], ids=["sh", "the sh of RHEL"])
 @pytest.mark.parametrize(("system", "rolls_back"), [("stopping", True), ("running", False)])
-def test_a_shutdown_rolls_back_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, system: str, rolls_back: bool) -> None:
+@pytest.mark.parametrize(
+    ("before_wait", "during_wait", "during_rollback"),
+    [(STOP, UNTIL_ITS_END, ":"), (":", f"{UNTIL_ASLEEP}; {STOP}; {UNTIL_ITS_END}", ":"), (":", ":", STOP), (STOP, UNTIL_ITS_END, STOP)],
+    ids=["just before the wait", "during the wait", "during the rollback", "twice"],
+)
+def test_a_shutdown_rolls_back_at_once(tmp_path, monkeypatch, shell, system, rolls_back, before_wait, during_wait, during_rollback):
     (tmp_path / "systemctl").write_text(f"#!/bin/sh\necho {system}\n")
-    # in place of the wait for the module, this stops the script as systemd does
-    (tmp_path / "timeout").write_text('#!/bin/sh\nkill "$SCRIPT"; tail --pid="$SCRIPT" -f /dev/null\n')
+    (tmp_path / "timeout").write_text(f"#!/bin/sh\n{during_wait}\n")
     for program in tmp_path.iterdir():
         program.chmod(0o755)
     script = tmp_path / "firewall-rollback.sh"
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
-    text = apply_rollback.script([WriteFile(str(tmp_path / "restored"), "")], 0, NO_PROCESS)
-    script.write_text("export SCRIPT=$$\n" + text.replace(apply_rollback.FOLDER, str(tmp_path)))
-    subprocess.run(["/bin/sh", str(script)], check=True, timeout=300)
+    text = apply_rollback.script([Command(("sh", "-c", during_rollback)), WriteFile(str(tmp_path / "restored"), "")], 0, NO_PROCESS)
+    head, tail = text.replace(apply_rollback.FOLDER, str(tmp_path)).split("& wait")
+    script.write_text(f"export SCRIPT=$$\n{head}& {before_wait}; wait{tail}")
+    subprocess.run([*shell, str(script)], check=True, timeout=300)
     assert (tmp_path / "restored").exists() == rolls_back
