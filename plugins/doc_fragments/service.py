@@ -141,9 +141,10 @@ options:
       pinned:
         description:
           - Keep the service on the node that has its data, also if this node fails. The module adds a constraint on the hostname.
-          - This is the node on which its tasks run, else the one to which a service of this name was pinned, else the one with the fewest
-            pinned services.
+          - This is the node on which its tasks run, else the one to which a service of this name was pinned, else that of the services
+            with the same volume or folder, else the one with the fewest pinned services.
           - A change restarts no task. A pinned service stays pinned until this option is V(false), also with O(services[].exact).
+          - The automatic pin of a database stays even with V(false).
         type: bool
         version_added: 1.3.0
       container_labels:
