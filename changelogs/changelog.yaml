@@ -1436,6 +1436,9 @@ releases:
           Docker 28.2.2 counts as such a version, too.
         - firewall - a reboot before the confirmation restores the previous rules,
           so the host does not boot with rules that block SSH.
+        - firewall - the guard, the module and ``doctor`` know that a packet does
+          not return from an iptables rule with ``-g``. Such a rule could hide an
+          open port, or that packets skip Docker's rule for encryption.
         - firewall - the guard no longer drops the encrypted traffic of a node that
           corrects its source address with SNAT.
         - firewall - the module fails if its change has removed rules of Docker, and

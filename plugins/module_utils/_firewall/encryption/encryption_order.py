@@ -208,7 +208,7 @@ def _follow(chains: Chains, chain: str, packet: Packet, state: Marking, depth: i
         if not matched:
             doubt = after.doubt if after.mark == state.mark else after.cause
             state = replace(state, doubt=doubt)
-        elif after.accepted or rule.target == "RETURN":
+        elif after.accepted or rule.leaves_chain:
             return replace(after, cause=after.cause or rule.text)
         else:
             state = after

@@ -89,6 +89,12 @@ class Rule:
     matches: tuple[tuple[str, str, bool], ...]
     target: str = ""
     options: Mapping[str, str] = field(default_factory=dict)
+    goto: bool = False
+
+    @property
+    def leaves_chain(self) -> bool:
+        """Whether a matching packet skips the rest of this chain even without a verdict."""
+        return self.goto or self.target == "RETURN"
 
     @property
     def mark(self) -> int:
@@ -158,7 +164,7 @@ class Ruleset:
             rule
             for rules in chains.values()
             for rule in rules
-            if rule.target in ("ACCEPT", "RETURN") and self.matches(rule, packet) is not False
+            if (rule.target == "ACCEPT" or rule.leaves_chain) and self.matches(rule, packet) is not False
         ]
         if not ends:
             return ""
@@ -203,7 +209,7 @@ class Ruleset:
                 return state
             elif rule.target in self.rules.get(table, {}):
                 inner = self._chain(packet, table, rule.target, state, depth + 1) if matched else state
-                if inner.target:
+                if inner.target or (matched and rule.goto):
                     return inner
                 state = inner
             elif matched or rule.target == "ACCEPT":
@@ -397,16 +403,18 @@ def parse_rule(line: str) -> Rule:
     options: dict[str, str] = {}
     target, option, negated, negate_next = "", "", False, False
     values: list[str] = []
+    goto = False
     for word in [*words, "-"]:
         if word != "!" and (not word.startswith("-") or word[1:2].isdigit()):
             values.append(word)
             continue
         if option in ("-j", "-g"):
             target = " ".join(values)
+            goto = option == "-g"
         elif option and target:
             options[option] = " ".join(values)
         elif option:
             matches.append((option, " ".join(values), negated))
         option, negated, negate_next = ("", False, True) if word == "!" else (word, negate_next, False)
         values = []
-    return Rule(line, tuple(matches), target, options)
+    return Rule(line, tuple(matches), target, options, goto)

@@ -85,12 +85,11 @@ class _Path:
             if matches is False or rule.target in CONTINUE:
                 continue
             of_rule = self._ends_of_target(End(rule.target, chain, position), depth)
-            leaves_chain = rule.target == "RETURN" or rule.text.endswith(f" -g {rule.target}")
-            if leaves_chain and depth == 0:
+            if rule.leaves_chain and depth == 0:
                 # an appended rule would come too late
                 of_rule = [self._by_policy(position) if end == RETURNED else end for end in of_rule]
-            ends += [end for end in of_rule if leaves_chain or end != RETURNED]
-            if matches and (leaves_chain or RETURNED not in of_rule):
+            ends += [end for end in of_rule if rule.leaves_chain or end != RETURNED]
+            if matches and (rule.leaves_chain or RETURNED not in of_rule):
                 return ends
         return [*ends, RETURNED]
 

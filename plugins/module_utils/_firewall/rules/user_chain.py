@@ -17,7 +17,9 @@ def user_rules(saved: str) -> str:
     tables = {part.partition("\n")[0]: part.splitlines() for part in f"\n{saved}".split("\n*")}
     chains: dict[str, list[str]] = {}
     for line in tables.get("filter", ()):
-        if line.startswith("-A "):
+        if line.startswith(":"):
+            chains.setdefault(line[1:].split()[0], [])
+        elif line.startswith("-A "):
             chains.setdefault(line.split()[1], []).append(line)
     called, waiting, rules = {USER_CHAIN}, [USER_CHAIN], []
     while waiting:
@@ -30,7 +32,9 @@ def user_rules(saved: str) -> str:
     if not any(_target(rule) in ("DROP", "REJECT") for rule in rules):
         return ""
     forwarding = [line for line in tables.get("nat", ()) if line.startswith((":PREROUTING ", "-A PREROUTING ", "-A DOCKER"))]
-    return "\n".join(["*nat", *forwarding, "*filter", *rules, ""])
+    # without its declaration, an empty chain would look like a verdict
+    declarations = [f":{chain} - [0:0]" for chain in sorted(called)]
+    return "\n".join(["*nat", *forwarding, "*filter", *declarations, *rules, ""])
 
 
 def _target(rule: str) -> str:

@@ -137,3 +137,26 @@ def test_usual_rules_do_not_deny_the_packets_of_all_clients(rules: str) -> None:
     ruleset = parse(f"*filter\n:INPUT ACCEPT [0:0]\n{rules}\nCOMMIT\n", "")
     verdict = ruleset.follow(Packet("tcp", 2377, incoming="eth0"), INCOMING)
     assert not verdict.denied and not verdict.partial
+
+
+@pytest.mark.parametrize(
+    ("policy", "rules", "denied"),
+    [
+        ("ACCEPT", ["INPUT -g inner", "INPUT -j DROP"], False),
+        ("DROP", ["INPUT -g inner", "INPUT -j ACCEPT"], True),
+        ("ACCEPT", ["INPUT -j inner", "INPUT -j DROP"], True),
+        ("ACCEPT", ["INPUT -p udp -g inner", "INPUT -j DROP"], True),
+        ("ACCEPT", ["INPUT -g inner", "inner -j DROP"], True),
+        ("ACCEPT", ["INPUT -j outer", "INPUT -j DROP", "outer -g inner", "outer -j ACCEPT"], True),
+    ],
+)
+def test_a_packet_does_not_return_to_the_chain_of_a_goto(policy, rules, denied):
+    lines = ["*filter", f":INPUT {policy} [0:0]", ":outer - [0:0]", ":inner - [0:0]", *(f"-A {rule}" for rule in rules)]
+    assert parse("\n".join(lines)).follow(Packet("tcp", 2377), INCOMING).denied is denied
+
+
+def test_a_goto_can_exempt_a_packet_from_its_translation():
+    rules = parse(SAVED.replace("-A PREROUTING", ":own - [0:0]\n-A PREROUTING -p tcp -g own\n-A PREROUTING", 1))
+    packet = Packet("tcp", 8080, incoming="eth0")
+    assert rules.translate(packet, "PREROUTING").target == ""
+    assert rules.exemption(packet, "PREROUTING") == "-t nat -A PREROUTING -p tcp -g own"

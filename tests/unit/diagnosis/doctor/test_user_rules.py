@@ -65,8 +65,9 @@ def test_a_source_that_passes_is_not_named(rules, source):
         "-A DOCKER-USER -i eth+ -m state --state NEW -j DROP",
         '-A DOCKER-USER -o docker_gwbridge -m comment --comment "no clients" -j DROP',
         "-A DOCKER-USER -g own\n-A own -p tcp -m tcp --dport 443 -j RETURN\n-A own -j LOG\n-A own -j DROP",
+        f":ufw-user-forward - [0:0]\n-A DOCKER-USER -j ufw-user-forward\n{UFW}",
     ],
-    ids=["private subnets", "one client", "a range", "ports", "any card", "the bridge", "a chain"],
+    ids=["private subnets", "one client", "a range", "ports", "any card", "the bridge", "a chain", "an empty chain"],
 )
 def test_no_port_is_called_open_behind_a_common_rule(rules):
     listed, other = notes(rules)
@@ -93,6 +94,7 @@ def test_a_set_of_allowed_clients_closes_a_port_but_can_have_the_listed_source(r
         "-A DOCKER-USER -p tcp -m conntrack --ctorigdstport 25 -j DROP",
         "-A DOCKER-USER -m iprange --src-range 203.0.113.1-203.0.113.3 -j DROP",
         "-A DOCKER-USER -m set --match-set banned src -j DROP",
+        "-A DOCKER-USER -g own\n-A DOCKER-USER -j DROP\n-A own -j LOG",
     ],
 )
 def test_other_rules_leave_the_port_open(rules):

@@ -74,6 +74,12 @@ def test_a_later_rule_without_an_effect_moves_nothing(host: Any, harmless: str) 
     assert list(plan_corrections(host.tables[4].save(), 4, TUNNELS, {})) == []
 
 
+def test_the_marking_rule_moves_before_a_goto_from_which_no_packet_returns(host: Any) -> None:
+    host.tables[4].mangle |= {"OUTPUT": ["-p udp -g own", DOCKER], "own": ["-j LOG"]}
+    corrected(host)
+    assert host.tables[4].mangle["OUTPUT"] == [DOCKER, "-p udp -g own"]
+
+
 def test_a_lost_rule_returns_after_the_mark_of_a_script(host: Any) -> None:
     host.tables[4].mangle["OUTPUT"] = [MARK]
     corrected(host, {RuleKey(4099, "mangle", 4): f"OUTPUT {DOCKER}"})
