@@ -21,7 +21,7 @@ NODES ?= 3
 NICS ?= 2
 LABS ?= 2
 # TESTED_CORES of plugins/plugin_utils/_runtime/packed_modules.py, without the one in .venv
-CORES ?= 2.20 2.21
+CORES ?= 2.20 2.21 2.22
 SCENARIO ?= default
 SCENARIOS := $(patsubst molecule/%/molecule.yml,%,$(wildcard molecule/*/molecule.yml))
 LAB := $(PYTHON) tests/lab/lab --name $(LAB_NAME)

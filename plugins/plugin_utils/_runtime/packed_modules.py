@@ -29,7 +29,7 @@ from ...module_utils._base.core.payload import ACCESS, READ, WRITE
 from .packing import COLLECTION, quick_packing
 from .startup import PLUGINS, kept_folder
 
-TESTED_CORES = ("2.19", "2.20", "2.21")
+TESTED_CORES = ("2.19", "2.20", "2.21", "2.22")
 """This file uses private names of ansible-core. `make unit-cores` tests it with these versions."""
 LIMIT = 128 * MIB
 PACK_IS_READY = b"\n        sys.path.insert(0, modlib_path)\n"
@@ -76,8 +76,9 @@ def _kept_pack(module: str, source: bytes, compression: str) -> Iterator[None]:
     pack = Path(constants.DEFAULT_LOCAL_TMP, "ansiballz_cache", f"{PLUGINS}.modules.{module}-{compression}-none")
     pack.parent.mkdir(parents=True, exist_ok=True)
     with open(f"{pack}.turn", "ab") as turn:
-        # one worker does the work for all hosts
-        fcntl.lockf(turn, fcntl.LOCK_EX)
+        # One worker does the work for all hosts. Without file locks, as on some NFS mounts, each does it.
+        with suppress(OSError):
+            fcntl.lockf(turn, fcntl.LOCK_EX)
         if not pack.exists():
             with _restored_or_stored(pack, source), quick_packing():
                 yield
@@ -90,17 +91,29 @@ def _restored_or_stored(pack: Path, source: bytes) -> Iterator[None]:
     cache = CodeCache(kept_folder("modules"), LIMIT)
     files = _source_files()
     key = _key(pack.name, source, files)
+    # only the first worker has read the files before any other one began to pack them
+    is_first = _create(Path(f"{pack}.first"))
     if kept := cache.get(key):
-        incomplete = Path(f"{pack}.kept")
-        incomplete.write_bytes(kept)
-        incomplete.replace(pack)
+        incomplete = Path(f"{pack}.{os.getpid()}")
+        with suppress(OSError):
+            incomplete.write_bytes(kept)
+            incomplete.replace(pack)
     try:
         yield
     finally:
         # Ansible raises an exception after the packing if it must still discover the Python of the host.
         # A file that has changed meanwhile can be in the pack with other content than in the key.
-        if not kept and pack.exists() and _source_files() == files:
+        if is_first and not kept and pack.exists() and _source_files() == files:
             cache.put(key, pack.read_bytes())
+
+
+def _create(path: Path) -> bool:
+    """Create an empty file. Returns False if it exists, or cannot be created."""
+    try:
+        path.touch(exist_ok=False)
+    except OSError:
+        return False
+    return True
 
 
 def _source_files() -> dict[str, int]:

@@ -53,6 +53,12 @@ def pack(*arguments, original=module_common.recursive_finder):
     return result
 module_common.recursive_finder = pack
 """
+WITHOUT_LOCKS = """
+import errno, fcntl
+def refuse(*arguments):
+    raise OSError(errno.ENOLCK, "No locks available")
+fcntl.lockf = refuse
+"""
 END_OF_RESET = yaml.safe_load((CHECKOUT / "roles/reset/tasks/main.yml").read_text())[-1]
 PROBE = {"meshwork.swarm.probe": {"word": "{{ word | default('') }}"}}
 
@@ -196,6 +202,12 @@ def test_check_mode_writes_nothing_on_a_host(machine, arguments, keyword):
     machine.set_tasks({**PROBE, "check_mode": keyword})
     assert machine.play(*arguments) == COLD
     assert not machine.bytecode.exists()
+
+
+def test_both_work_without_file_locks(machine):
+    (machine.plugins / "action/probe.py").write_text(ACTION + WITHOUT_LOCKS)
+    assert machine.play("-i", "b,c") == COLD
+    assert machine.play("-i", "b,c") == WARM
 
 
 def test_one_variable_turns_both_off(machine):
