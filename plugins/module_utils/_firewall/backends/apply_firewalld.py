@@ -6,8 +6,8 @@
 
 The permanent configuration is written as files in firewalld's own format. The runtime configuration is changed with firewall-cmd. firewalld
 reads new policies and sets only during a reload, so only the first run needs one. A reload interrupts new connections for a moment. With
-the backend iptables, with a direct rule, and before firewalld 2.0, it also removes Docker's rules for the ingress network, encryption and
-isolation. Engine 29 restores them, except for those of encryption.
+the backend iptables, with a direct rule, and before firewalld 2.0 except on RHEL 9, it also removes Docker's rules for the ingress network,
+encryption and isolation. Engine 29 restores them, except for those of encryption.
 """
 
 from __future__ import annotations

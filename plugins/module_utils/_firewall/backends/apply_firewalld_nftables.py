@@ -4,8 +4,8 @@
 
 """The backend for firewalld on nftables, its default: a policy for the ports of the swarm, and our table for the limits.
 
-This firewalld leaves iptables alone only while it has no direct rule. From 2.0 on, it flushes iptables before its first direct rule,
-without a signal to Docker, and then at each reload (core/fw.py, may_skip_flush_direct_backends).
+This firewalld leaves iptables alone only while it has no direct rule. From 2.0 on, and on RHEL 9, it flushes iptables before its first
+direct rule, without a signal to Docker, and then at each reload (core/fw.py, may_skip_flush_direct_backends).
 Our table outlasts its reloads and its stop.
 """
 
@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from glob import glob
 
 from ..._base.core.commands import Command, Commands
 from ..._base.core.plan import Problem, Step
@@ -24,11 +25,22 @@ from .apply_nftables import Nftables
 from .nftables_table import TABLE
 
 MOVED = f"remove the direct rules of the swarm, which table {TABLE} replaces"
+SOURCE = "/usr/lib/python3*/*-packages/firewall/core/fw.py"
+LATE_FLUSH = "may_skip_flush_direct_backends"
 
 
 def uses_nftables(host: Host) -> bool:
     """Return whether the backend of firewalld is nftables."""
     return read_setting(host, "FirewallBackend") != "iptables"
+
+
+def _may_flush_late(host: Host) -> bool:
+    """Return whether a first direct rule can flush iptables. An old version is no proof, since distributions backport this."""
+    sources = [host.read(path) or "" for path in glob(SOURCE)]
+    if not sources or any(LATE_FLUSH in text for text in sources):
+        return True
+    # a later version can have renamed the function
+    return not host.output(Command(("firewall-cmd", "--version"))).startswith(("0.", "1."))
 
 
 @dataclass(frozen=True)
@@ -69,7 +81,7 @@ class FirewalldOnNftables:
             return False
         if has_direct or firewalld.reading.reload or firewalld.reading.stopped:
             return True
-        return self._host.output(Command(("firewall-cmd", "--version"))).startswith(("0.", "1."))
+        return not _may_flush_late(self._host)
 
     def problems(self, desired: Desired, found: Observed) -> tuple[Problem, ...]:
         """Return why the desired rules cannot be applied."""

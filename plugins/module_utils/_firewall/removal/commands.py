@@ -18,7 +18,8 @@ TO_KEEP = {
     "nftables": " Also add the rules to the file that nftables loads at boot.",
     "iptables": " Also add the rules to the file that iptables loads at boot.",
 }
-_ZONE_CHAIN = re.compile(r"(?:^|filter_)IN_(?!policy_)(.+?)(?:_pre|_deny|_post)?$")
+_ZONE_CHAIN = re.compile(r"(?:^|filter_)IN_(?!policy_)(.+?)(?:_to_HOST)?(?:_pre|_deny|_post)?$")
+"""From firewalld 2.5 on, the name also has the direction."""
 
 
 def allow_commands(backend: str, packet: Packet, end: End) -> list[str]:
@@ -26,7 +27,7 @@ def allow_commands(backend: str, packet: Packet, end: End) -> list[str]:
     if backend == "firewalld":
         return _firewalld(packet, end)
     if backend == "ufw":
-        return [_ufw(packet, end)]
+        return _ufw_before_rules(packet) if packet.protocol == "vrrp" else [_ufw(packet, end)]
     return [_nftables(packet, end) if backend == "nftables" else _iptables(packet, end)]
 
 
@@ -39,6 +40,13 @@ def _ufw(packet: Packet, end: End) -> str:
     verb = "prepend allow" if end.chain.endswith("-user-input") else "allow"
     port = f" to any port {packet.port}" if packet.port else ""
     return f"ufw {verb} proto {packet.protocol} from {packet.source}{port}"
+
+
+def _ufw_before_rules(packet: Packet) -> list[str]:
+    """Return a command for now and one for the boot. The command ufw knows VRRP only from 0.36.2 on."""
+    six = "6" if _is_ipv6(packet) else ""
+    rule = f"ufw{six}-before-input -s {packet.source} -p {NUMBERS[packet.protocol]} -j ACCEPT"
+    return [f"ip{six}tables -I {rule}", f"sed -i '/^# End required lines/a -A {rule}' /etc/ufw/before{six}.rules"]
 
 
 def _firewalld(packet: Packet, end: End) -> list[str]:

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -16,19 +16,20 @@ from ..._cluster.membership.addresses import host_part, is_address, resolved
 from ..._cluster.nodes.stale import with_stale_names
 
 
-def peers(hosts: Sequence[Mapping[str, Any]]) -> list[str]:
+def peers(hosts: Sequence[Mapping[str, Any]], not_asked: Collection[str] = ()) -> list[str]:
     """Return each address of all hosts once: for management (swarm_address, else ansible_host, else the name) and for the data path.
 
     Also includes the addresses with which a node has joined, even if the inventory has others. Otherwise the firewalls would isolate the
     node before it can move. `hosts` are the variables of each host. The role live_manager has read the addresses of its interfaces.
-    Raises SwarmError if the address of an interface or of a DNS name is not known.
+    Raises SwarmError if the address of an interface or of a DNS name is not known. The run has left out the hosts `not_asked`.
     """
     found: list[str] = []
     for host in hosts:
         joined = [str(_membership(host)[name]) for name in ("node_addr", "data_path_addr") if _membership(host).get(name)]
         # Firewalls do not resolve names. A node has joined with an address, and a host that does not answer cannot join.
         names = {host.get("ansible_host"), host["inventory_hostname"]} if joined or not host.get("live_manager_info") else ()
-        found += [_address(host, value) for value in _inventory_addresses(host) if value not in names or is_address(value)] + joined
+        values = [value for value in _inventory_addresses(host) if value not in names or is_address(value)]
+        found += [_address(host, value, not_asked) for value in values] + joined
     return list(dict.fromkeys(found))
 
 
@@ -109,12 +110,17 @@ def _membership(host: Mapping[str, Any]) -> Mapping[str, Any]:
     return found
 
 
-def _address(host: Mapping[str, Any], value: str) -> str:
+def _address(host: Mapping[str, Any], value: str, not_asked: Collection[str] = ()) -> str:
     if is_address(value):
         return str(ipaddress.ip_address(host_part(value)))
     if value == host.get("ansible_host") or value == host["inventory_hostname"]:
         raise SwarmError(
             f"{host['inventory_hostname']}: {value} is a name, and firewalls need an address. Set swarm_address for this host."
+        )
+    if host["inventory_hostname"] in not_asked:
+        raise SwarmError(
+            f"{host['inventory_hostname']}: the firewalls need the address of {value}, but this host is outside of --limit or of the play. "
+            "Add the host to the run, or set its address in the inventory."
         )
     interfaces = (host.get("live_manager_info") or {}).get("interfaces") or {}
     address = resolved(value, interfaces)

@@ -154,8 +154,9 @@ def _hosts(run: Run, live: str) -> Hosts:
     )
     if problems:
         return hosts
+    not_asked = [name for name in run.names if name not in run.targeted and not run.info_of(name)]
     try:
-        return replace(hosts, peers=peers(documents), preflight_peers=list_peers(run.documents(run.active), managers))
+        return replace(hosts, peers=peers(documents, not_asked), preflight_peers=list_peers(run.documents(run.active), managers))
     except SwarmError as error:
         return replace(hosts, address_problems=[str(error)])
 

@@ -101,8 +101,20 @@ def test_a_deploy_leaves_the_move_to_the_role(with_direct_rules):
     assert shell("nft list tables") == ""
 
 
-@pytest.mark.parametrize(("version", "can_install", "needs_nft"), [("2.3.1", False, True), ("1.3.3", False, False), ("1.3.3", True, True)])
-def test_without_nft_only_a_harmless_direct_rule_is_used(stock, options, version, can_install, needs_nft):
+@pytest.mark.parametrize(
+    ("version", "source", "can_install", "needs_nft"),
+    [
+        ("2.3.1", "def flush", False, True),
+        ("1.3.4", "def may_skip_flush_direct_backends", False, True),
+        ("1.3.4", "", False, True),
+        ("1.3.3", "def flush", False, False),
+        ("1.3.3", "def flush", True, True),
+    ],
+    ids=["version 2", "RHEL 9", "no source", "Debian 12", "role"],
+)
+def test_without_nft_only_a_harmless_direct_rule_is_used(stock, options, monkeypatch, version, source, can_install, needs_nft):
+    monkeypatch.setattr(f"{FirewalldOnNftables.__module__}.glob", lambda _pattern: ["/fw.py"] if source else [])
+    stock.files["/fw.py"] = source
     stock.programs.remove("nft")
     stock.firewalld.version = version
     apply(stock, options, published=[], _can_install=can_install)

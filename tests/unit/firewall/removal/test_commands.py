@@ -25,7 +25,13 @@ def test_a_rule_for_ufw_comes_before_a_rule_that_denies() -> None:
     assert allow_commands("ufw", Packet("udp", 7946, "fd00::2"), denied) == ["ufw prepend allow proto udp from fd00::2 to any port 7946"]
 
 
-@pytest.mark.parametrize("chain", ["inet firewalld filter_IN_work", "IN_work"])
+def test_vrrp_needs_no_recent_ufw() -> None:
+    now, at_boot = allow_commands("ufw", Packet("vrrp", source="10.9.0.12"), End("DROP", "INPUT"))
+    assert now == "iptables -I ufw-before-input -s 10.9.0.12 -p 112 -j ACCEPT"
+    assert at_boot.endswith("-A ufw-before-input -s 10.9.0.12 -p 112 -j ACCEPT' /etc/ufw/before.rules")
+
+
+@pytest.mark.parametrize("chain", ["inet firewalld filter_IN_work", "IN_work", "inet firewalld filter_IN_work_to_HOST", "IN_work_to_HOST"])
 def test_a_rule_for_firewalld_is_in_the_zone_that_blocks(chain: str) -> None:
     options = "--zone=work --add-rich-rule='rule family=ipv4 source address=10.9.0.12 protocol value=50 accept'"
     assert allow_commands("firewalld", ESP, End("REJECT", chain, 9)) == [f"firewall-cmd {options}", f"firewall-cmd --permanent {options}"]

@@ -12,6 +12,7 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_hosts_with_separate_data_path import hosts_with_separate_data_path
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_peer_addresses import peer_addresses
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_swarm_members import swarm_members
+from fakes.site import report, run_of
 
 
 def host(name: str, **variables: Any) -> dict[str, Any]:
@@ -64,6 +65,14 @@ def test_an_interface_without_a_known_address_is_an_error(more: dict[str, Any], 
         peer_addresses([host("a", ansible_host="10.0.0.1", swarm_data_path_addr="eth1", **more)])
     assert "a: eth1 is not an address, and no interface with this name" in str(raised.value)
     assert known in str(raised.value)
+
+
+@pytest.mark.parametrize(("targeted", "reason"), [(["m1"], "outside of --limit"), (["m1", "w1"], "did not answer")])
+def test_a_host_outside_of_the_limit_is_not_called_silent(targeted: list[str], reason: str) -> None:
+    hosts = {"m1": {"live_manager_info": report(1)}, "w1": {"swarm_address": "eth1"}}
+    (problem,) = run_of(hosts, targeted=targeted, active=["m1"]).hosts.address_problems
+    assert problem.startswith("w1: ")
+    assert reason in problem
 
 
 def member(name: str, node_addr: str, data_path_addr: str, **variables: Any) -> dict[str, Any]:
