@@ -28,7 +28,7 @@ from .._operations import (
 from .._site.deploy import one_manager
 from .._site.model.run import Run
 from .._site.options.hosts import cluster, engine, floating, hosts
-from .._site.options.networks import limits, network_test, networks
+from .._site.options.networks import limit_verdict, network_test, networks
 from .._site.options.services import role_timers, services
 from .._site.plan import compare
 from .._verify import role as verify
@@ -64,7 +64,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "gwbridge_members": hosts.gwbridge_members,
     "gwbridge_replacements": restarts.gwbridge,
     "firewall_restart": restarts.firewall,
-    "limits": limits.verdict,
+    "limits": limit_verdict.verdict,
     "backup_manager": restarts.backup_manager,
     "backup_restart": restarts.backup,
     "storage": turns.storage,

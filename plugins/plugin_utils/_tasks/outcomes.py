@@ -10,8 +10,10 @@ import shlex
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from ...module_utils._base.core.wording import list_names
 from .._site.deploy.objects_alone import is_alone
 from .._site.model.run import Run
+from .._site.options.networks.outdated_nodes import missed_changes, missed_lines
 
 
 @dataclass(frozen=True)
@@ -53,7 +55,13 @@ def outcome_of(playbook: str, run: Run) -> Outcome:
 
 
 def _site(run: Run) -> Outcome:
-    return Outcome([run.result("site_plan")["_done"]], (), [] if run.selection else [VERIFY])
+    plan = run.result("site_plan")
+    missed = missed_changes(run)
+    behind = list(dict.fromkeys([*missed, *plan["_unplanned"]]))
+    following = [] if run.selection else [VERIFY]
+    if behind:
+        following.insert(0, _command(f"Update {list_names(behind)} as soon as possible", "site"))
+    return Outcome([plan["_done"]], missed_lines(missed), following)
 
 
 def _turns(run: Run, verb: str) -> Outcome:

@@ -17,7 +17,7 @@ from ..model.run import Run
 from ..options import earlier_roles
 from ..options.data import volume_backups, volume_users, volumes, waiting_data
 from ..options.hosts import cluster, floating, hosts, joining_engines
-from ..options.networks import access, ingress, limits, moved_ports, network_test, networks, ports
+from ..options.networks import access, ingress, limit_verdict, limits, moved_ports, network_test, networks, ports
 from ..options.services import containers, jobs, role_timers, services, waits
 from ..options.services.failed_checks import with_unchecked
 from . import compare
@@ -124,6 +124,14 @@ TASKS = {
     "attachments": Task(networks.attachments, access.attachment_problems),
 }
 TASKS.update({name: replace(TASKS[name], after=with_unchecked) for name in ("services", "stacks")})
+
+
+def _publishing(task: Task) -> Task:
+    """Return a task that opens no port whose limit a failed node lacks."""
+    return replace(task, problems=lambda run: [*task.problems(run), *limit_verdict.failed_node_problems(run)])
+
+
+TASKS.update({name: _publishing(TASKS[name]) for name in ("awaiting_services", "services", "stacks")})
 
 
 def _in_check_mode(name: str, task: Task) -> Task:

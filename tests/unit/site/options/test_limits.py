@@ -13,13 +13,14 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import removal_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import after_firewall
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limit_verdict, limits, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_option
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_for_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
 from fakes.site import report, run_of
 
 NODES = [{"id": f"n{number}", "address": f"10.0.0.{number}", "hostname": "", "role": "worker", "state": "ready"} for number in (1, 2)]
+ONE_DOWN = {"nodes": [NODES[0], {**NODES[1], "hostname": "w1", "state": "down"}]}
 LIMIT = {"port": "9000", "protocol": "tcp", "sources": ["peers"]}
 OLD = {**LIMIT, "port": "9001"}
 INVENTORY = {"swarm_services": [{"name": "admin", "image": "admin:1", "publish": ["9000:80"]}], "swarm_published": [LIMIT]}
@@ -56,7 +57,7 @@ def test_which_nodes_a_run_asks(swarm: Any, options: Any, asked: list[str]) -> N
 def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> Any:
     requests = run_with(swarm, variables, **ROLE).hosts.limits
     results = [{**answer, "firewall_request": request} for answer, request in zip(answers, requests, strict=True)]
-    return limits.verdict(
+    return limit_verdict.verdict(
         run_with(swarm, {**variables, limits.CHECKED: {"results": results}}, own_play=OwnPlay("services", limit=allowed), **ROLE)
     )
 
@@ -69,6 +70,9 @@ def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> 
         ({}, [NO_ROOT, NO_ROOT], ["problems"]),
         ({}, [DOWN, LACKS], ["steps", "problems"]),
         ({}, [DOWN, HAS], ["warnings"]),
+        (ONE_DOWN, [DOWN, HAS], ["problems"]),
+        (ONE_DOWN, [LACKS, HAS], ["steps"]),
+        ({**ONE_DOWN, **OPEN}, [DOWN, LACKS], ["steps", "warnings"]),
         (OPEN, [NO_ROOT, NO_ROOT], ["warnings"]),
     ],
 )
@@ -156,6 +160,8 @@ def test_a_deploy_sets_only_its_own_ports_of_a_range() -> None:
         ([{"_limits": None}], False, "warning"),
         ([{"_limits": []}, {"_limits": [LIMIT]}], False, ""),
         ([{"_limits": [], **OPEN}], False, ""),
+        ([{"_limits": [LIMIT], **ONE_DOWN}], False, "refusal"),
+        ([{"_limits": [LIMIT], **ONE_DOWN, **OPEN}], False, ""),
     ],
 )
 def test_a_module_does_not_open_a_limited_port(monkeypatch: pytest.MonkeyPatch, reports: Any, check_mode: bool, outcome: str) -> None:
@@ -168,7 +174,7 @@ def test_a_module_does_not_open_a_limited_port(monkeypatch: pytest.MonkeyPatch, 
     monkeypatch.setattr(module_limits, "GUARD_SECONDS", 0 if outcome == "refusal" else 600)
     problems = module_limits.limit_problems(action, INVENTORY, run.own.services_list)
     assert (bool(problems), bool(warnings)) == (outcome == "refusal", outcome == "warning")
-    assert all("role firewall" in text for text in problems + warnings)
+    assert all(("remove_node" if "nodes" in reports[0] else "role firewall") in text for text in problems + warnings)
 
 
 def test_a_rollback_warns_of_a_limit_that_the_inventory_lacks() -> None:

@@ -21,6 +21,7 @@ from ...model.run import Run
 from ..networks.encryption import member_options, unrelated_checks, untested_hosts
 from ..networks.limits import limits_for, requested_limits
 from ..networks.networks import preflight_networks
+from ..networks.outdated_nodes import role_notes
 from ..networks.ports import HOST_PLAN_RESULT, planned_ports
 from .bridges import bridge_option
 from .gwbridge_mtu import fitted_mtu
@@ -160,7 +161,7 @@ def after_firewall(run: Run, result: Json) -> Json:
 
 def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: bool) -> list[str]:
     """Return the messages that the role firewall prints."""
-    notes = []
+    notes = role_notes(run) if result.get("changed") else []
     if run.hosts.unlisted and run.host == run.active[0]:
         notes.append(
             f"The swarm has nodes that are not in the inventory: {', '.join(run.hosts.unlisted)}. The firewalls still allow them. "

@@ -12,9 +12,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, TypedDict
 
-from .....module_utils._base.core.errors import InvalidOption, sentence
+from .....module_utils._base.core.errors import InvalidOption
 from .....module_utils._base.core.table import Json
-from .....module_utils._base.core.wording import list_names
 from .....module_utils._firewall.limits import is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import Published, parse_published, port_range
 from .....module_utils._services.spec.ports import Port
@@ -23,6 +22,7 @@ from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
 from ...model.without_effect import misplaced_entries, unknown_files
+from .absent_nodes import lost_hosts, nodes_of
 from .ports import container_ports, listening_ports, requested_ports, swarm_ports
 
 CHECKED = "__firewall_limits"
@@ -38,7 +38,7 @@ class Request(TypedDict):
     limits: list[Json]
     opens: list[str]
     without_swarm: bool
-    """Whether the host needs them even if it is no node now."""
+    """Whether the host needs them even if it is no node now, or its Docker does not run."""
 
 
 class Need(NamedTuple):
@@ -81,6 +81,13 @@ def _is_role(run: Run) -> bool:
     return not run.selection and ("services" in run.roles or "stacks" in run.roles)
 
 
+def deploys_services(run: Run) -> bool:
+    """Return whether this run or role deploys services or stacks."""
+    if run.own_play:
+        return _is_role(run)
+    return bool(run.selection) or run.selects("services") or run.selects("stacks")
+
+
 def _hosts_without_role(run: Run, manager: str) -> list[str]:
     """Return the nodes on which the run publishes ports without running the role firewall first."""
     if "firewall" in run.skipped_tags:
@@ -89,7 +96,7 @@ def _hosts_without_role(run: Run, manager: str) -> list[str]:
         return list(run.site.groups.hosts or run.targeted)
     if manager not in run.targeted or not (run.selects("services") or run.selects("stacks")):
         return []
-    covered = set(run.targeted) if run.selects("firewall") else set()
+    covered = set(run.active) if run.selects("firewall") else set()
     return [name for name in run.site.groups.hosts if name not in covered]
 
 
@@ -186,11 +193,33 @@ def _new_open_ports(own: Variables, report: Mapping[str, Any]) -> dict[str, Port
     return {name: port for name, port in new.items() if not limits_for(limits, [port])}
 
 
+def _absent_members(run: Run, manager: str) -> set[str]:
+    nodes = nodes_of(run, run.info_of(manager))
+    return {*nodes.down, *(host for host in lost_hosts(run) if host in nodes.members)}
+
+
+def new_limits(run: Run, host: str) -> list[Published]:
+    """Return the limits of a host for the ports that the swarm does not publish yet."""
+    limits = requested_limits(run.site[host])
+    published = run.info_of(run.hosts.manager).get("_published")
+    if not limits or published is None:
+        return []
+    requested = requested_ports(run.site[run.hosts.manager])
+    return cut_to(limits, [port for name, port in requested.items() if name not in published])
+
+
+def inventory_problems(run: Run) -> list[str]:
+    """Return the mistakes that would leave a new port without its limit."""
+    mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
+    return [*mistakes, *_misplaced_limits(run, run.hosts.manager)]
+
+
 def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
     """Return what to ask of each host. `manager` is the live one. Only a run that `deploys` can read the entries of the services."""
     of_services = _needs_of_services(run, manager) if deploys else {}
     of_containers = _needs_of_containers(run)
     of_new_nodes = _needs_of_new_nodes(run, manager)
+    absent = _absent_members(run, manager) if of_services else ()
     requests = []
     # The next run judges by the manager, so it comes last.
     for host in sorted({**of_services, **of_containers, **of_new_nodes}, key=lambda name: name == manager):
@@ -202,7 +231,7 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
                 host=host,
                 limits=[limit.shown() for limit in limits],
                 opens=[limit.subject for limit in limits_for(limits, new)],
-                without_swarm=host in of_containers or host in of_new_nodes,
+                without_swarm=host in of_containers or host in of_new_nodes or host in absent,
             )
             requests.append(request)
     if deploys and not requests and _is_role(run) and _misplaced_limits(run, manager):
@@ -229,52 +258,3 @@ def after_check(_run: Run, result: Json) -> Json:
         return {**result, "changed": False, "diff": []}
     error = str(result.get("module_stderr") or result.get("msg")).strip()
     return {"changed": False, "_lacks": result.get("_lacks"), "_error": error}
-
-
-def _obstacle(run: Run, answer: Mapping[str, Any]) -> str:
-    """Return why the run cannot set the limits on a node."""
-    host = answer["firewall_request"]["host"]
-    may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
-    if answer.get("_lacks") and not may_change:
-        return "--limit excludes the host"
-    return str(answer.get("_error") or "")
-
-
-def verdict(run: Run) -> Json:
-    """Return the `requests` to apply, their `steps` for the plan, and the problems and warnings."""
-    answers = run.result(CHECKED).get("results", ()) if run.hosts.limits else ()
-    read = [answer for answer in answers if answer.get("_lacks") is not None]
-    lacked = {subject for answer in read for subject in answer["_lacks"]}
-    requests = []
-    steps: dict[str, list[str]] = {}
-    problems: dict[str, list[str]] = {}
-    warnings: dict[str, list[str]] = {}
-    for answer in answers:
-        request: Request = answer["firewall_request"]
-        limits = {limit.subject: limit for limit in parse_published(request["limits"])}
-        lacks = answer.get("_lacks")
-        obstacle = _obstacle(run, answer)
-        if obstacle:
-            # A node that does not answer probably has the limits that all others have.
-            is_like_others = read and not request["without_swarm"]
-            missing = lacks or (lacked if is_like_others else limits)
-            messages = problems if set(request["opens"]).intersection(missing) else warnings
-            text = f"swarm_published limits {list_names(lacks or list(limits))}, but this run cannot set the limit: {obstacle}"
-            messages.setdefault(sentence(text, capital=False), []).append(request["host"])
-        elif lacks:
-            requests.append(request)
-            for subject in lacks:
-                clients = ", ".join(limits[subject].shown()["sources"]) or "the host itself"
-                steps.setdefault(f"limit {subject} to {clients}", []).append(request["host"])
-    mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
-    mistakes += _misplaced_limits(run, run.hosts.manager)
-    return {
-        "requests": requests,
-        "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in steps.items()],
-        "problems": mistakes + _messages(problems, f"First run {RUN_THE_ROLE}. {WAY_AROUND}"),
-        "warnings": _messages(warnings, f"Run {RUN_THE_ROLE}."),
-    }
-
-
-def _messages(hosts_by_text: Mapping[str, Sequence[str]], fix: str) -> list[str]:
-    return [f"{list_names(sorted(hosts))}: {text} {fix}" for text, hosts in hosts_by_text.items()]

@@ -20,7 +20,9 @@ from ...model.run import Run
 from ...model.variables import Variables
 from ...model.without_effect import misplaced_entries, unknown_files
 from ..hosts.hosts import firewall
-from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits, verdict
+from .absent_nodes import down_problems
+from .limit_verdict import verdict
+from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits
 from .ports import HOST_PLAN_RESULT
 
 REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
@@ -67,6 +69,13 @@ def _unlimited(run: Run, move: Move, is_rollback: bool) -> Iterator[str]:
             )
 
 
+def _open_on_return(run: Run, move: Move) -> list[str]:
+    """Return a problem if a node that is down can lack the limit of a new port."""
+    report = run.info_of(run.hosts.manager)
+    limits = [*requested_limits(run.site[run.hosts.manager]), *parse_published(report.get("_limits") or ())]
+    return down_problems(run, report, sorted({limit.subject for limit in cut_to(limits, move.opened)}))
+
+
 def _unlisted(run: Run, move: Move) -> Iterator[str]:
     """Yield a warning for each new port whose limit the next run of the role firewall would remove."""
     own = run.site[run.hosts.manager]
@@ -102,6 +111,8 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
         if move.opened:
             messages += _unlimited(run, move, is_rollback)
             found["warnings"] += _unlisted(run, move)
+            if is_rollback:
+                found["problems"] += _open_on_return(run, move)
     # The user has written the ports of a deploy, but not those of a rollback.
     if is_rollback:
         found["problems"] += [f"{message} {WAY_AROUND}" for message in messages]
