@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import functools
 import re
+from fnmatch import fnmatch
 from pathlib import Path
 
 import module_pages
@@ -21,6 +22,7 @@ MANUAL = [CHECKOUT / "README.md", *CHECKOUT.glob("inventories/*/*.md"), *CHECKOU
 PAGES = [
     *MANUAL,
     CHECKOUT / "CONTRIBUTING.md",
+    CHECKOUT / "SECURITY.md",
     CHECKOUT / "inventories" / "README.md",
     CHECKOUT / "tests" / "README.md",
     *CHECKOUT.glob("roles/*/README.md"),
@@ -48,6 +50,36 @@ def test_each_link_has_its_file_and_its_heading():
         for page in PAGES
         for target, anchor in links(page)
         if not target.exists() or (anchor and anchor not in anchors(target))
+    ]
+    assert broken == []
+
+
+@functools.cache
+def ignored_by_build():
+    return yaml.safe_load((CHECKOUT / "galaxy.yml").read_text())["build_ignore"]
+
+
+def is_in_archive(path):
+    """ansible-galaxy leaves out each file and folder whose path matches a pattern, and galaxy.yml itself."""
+    relative = path.relative_to(CHECKOUT)
+    patterns = ["galaxy.yml", *ignored_by_build()]
+    return not any(fnmatch(str(part), pattern) for part in (relative, *relative.parents) for pattern in patterns)
+
+
+def test_the_archive_has_the_manual_but_not_the_tests():
+    assert is_in_archive(CHECKOUT / "docs" / "README.md")
+    assert not is_in_archive(CHECKOUT / "tests" / "bench" / "community_docker.yml")
+
+
+def test_the_links_for_users_work_in_the_archive():
+    """Contributors read their pages in a clone."""
+    for_contributors = {CHECKOUT / "CONTRIBUTING.md", *CHECKOUT.glob("docs/contributing/**/*.md")}
+    for_users = [page for page in PAGES if is_in_archive(page) and page not in for_contributors]
+    broken = [
+        f"{page.relative_to(CHECKOUT)}: {target.relative_to(CHECKOUT)}"
+        for page in for_users
+        for target, _anchor in links(page)
+        if not is_in_archive(target)
     ]
     assert broken == []
 

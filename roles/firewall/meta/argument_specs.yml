@@ -95,6 +95,7 @@ argument_specs:
       firewall_restart_docker:
         description:
           - Whether to restart Docker, one host at a time, if a reload or flush of the firewall has removed its rules.
-          - A manager restarts only if the other managers keep the majority. With autolock, the role unlocks it afterwards.
+          - With three or more managers, one restarts only if the others keep the majority. One or two managers restart anyway.
+          - With autolock, the role unlocks the manager afterwards.
         type: bool
         default: true

@@ -31,8 +31,8 @@ argument_specs:
         default: false
       networks_services_follow:
         description:
-          - Whether the role P(meshwork.swarm.services#role) runs later in the same play. Then this role keeps networks with C(state=absent)
-            that only services use which C(swarm_services) removes from them. Run it again with C(tasks_from=removed) after the services.
+          - Whether the role P(meshwork.swarm.services#role) runs later in the same play. A network with C(state=absent) then stays
+            until that role has disconnected its services. To remove it, run this role again with C(tasks_from=removed).
         type: bool
         default: false
       networks_skip_encryption_check:
