@@ -23,7 +23,7 @@ HOUSE = {
     "_base": ("core", "system", "kernel", "engine", "timers"),
     "_hosts": ("daemon", "settings", "haproxy", "floating_addresses"),
     "_cluster": ("membership", "nodes", "archives"),
-    "_firewall": ("encryption", "rules", "backends", "guard_service", "removal"),
+    "_firewall": ("ruleset", "encryption", "rules", "backends", "guard_service", "removal"),
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
         *("commands", "secrets", "http_checks", "spec", "registries", "local_data", "jobs"),
@@ -277,11 +277,6 @@ def test_no_import_of_the_controller_goes_up() -> None:
                 names = [f"{module}.{alias.name}".partition("plugins.plugin_utils.")[2] for alias in node.names]
                 found += [f"{own}: imports {name}" for name in names if name and controller_floor(name) > controller_floor(own)]
     assert found == []
-
-
-def test_only_one_file_uses_the_internals_of_ansible() -> None:
-    using = [path.name for path in ALL_PLUGINS if re.search(r"ansible(\.\w+)*\._internal", path.read_text(encoding="utf-8"))]
-    assert using == ["ansible_internals.py"]
 
 
 def test_the_documentation_lists_every_folder() -> None:

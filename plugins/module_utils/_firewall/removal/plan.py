@@ -11,15 +11,16 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from ..._base.core.plan import Plan, Problem
-from ..encryption.packet_path import Packet, Ruleset
 from ..rules.model import VRRP, Rule, parse_published, swarm_rules
 from ..rules.plan import Observed, current_published, join_words, last_options
+from ..ruleset.model import Ruleset
+from ..ruleset.packet import Packet
 from .commands import TO_KEEP, allow_commands
 from .verdicts import Block, new_blocks, stays_blocked
 
 STRANGER = "192.0.2.1"
 """An address that no rule names (RFC 5737)."""
-NO_RULES = Ruleset({}, {}, {}, {})
+NO_RULES = Ruleset()
 DATA_PATH = ("encryption", "data-path")
 
 
@@ -100,7 +101,7 @@ def _needed_rules(options: Mapping[str, Any], member: Member) -> list[Rule]:
 
 
 def _packet(rule: Rule, way: Way) -> Packet:
-    return Packet(rule.protocol, rule.port or 0, way.source, way.destination, way.interface)
+    return Packet(rule.protocol, rule.port or 0, way.source, way.destination, way.interface or None, source_port=None)
 
 
 def _opened_ports(rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:

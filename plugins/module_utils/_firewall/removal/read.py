@@ -18,11 +18,14 @@ from ..._base.engine.socket_client import UNIX, unix_socket
 from ..._base.kernel import netlink
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import GOSSIP_PORT
-from ..backends import nftables_path
 from ..backends.read_nftables_listing import JSON, list_ruleset
-from ..encryption.packet_path import Ruleset, parse
 from ..guard_service.read_overlays import ENGINE_SECONDS
+from ..rules.guard import ENCRYPTION_TABLE
 from ..rules.plan import Observed, last_options
+from ..ruleset.iptables import from_iptables
+from ..ruleset.model import Ruleset
+from ..ruleset.nftables import from_nft
+from ..ruleset.nftables_parse import read_ruleset
 from .plan import Member, Remaining, Way
 from .verdicts import OWN_NAMES
 
@@ -39,7 +42,7 @@ def read_remaining(host: Host, found: Observed) -> Remaining | None:
     rulesets, unread = {}, {}
     for family in sorted({4, *(way.family for way in ways)}):
         try:
-            rulesets[family] = _read_ruleset(host, found.backend, family)
+            rulesets[family] = read_rules_of(host, found.backend, family)
         except CommandFailed as error:
             unread[family] = str(error)
     return Remaining(member, ways, rulesets, unread)
@@ -89,12 +92,10 @@ def _own_address_for(peer: str) -> str:
         return ""
 
 
-def _read_ruleset(host: Host, backend: str, family: int) -> Ruleset:
+def read_rules_of(host: Host, backend: str, family: int) -> Ruleset:
     """Return the rules among which ours are. firewalld uses either iptables or nftables. Raises CommandFailed."""
     if backend != "nftables" and host.has(SAVE[4]):
         saved = host.output(Command((SAVE[family],)))
         if backend != "firewalld" or any(f"IN_{name}" in saved for name in OWN_NAMES):
-            return parse(saved, host.output(Command(("ipset", "save"))) if host.has("ipset") else "")
-    if family == 6:
-        raise CommandFailed("it reads only the rules of nftables for IPv4")
-    return nftables_path.parse(list_ruleset(host, JSON), "")
+            return from_iptables(saved, host.output(Command(("ipset", "save"))) if host.has("ipset") else "")
+    return from_nft(read_ruleset(list_ruleset(host, JSON)), skipped=ENCRYPTION_TABLE)

@@ -8,11 +8,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.nftables_path import parse
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import FORWARDED, INCOMING, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables import from_nft
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables_parse import read_ruleset
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import FORWARDED, INCOMING, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.walk import translate, walk
 
 FOLDER = Path(__file__).parent / "nftables"
-RULES = parse((FOLDER / "ruleset.json").read_text(), (FOLDER / "ruleset.txt").read_text())
+RULES = from_nft(read_ruleset((FOLDER / "ruleset.json").read_text()), (FOLDER / "ruleset.txt").read_text())
 
 
 @pytest.mark.parametrize(
@@ -30,28 +32,30 @@ RULES = parse((FOLDER / "ruleset.json").read_text(), (FOLDER / "ruleset.txt").re
     ],
 )
 def test_incoming_packets(packet: Packet, rule: str) -> None:
-    verdict = RULES.follow(packet, INCOMING)
-    assert (verdict.rule if verdict.denied else "") == rule
+    verdict = walk(RULES, packet, INCOMING)
+    assert str(verdict.denied_by or "") == rule
 
 
 def test_only_programs_are_stopped_by_their_user() -> None:
     sent = {"outgoing": "eth1", "from_host": True}
-    assert RULES.follow(Packet("udp", 4789, **sent), OUTGOING).denied
-    assert not RULES.follow(Packet("udp", 4789, sent_by_program=False, **sent), OUTGOING).denied
+    assert walk(RULES, Packet("udp", 4789, **sent), OUTGOING).denied
+    assert not walk(RULES, Packet("udp", 4789, sent_by_program=False, **sent), OUTGOING).denied
 
 
 def test_published_ports_are_forwarded_after_their_translation() -> None:
     packet = {"incoming": "eth0", "outgoing": "docker_gwbridge", "to_host": False}
-    assert not RULES.follow(Packet("tcp", 8080, original=("10.0.0.11", 8080), **packet), FORWARDED).denied
-    assert RULES.follow(Packet("tcp", 8080, **packet), FORWARDED).denied
+    assert not walk(RULES, Packet("tcp", 8080, original=("10.0.0.11", 8080), **packet), FORWARDED).denied
+    assert walk(RULES, Packet("tcp", 8080, **packet), FORWARDED).denied
 
 
-def test_a_rule_that_drops_by_chance_is_partial() -> None:
-    verdict = RULES.follow(Packet("tcp", 7946, "10.0.0.12", incoming="eth0"), INCOMING)
-    assert (verdict.denied, "numgen random mod 100 < 30 drop" in verdict.partial) == (False, True)
+def test_a_rule_that_drops_by_chance_gives_two_ways() -> None:
+    verdict = walk(RULES, Packet("tcp", 7946, "10.0.0.12", "10.0.0.11", incoming="eth0"), INCOMING)
+    (dropped,) = (way for way in verdict.ways if way.denied)
+    assert not verdict.denied
+    assert "numgen random mod 100 < 30 drop" in str(*dropped.assumed)
 
 
-ORDER = parse((FOLDER / "order.json").read_text(), (FOLDER / "order.txt").read_text())
+ORDER = from_nft(read_ruleset((FOLDER / "order.json").read_text()), (FOLDER / "order.txt").read_text())
 
 
 @pytest.mark.parametrize(
@@ -60,10 +64,11 @@ ORDER = parse((FOLDER / "order.json").read_text(), (FOLDER / "order.txt").read_t
 )
 def test_the_priority_of_a_chain_decides_whether_it_sees_the_published_port(published: int, target: int, chain: str) -> None:
     packet = Packet("tcp", target, "", "172.18.0.2", "eth0", "docker_gwbridge", to_host=False, original=("10.0.0.11", published))
-    verdict = ORDER.follow(packet, FORWARDED)
-    assert verdict.rule.split()[2:3] == ([chain] if chain else [])
+    verdict = walk(ORDER, packet, FORWARDED)
+    assert str(verdict.denied_by or "").split()[2:3] == ([chain] if chain else [])
 
 
-@pytest.mark.parametrize(("port", "to"), [(9005, "10.9.9.9:80"), (9006, ":22"), (9000, "")])
+@pytest.mark.parametrize(("port", "to"), [(9005, "10.9.9.9:80"), (9006, ":22"), (9000, "10.0.0.11:9000")])
 def test_chains_of_the_type_nat_translate(port: int, to: str) -> None:
-    assert ORDER.translate(Packet("tcp", port, destination="10.0.0.11", incoming="eth0"), "PREROUTING").to == to
+    packet = translate(ORDER, Packet("tcp", port, destination="10.0.0.11", incoming="eth0"), "PREROUTING").plain.packet
+    assert f"{packet.destination}:{packet.port}" == to

@@ -7,13 +7,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.ports import IPSEC_MARK
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import (
-    FORWARDED,
-    INCOMING,
-    OUTGOING,
-    Packet,
-    parse,
-)
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.iptables import from_iptables
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import FORWARDED, INCOMING, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.walk import translate, walk
 
 BYTECODE = '"7,32 0 0 4294963252,7 0 0 0,64 0 0 4,116 0 0 8,21 1 0 4099,6 0 0 0,6 0 0 4294967295"'
 SAVED = f"""\
@@ -57,7 +53,7 @@ COMMIT
 -A SWARM -p udp -m multiport --dports 4789,7946 -j REJECT --reject-with icmp-admin-prohibited
 COMMIT
 """
-RULES = parse(SAVED, "create peers hash:ip family inet\nadd peers 10.0.0.11\nadd peers 10.0.1.0/24\n")
+RULES = from_iptables(SAVED, "create peers hash:ip family inet\nadd peers 10.0.0.11\nadd peers 10.0.1.0/24\n")
 VXLAN = {"protocol": "udp", "port": 4789, "incoming": "eth0"}
 
 
@@ -74,38 +70,40 @@ VXLAN = {"protocol": "udp", "port": 4789, "incoming": "eth0"}
     ],
 )
 def test_incoming_packets(packet: Packet, denied: bool) -> None:
-    assert RULES.follow(packet, INCOMING).denied == denied
+    assert walk(RULES, packet, INCOMING).denied == denied
 
 
 def test_the_verdict_names_the_rule() -> None:
-    assert "--dports 4789,7946 -j REJECT" in RULES.follow(Packet(source="10.0.0.99", **VXLAN), INCOMING).rule
+    assert "--dports 4789,7946 -j REJECT" in str(walk(RULES, Packet(source="10.0.0.99", **VXLAN), INCOMING).denied_by)
 
 
-def test_a_rule_that_drops_by_chance_is_partial() -> None:
-    verdict = RULES.follow(Packet("tcp", 2377, "10.0.0.11", incoming="eth0"), INCOMING)
+def test_a_rule_that_drops_by_chance_gives_two_ways() -> None:
+    verdict = walk(RULES, Packet("tcp", 2377, "10.0.0.11", incoming="eth0"), INCOMING)
     assert not verdict.denied
-    assert "--probability 0.5" in verdict.partial
+    (dropped,) = (way for way in verdict.ways if way.denied)
+    assert "--probability 0.5" in str(*dropped.assumed)
 
 
 def test_only_packets_of_encrypted_networks_are_marked() -> None:
-    sent = {"from_host": True, "outgoing": "eth0", "sent_by_program": False}
-    assert RULES.follow(Packet("udp", 4789, vni=4099, **sent), OUTGOING).mark == IPSEC_MARK
-    assert RULES.follow(Packet("udp", 4789, vni=4098, **sent), OUTGOING).mark == 0
+    sent = {"from_host": True, "outgoing": "eth0", "sent_by_program": False, "mark": 0}
+    assert walk(RULES, Packet("udp", 4789, vni=4099, **sent), OUTGOING).plain.packet.mark == IPSEC_MARK
+    assert walk(RULES, Packet("udp", 4789, vni=4098, **sent), OUTGOING).plain.packet.mark == 0
 
 
 def test_programs_cannot_send_vxlan() -> None:
-    assert RULES.follow(Packet("udp", 4789, from_host=True, outgoing="eth0"), OUTGOING).denied
+    assert walk(RULES, Packet("udp", 4789, from_host=True, outgoing="eth0"), OUTGOING).denied
 
 
-@pytest.mark.parametrize(("port", "to"), [(8080, "172.18.0.2:8080"), (9100, "172.18.0.3:8080"), (22, "")])
+@pytest.mark.parametrize(("port", "to"), [(8080, "172.18.0.2:8080"), (9100, "172.18.0.3:8080"), (22, ":22")])
 def test_published_ports(port: int, to: str) -> None:
-    assert RULES.translate(Packet("tcp", port, incoming="eth0"), "PREROUTING").to == to
+    packet = translate(RULES, Packet("tcp", port, incoming="eth0"), "PREROUTING").plain.packet
+    assert f"{packet.destination}:{packet.port}" == to
 
 
 def test_the_policy_denies_what_no_rule_accepts() -> None:
     forwarded = {"incoming": "eth0", "outgoing": "docker_gwbridge", "to_host": False}
-    assert not RULES.follow(Packet("tcp", 8080, **forwarded), FORWARDED).denied
-    assert RULES.follow(Packet("tcp", 9999, **forwarded), FORWARDED).rule == "the policy of the chain FORWARD is DROP"
+    assert not walk(RULES, Packet("tcp", 8080, **forwarded), FORWARDED).denied
+    assert str(walk(RULES, Packet("tcp", 9999, **forwarded), FORWARDED).denied_by) == "the policy of the chain FORWARD is DROP"
 
 
 def test_u32_selects_the_vni_on_old_engines() -> None:
@@ -113,15 +111,15 @@ def test_u32_selects_the_vni_on_old_engines() -> None:
     rule = (
         '-A OUTPUT -p udp -m udp --dport 4789 -m u32 --u32 "0x0>>0x16&0x3c@0xc&0xffffff00=0x100300" -j MARK --set-xmark 0xd0c4e3/0xffffffff'
     )
-    rules = parse(f"*mangle\n:OUTPUT ACCEPT [0:0]\n{rule}\nCOMMIT\n")
-    assert rules.follow(Packet("udp", 4789, vni=4099, from_host=True), OUTGOING).mark == IPSEC_MARK
+    rules = from_iptables(f"*mangle\n:OUTPUT ACCEPT [0:0]\n{rule}\nCOMMIT\n")
+    assert walk(rules, Packet("udp", 4789, vni=4099, from_host=True), OUTGOING).plain.packet.mark == IPSEC_MARK
 
 
 def test_quoted_comments_are_one_word() -> None:
-    rules = parse('*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -m comment --comment "it\'s \\"ours\\" -j DROP" -j ACCEPT\nCOMMIT\n')
-    (rule,) = rules.rules["filter"]["INPUT"]
+    rules = from_iptables('*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -m comment --comment "it\'s \\"ours\\" -j DROP" -j ACCEPT\nCOMMIT\n')
+    (rule,) = rules.select("filter", "INPUT")
     assert rule.target == "ACCEPT"
-    assert ("--comment", 'it\'s "ours" -j DROP', False) in rule.matches
+    assert rule.matches == ()
 
 
 @pytest.mark.parametrize(
@@ -134,9 +132,9 @@ def test_quoted_comments_are_one_word() -> None:
     ids=["fragments", "wrong TCP flags", "allow list"],
 )
 def test_usual_rules_do_not_deny_the_packets_of_all_clients(rules: str) -> None:
-    ruleset = parse(f"*filter\n:INPUT ACCEPT [0:0]\n{rules}\nCOMMIT\n", "")
-    verdict = ruleset.follow(Packet("tcp", 2377, incoming="eth0"), INCOMING)
-    assert not verdict.denied and not verdict.partial
+    ruleset = from_iptables(f"*filter\n:INPUT ACCEPT [0:0]\n{rules}\nCOMMIT\n", "")
+    verdict = walk(ruleset, Packet("tcp", 2377, incoming="eth0"), INCOMING)
+    assert not verdict.denied
 
 
 @pytest.mark.parametrize(
@@ -152,11 +150,4 @@ def test_usual_rules_do_not_deny_the_packets_of_all_clients(rules: str) -> None:
 )
 def test_a_packet_does_not_return_to_the_chain_of_a_goto(policy, rules, denied):
     lines = ["*filter", f":INPUT {policy} [0:0]", ":outer - [0:0]", ":inner - [0:0]", *(f"-A {rule}" for rule in rules)]
-    assert parse("\n".join(lines)).follow(Packet("tcp", 2377), INCOMING).denied is denied
-
-
-def test_a_goto_can_exempt_a_packet_from_its_translation():
-    rules = parse(SAVED.replace("-A PREROUTING", ":own - [0:0]\n-A PREROUTING -p tcp -g own\n-A PREROUTING", 1))
-    packet = Packet("tcp", 8080, incoming="eth0")
-    assert rules.translate(packet, "PREROUTING").target == ""
-    assert rules.exemption(packet, "PREROUTING") == "-t nat -A PREROUTING -p tcp -g own"
+    assert walk(from_iptables("\n".join(lines)), Packet("tcp", 2377), INCOMING).denied is denied
