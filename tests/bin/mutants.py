@@ -18,7 +18,7 @@ import shutil
 import subprocess
 import sys
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 CHECKOUT = Path(__file__).resolve().parents[2]
@@ -29,11 +29,28 @@ TIMED_OUT = 124
 
 @dataclass(frozen=True)
 class Area:
-    """Files below plugins, and their tests below tests/unit. `markers` selects among these tests."""
+    """Files below plugins, and their tests below tests/unit. `markers` selects among these tests. `plans` adds a folder of golden plans."""
 
     files: tuple[str, ...]
     tests: tuple[str, ...]
     markers: str = "not playbook and not slow"
+    plans: str = ""
+
+    def selection(self) -> list[str]:
+        """The arguments for pytest."""
+        arguments = ["-m", self.markers]
+        if self.plans:
+            arguments += ["-k", f"not test_cases.py or test_plan[{self.plans}-", "tests/unit/plans/test_cases.py"]
+        return arguments + [f"tests/unit/{test}" for test in self.tests]
+
+
+@dataclass
+class Outcomes:
+    """The diffs of the tested mutants. A timeout can be an endless loop or a busy machine, so it proves nothing."""
+
+    found: list[str] = field(default_factory=list)
+    survivors: list[str] = field(default_factory=list)
+    timeouts: list[str] = field(default_factory=list)
 
 
 AREAS = {
@@ -103,6 +120,72 @@ AREAS = {
         ),
     ),
     "exec": Area(("action/_exec.py",), ("operations/test_exec.py", "playbooks/test_exec.py"), markers="not slow"),
+    "membership": Area(
+        (
+            "module_utils/_cluster/membership/plan.py",
+            "module_utils/_cluster/membership/problems.py",
+            "module_utils/_cluster/membership/quorum.py",
+            "module_utils/_cluster/membership/replaced_managers.py",
+        ),
+        (
+            "cluster/membership",
+            "cluster/nodes/test_quorum.py",
+        ),
+        plans="membership",
+    ),
+    "firewall_plan": Area(
+        (
+            "module_utils/_firewall/rules/plan.py",
+            "module_utils/_firewall/rules/peers.py",
+            "module_utils/_firewall/rules/ssh_guard.py",
+            "module_utils/_firewall/limits.py",
+        ),
+        (
+            "firewall/rules",
+            "firewall/test_limits.py",
+            "firewall/test_unset_published.py",
+            "firewall/test_summary.py",
+            "firewall/backends/test_switch_backend.py",
+            "firewall/backends/test_nftables.py",
+        ),
+    ),
+    "networks": Area(
+        (
+            "module_utils/_networks/definitions/plan.py",
+            "module_utils/_networks/definitions/problems.py",
+            "module_utils/_networks/definitions/address_plan.py",
+        ),
+        (
+            "networks/test_conditions.py",
+            "networks/test_address_plan.py",
+            "networks/test_mtu.py",
+            "networks/test_kept_options.py",
+            "networks/test_bridge_subnets.py",
+            "networks/test_plan_and_run.py",
+        ),
+        plans="networks",
+    ),
+    "ingress": Area(
+        ("module_utils/_operations/ingress/plan.py",),
+        ("operations/ingress",),
+        plans="ingress",
+    ),
+    "ports": Area(
+        (
+            "module_utils/_services/endpoints/plan.py",
+            "module_utils/_services/endpoints/conflicts.py",
+            "module_utils/_services/endpoints/port_change.py",
+            "module_utils/_services/endpoints/port_order.py",
+            "module_utils/_services/endpoints/taken_ports.py",
+        ),
+        (
+            "services/test_port_conditions.py",
+            "services/test_taken_ports.py",
+            "services/test_port_changes.py",
+            "services/test_cutovers.py",
+        ),
+        plans="services",
+    ),
 }
 
 
@@ -119,8 +202,8 @@ filters.operators-filter.exclude-operators = ["core/ReplaceBinaryOperator_BitOr_
 """
 
 
-def sample(name: str, seconds: float) -> tuple[int, list[str]]:
-    """Test mutants of an area. Returns their number, and the diffs of the survivors."""
+def sample(name: str, seconds: float) -> Outcomes:
+    """Test mutants of an area."""
     area, copy = AREAS[name], FOLDER / name
     shutil.rmtree(copy, ignore_errors=True)
     subprocess.run(["git", "-c", "advice.detachedHead=false", "clone", "--quiet", CHECKOUT, copy], check=True, timeout=300)
@@ -132,7 +215,7 @@ def sample(name: str, seconds: float) -> tuple[int, list[str]]:
             sys.exit(f"{name}: {shlex.join(map(str, argv))} has failed:\n{done.stdout[-2000:]}{done.stderr[-2000:]}")
         return done.stdout
 
-    tests = [str(CHECKOUT / ".venv/bin/pytest"), "-qx", "-m", area.markers, *(f"tests/unit/{test}" for test in area.tests)]
+    tests = [str(CHECKOUT / ".venv/bin/pytest"), "-qx", *area.selection()]
     began = time.monotonic()
     run(*tests)
     (copy / "ray.toml").write_text(configuration(area, tests, timeout=30 + 3 * (time.monotonic() - began)))
@@ -147,14 +230,30 @@ def sample(name: str, seconds: float) -> tuple[int, list[str]]:
     return outcomes(copy / "ray.sqlite")
 
 
-def outcomes(session: Path) -> tuple[int, list[str]]:
-    """The number of tested mutants in a database of cosmic-ray, and the diffs of the survivors."""
+def outcomes(session: Path) -> Outcomes:
+    """Read a database of cosmic-ray, which calls a mutant killed also after a timeout."""
     # only the environment of `make mutants` has it
     from cosmic_ray.work_db import use_db
 
+    tested = Outcomes()
     with use_db(str(session)) as database:
-        results = [result for _job, result in database.results if result.test_outcome in ("killed", "survived")]
-    return len(results), [result.diff for result in results if result.test_outcome == "survived"]
+        for _job, result in database.results:
+            if result.output == "timeout":
+                tested.timeouts.append(result.diff)
+            elif result.test_outcome == "killed":
+                tested.found.append(result.diff)
+            elif result.test_outcome == "survived":
+                tested.survivors.append(result.diff)
+    return tested
+
+
+def report(name: str, tested: Outcomes) -> None:
+    (FOLDER / f"{name}.diff").write_text("\n".join(tested.survivors))
+    (FOLDER / f"{name}-timeouts.diff").write_text("\n".join(tested.timeouts))
+    count = len(tested.found) + len(tested.survivors)
+    print(f"{name}: the tests find {len(tested.found)} of {count} mutants. Survivors: .build/mutants/{name}.diff", flush=True)
+    if tested.timeouts:
+        print(f"{name}: {len(tested.timeouts)} more timed out: .build/mutants/{name}-timeouts.diff", flush=True)
 
 
 def main() -> None:
@@ -166,9 +265,7 @@ def main() -> None:
     if unknown := set(names) - set(AREAS):
         parser.error(f"there is no area {', '.join(sorted(unknown))}. Use {', '.join(AREAS)}.")
     for name in names:
-        count, survivors = sample(name, arguments.minutes * 60 / len(names))
-        (FOLDER / f"{name}.diff").write_text("\n".join(survivors))
-        print(f"{name}: the tests find {count - len(survivors)} of {count} mutants. Survivors: .build/mutants/{name}.diff", flush=True)
+        report(name, sample(name, arguments.minutes * 60 / len(names)))
 
 
 if __name__ == "__main__":
