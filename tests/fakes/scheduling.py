@@ -43,7 +43,8 @@ class SchedulingEngine(FakeEngine):
         swarm = self.managed()
         spec = service["Spec"]
         constraints = (spec["TaskTemplate"].get("Placement") or {}).get("Constraints") or ()
-        nodes = {key: node for key, node in swarm.nodes.items() if all(meets(text, read_node(node)) for text in constraints)}
+        up = {key: node for key, node in swarm.nodes.items() if node["Status"]["State"] != "down"}
+        nodes = {key: node for key, node in up.items() if all(meets(text, read_node(node)) for text in constraints)}
         requested = documents.requested_tasks(service, nodes) if nodes else []
         old = [task for task in swarm.tasks if task["ServiceID"] == service["ID"] and task["DesiredState"] == "running"]
         kept = [task for task in old if task["NodeID"] in nodes and has_template(task, service)][: len(requested)]

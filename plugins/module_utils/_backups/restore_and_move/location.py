@@ -14,7 +14,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import dig
-from ..._cluster.nodes.model import hostname, node_name, ready, takes_tasks
+from ..._cluster.nodes.model import hostname, is_stale, node_name, ready, takes_tasks
 from ..._operations.maintenance.move import is_moving, replicas, with_placement
 from ..._operations.maintenance.workload import Service
 from ..._services.local_data.database_mounts import database_mounts
@@ -88,7 +88,8 @@ def _stopped_on(request: LocationRequest, nodes: Sequence[Item], service: Servic
     stopped = read_stopped(service.spec)
     if not stopped.constraint:
         return None
-    return next((node for node in nodes if stopped.cause.host in (hostname(node), request.hosts.get(node.id))), None)
+    named = [node for node in nodes if stopped.cause.host in (hostname(node), request.hosts.get(node.id))]
+    return min(named, key=is_stale, default=None)
 
 
 def is_movable(service: Service) -> bool:

@@ -43,7 +43,8 @@ class NodesWork(ManagerWork[Nodes]):
         joining = [entry for entry in entries if module.check_mode and not entry["id"]]
         for entry in joining:
             entry["id"] = f"{entry['name']} (joins in this run)"
-        self.joining: Sequence[Item] = [joining_node(entry) for entry in joining]
+        reported = {name: host.hostname for name, host in HOSTS.items()}
+        self.joining: Sequence[Item] = [joining_node(entry, reported.get(entry["name"], "")) for entry in joining]
         self.promoted: set[str] = set()
         self.demoted: set[str] = set()
         items = parse_items(NODE, entries, "nodes", key="id")
@@ -72,7 +73,7 @@ class NodesWork(ManagerWork[Nodes]):
             if self.assumed and entry["state"] == "present":
                 entry.update(id="", name=name)
             else:
-                entry["id"] = find_id(name, found, f"nodes[{index}]")
+                entry["id"] = find_id(name, found, f"nodes[{index}]", removes=entry["state"] == "absent")
         return found
 
     def wait_status(self, awaited: str, found: Nodes) -> str:
@@ -121,7 +122,8 @@ class NodesWork(ManagerWork[Nodes]):
         return waiting
 
     def show(self, state: Nodes) -> Mapping[str, Any]:
-        return {node_name(node) if is_stale(node) else hostname(node): show(NODE, node.values) for node in state}
+        joining = {node.id for node in self.joining}
+        return {node_name(node) if is_stale(node) or node.id in joining else hostname(node): show(NODE, node.values) for node in state}
 
     def results(self, state: Nodes) -> Mapping[str, Any]:
         return {"nodes": [show_node(node) for node in state]}

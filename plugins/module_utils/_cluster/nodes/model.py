@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ..._base.core.item import OUR_LABELS, Item
@@ -29,6 +29,8 @@ INVENTORY_NAME = "InventoryName"
 """The key that `list_nodes` adds to the document of a node."""
 SUCCESSOR = "Successor"
 """The key that `list_nodes` adds to the document of a stale node."""
+REJOINED_AS = "RejoinedAs"
+"""The key that `list_nodes` adds to the document of a stale node whose successor is the same host."""
 
 
 def read_node(document: Mapping[str, Any]) -> Item:
@@ -50,6 +52,17 @@ def hostname(node: Item) -> str:
 def is_stale(node: Item) -> bool:
     """Return whether the node is down, and a ready one has taken its place."""
     return SUCCESSOR in node.document
+
+
+def has_rejoined(node: Item) -> bool:
+    """Return whether the host of this node has joined again as another one. Any other stale node can be a machine that is off."""
+    return REJOINED_AS in node.document
+
+
+def current_nodes(ids: Collection[str | None], nodes: Sequence[Item]) -> list[Item]:
+    """Return the nodes with these IDs, and for a host that has joined again its new one. It keeps the data that it had."""
+    current = {node.document.get(REJOINED_AS, node.id) for node in nodes if node.id in ids}
+    return [node for node in nodes if node.id in current]
 
 
 def as_one_machine(nodes: Sequence[Item]) -> Sequence[Item]:

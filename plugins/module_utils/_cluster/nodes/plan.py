@@ -15,7 +15,21 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Difference, differences, merged, read, write
 from ..membership.quorum import arithmetic, majority, spread
-from .model import DATA_LABELS, NODE, Nodes, hostname, is_stale, leader, manager, node_name, reachable, ready, running_tasks
+from .model import (
+    DATA_LABELS,
+    INVENTORY_NAME,
+    NODE,
+    Nodes,
+    has_rejoined,
+    hostname,
+    is_stale,
+    leader,
+    manager,
+    node_name,
+    reachable,
+    ready,
+    running_tasks,
+)
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"
@@ -149,9 +163,12 @@ def _lost_data(removed: Sequence[Item]) -> Iterator[str]:
             )
 
 
-def find_id(name: str, found: Nodes, where: str) -> str:
+def find_id(name: str, found: Nodes, where: str, removes: bool) -> str:
     """Return the ID for an ID or a hostname, and an unknown name as it is. Raises SwarmError."""
     named = [node for node in found if hostname(node) == name]
+    # only a removal can mean the old node of a host
+    if not removes:
+        named = [node for node in named if not has_rejoined(node)]
     if any(node.id == name for node in found):
         return name
     if not named:
@@ -180,11 +197,12 @@ def _unknown_hostnames(requested: RequestedNodes, found: Nodes) -> Iterator[str]
             yield f"{item.where}: no node has this hostname, so the module removes nothing. The hostnames are {known}."
 
 
-def joining_node(entry: Mapping[str, Any]) -> Item:
+def joining_node(entry: Mapping[str, Any], own_hostname: str = "") -> Item:
     """Return the node of a host that will join in this run, for check mode. It has no ID yet."""
     role = entry.get("role") or "worker"
     spec: dict[str, Any] = {"Role": role, "Availability": "active", "Labels": {}}
-    document: dict[str, Any] = {"Spec": spec, "Description": {"Hostname": entry["id"]}, "Status": {"State": "ready"}}
+    description = {"Hostname": own_hostname or entry["name"], "Platform": {"OS": "linux"}}
+    document: dict[str, Any] = {"Spec": spec, "Description": description, "Status": {"State": "ready"}, INVENTORY_NAME: entry["id"]}
     if role == "manager":
         document["ManagerStatus"] = {"Reachability": "reachable"}
     return Item(entry["id"], read(NODE, document), id=entry["id"], document=document)

@@ -18,8 +18,8 @@ from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..membership.addresses import host_part
 from ..membership.replaced_managers import replaced_managers
-from .model import INVENTORY_NAME, SUCCESSOR, Nodes, hostname, read_node, ready
-from .stale import MANAGER_ADDRESS, stale_nodes
+from .model import INVENTORY_NAME, REJOINED_AS, SUCCESSOR, Nodes, hostname, read_node, ready
+from .stale import MANAGER_ADDRESS, rejoined_nodes, stale_nodes
 
 HELD_STATES = frozenset({"assigned", "accepted", "preparing", "ready", "starting", "running"})
 """The states in which a task occupies its node."""
@@ -38,8 +38,9 @@ def list_nodes(engine: Engine) -> Nodes:
             document = {**document, "ManagerStatus": {**document["ManagerStatus"], "Reachability": "unreachable"}}
         nodes.append(read_node(document))
     names = match_names(HOSTS, [_identity(node) for node in nodes]) if HOSTS else {}
-    successors = stale_nodes([show_node(node) for node in nodes], {host.node_id for host in HOSTS.values()})
-    for key, values in ((INVENTORY_NAME, names), (SUCCESSOR, successors)):
+    shown = [show_node(node) for node in nodes]
+    successors = stale_nodes(shown, {host.node_id for host in HOSTS.values()})
+    for key, values in ((INVENTORY_NAME, names), (SUCCESSOR, successors), (REJOINED_AS, rejoined_nodes(shown, successors))):
         for index, node in enumerate(nodes):
             if node.id in values:
                 nodes[index] = replace(node, document={**node.document, key: values[node.id]})

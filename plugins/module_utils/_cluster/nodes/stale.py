@@ -49,6 +49,12 @@ def _successor(node: Document, ready: Sequence[Document]) -> str:
     return next((str(min(ids)) for ids in matches if len(ids) == 1), "")
 
 
+def rejoined_nodes(nodes: Sequence[Document], successors: Mapping[str, str]) -> dict[str, str]:
+    """Return those of the `stale_nodes` that have both the hostname and the address of their successor."""
+    hosts = {node["id"]: (node["hostname"], node["address"]) for node in nodes}
+    return {old: new for old, new in successors.items() if hosts[old] == hosts[new]}
+
+
 def with_left_nodes_down(nodes: Sequence[Document], advertised: Mapping[str, str]) -> list[Document]:
     """A node stays ready for three heartbeats after its host left. `advertised` has the address that each host reports, by its ID."""
     machines = {(node["hostname"], advertised[node["id"]]) for node in nodes if node["id"] in advertised}

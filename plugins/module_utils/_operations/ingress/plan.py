@@ -21,7 +21,7 @@ from ..._base.core.table import Json, differences
 from ..._base.core.wording import value_text
 from ..._cluster.membership.addresses import overlap
 from ..._cluster.membership.model import instant
-from ..._cluster.nodes.model import held_by_paused, is_stale, node_name, ready
+from ..._cluster.nodes.model import has_rejoined, held_by_paused, is_stale, node_name, ready
 from ..._networks.definitions.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
 from ..._networks.definitions.free_subnets import with_ingress_subnet
 from ..._networks.definitions.model import NETWORK, is_allocated, subnets_of
@@ -328,7 +328,7 @@ def _engine_version(node: Item) -> str:
 
 
 def _nodes_down(current: Ingress) -> str:
-    return ", ".join(sorted(node_name(node) for node in current.nodes if not ready(node)))
+    return ", ".join(sorted(node_name(node) for node in current.nodes if not ready(node) and not has_rejoined(node)))
 
 
 def _lost_options(requested: Item, existing: Item) -> list[str]:

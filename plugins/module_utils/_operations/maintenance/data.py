@@ -89,9 +89,9 @@ def release_steps(services: Sequence[Service], away: Away) -> Iterator[Step]:
 
 def unpin_steps(nodes: Sequence[Item], services: Sequence[Service], away: Away, accepted: Collection[str]) -> Iterator[Step]:
     """Yield the removal of each automatic pin to a node that goes for good, if the user has `accepted` the loss."""
-    gone = [node for node in nodes if away.get(node.id) in (DRAIN, REMOVAL)]
+    gone = {node.id for node in nodes if away.get(node.id) in (DRAIN, REMOVAL)}
     for service in services:
-        if service.name in accepted and has_auto_pin(service.spec) and service.suitable(gone):
+        if service.name in accepted and has_auto_pin(service.spec) and gone.intersection(service.suitable(nodes)):
             call = write_service(service.document, without_auto_pin(service.spec), may_unpin=True)
             text = f"unpin service {service.name}"
             yield Step("update", f"service {service.name}", text, call, f"it starts without its {service.data_names}")

@@ -14,10 +14,10 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import as_one_machine, takes_tasks
+from ..._cluster.nodes.model import takes_tasks
 from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.local_data import LocalData, Storage, local_data
-from ..._services.spec.placement import has_platform, meets
+from ..._services.spec.placement import matching_nodes
 from ..._services.spec.tasks import tasks_by_service
 from .hold import read_hold, released_spec
 from .move import is_running, original_spec
@@ -108,8 +108,7 @@ class Service:
         """Return those of the nodes (IDs) that meet its constraints, and have one of its platforms."""
         constraints = self.template("Placement", "Constraints") or ()
         platforms = [{key.lower(): value for key, value in platform.items()} for platform in self.template("Placement", "Platforms") or ()]
-        found = [node for node in nodes if all(meets(constraint, node) for constraint in constraints) and has_platform(platforms, node)]
-        return [node.id for node in as_one_machine(found)]
+        return [node.id for node in matching_nodes(constraints, nodes, platforms)]
 
 
 def read_services(

@@ -18,7 +18,7 @@ from ..._base.core.plan import Problem
 from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import leader, manager, node_name, takes_tasks
 from ..._networks.definitions.model import BUILT_IN, Networks
-from ..._services.spec.placement import meets
+from ..._services.spec.placement import matching_nodes
 
 
 class User(NamedTuple):
@@ -107,6 +107,6 @@ def _cannot_create(name: str, plugins: Plugins) -> bool:
 
 def _cannot_start(user: User, name: str, plugins: Plugins) -> bool:
     nodes = [node for node in plugins.nodes if takes_tasks(node)]
-    suitable = [node for node in nodes if all(meets(constraint, node) for constraint in user.constraints)]
+    suitable = matching_nodes(user.constraints, nodes)
     lacking = [node for node in suitable if plugins.lacks(node, name)]
     return bool(lacking) and (user.is_global or len(lacking) == len(suitable))

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, Values, differences, write
-from ..._cluster.nodes.model import hostname, node_name, takes_tasks
+from ..._cluster.nodes.model import current_nodes, has_rejoined, hostname, node_name, takes_tasks
 from ..spec.auto_pin import AUTO, BY_HOSTNAME, has_auto_pin, pin_of, without_auto_pin
 from ..spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, LocalData, label_entries, local_data, written_data
 from ..spec.model import SERVICE, forced_updates
@@ -46,8 +46,9 @@ class AutoPins(Pins):
             return
         change = self.change_of(service.id, spec, spec)
         sources = sorted(data.source for data in _kept_data(change) if data in change.new.databases)
-        homes = [node for node in self.nodes if has_auto_pin(spec) and meets(pin_of(spec), node)]
-        homes = homes or data_nodes(change.tasks, self.nodes)
+        homes = self.named_by(pin_of(spec))
+        if len(homes) != 1:
+            homes = data_nodes(change.tasks, self.nodes)
         if sources and len(homes) == 1 and len(change.suitable) > 1:
             self.remember(service.name, homes[0], ",".join(sources))
 
@@ -93,12 +94,10 @@ class AutoPins(Pins):
 
     def _note_pin(self, name: str, pin: str) -> None:
         """Let jobs follow a pin, and keep the label that a restore or the option has given its node."""
-        for node in self.nodes:
-            if not meets(pin, node):
-                continue
+        for node in self.named_by(pin):
             if name in self._users:
                 self._users[name].bind(node)
-            if labeled_nodes(name, [node]):
+            if node in labeled_nodes(name, self.nodes):
                 self.remember(name, node)
 
     def _pin_of_job(self, item: Item, values: Values) -> str:
@@ -147,9 +146,9 @@ class AutoPins(Pins):
         spec = service_spec(item, exact)
         change = self.change_of("", spec, spec)
         notes = {"true", *(data.source for data in change.new.databases)}
-        labeled = labeled_nodes(item.name, self.nodes)
-        homes = [node for node in labeled if notes.intersection(node.values["labels"][node_label(item.name)].split(","))]
-        return self.new_pin(change, homes or self.node_with_volumes(item.name))
+        label = node_label(item.name)
+        ids = {node.id for node in self.nodes if notes.intersection(node.values["labels"].get(label, "").split(","))}
+        return self.new_pin(change, current_nodes(ids, self.nodes) or self.node_with_volumes(item.name))
 
     def change_of(self, identity: str, before: Document, after: Document) -> Change:
         """Describe an update with all that can show a database."""
@@ -197,12 +196,12 @@ class AutoPins(Pins):
         pin = pin_of(change.old.spec)
         if not _kept_data(change):
             return ""
-        named = [node for node in self.nodes if meets(pin, node)]
+        # while a host is down, its old node cannot be told from its current one
+        if named := self.named_by(pin):
+            return pin if any(_may_stay(change, node) for node in named) else ""
         # the node can have a new hostname
-        for home in named or data_nodes(change.tasks, self.nodes):
-            if not _may_stay(change, home):
-                return ""
-            return pin if named else self.constraint(home)
+        for home in data_nodes(change.tasks, self.nodes):
+            return self.constraint(home) if _may_stay(change, home) else ""
         if pin.removeprefix(BY_HOSTNAME) in label_entries(change.after, ABANDON_LABEL):
             return ""
         self.warnings.append(
@@ -243,4 +242,6 @@ def _leaves_old_database(change: Change) -> bool:
 
 
 def _may_stay(change: Change, node: Item) -> bool:
-    return node in change.suitable and hostname(node) not in label_entries(change.after, ABANDON_LABEL)
+    # a pin to the ID of an old node waits until the user decides
+    is_possible = node in change.suitable or has_rejoined(node)
+    return is_possible and hostname(node) not in label_entries(change.after, ABANDON_LABEL)

@@ -12,7 +12,7 @@ from functools import cached_property
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig, read
-from ..._cluster.nodes.model import takes_tasks
+from ..._cluster.nodes.model import current_nodes, takes_tasks
 from ..spec.image_names import image_of
 from ..spec.local_data import LocalData, Storage
 from ..spec.model import SERVICE
@@ -125,7 +125,7 @@ def data_nodes(tasks: Sequence[Document], nodes: Sequence[Item]) -> list[Item]:
     ids = {task["NodeID"] for task in placed if is_running(task)}
     if not ids:
         ids = {last_created(started_tasks(placed)).get("NodeID")}
-    return [node for node in nodes if node.id in ids]
+    return current_nodes(ids, nodes)
 
 
 def started_tasks(tasks: Sequence[Document]) -> list[Document]:

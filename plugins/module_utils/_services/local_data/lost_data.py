@@ -12,6 +12,7 @@ from dataclasses import replace
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Document
 from ..._cluster.nodes.model import hostname, name_and_hostname, takes_tasks
+from ..spec.auto_pin import pin_of
 from ..spec.image_names import image_of
 from ..spec.local_data import (
     ABANDON_LABEL,
@@ -29,6 +30,7 @@ from ..spec.local_data import (
     written_data,
 )
 from ..spec.model import is_job
+from ..spec.placement import matching_nodes
 from .data_change import Change, is_global, one_task_per_node, suitable_nodes
 from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
 from .pinning import labeled_nodes
@@ -267,7 +269,7 @@ def _released_nodes(change: Change) -> list[Item]:
         return []
     homes = change.homes
     if not homes and is_pinned(before):
-        homes = [*bound_to] or labeled_nodes(change.name, change.nodes)
+        homes = [*bound_to] or labeled_nodes(change.name, change.nodes) or matching_nodes([pin_of(before)], change.nodes)
     if all(node in homes or node in bound_to for node in change.destinations):
         return []
     abandoned = label_entries(change.after, ABANDON_LABEL)

@@ -19,12 +19,12 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, dig, write
-from ..._cluster.nodes.model import DATA_LABELS, hostname, is_stale, name_and_hostname, node_name
+from ..._cluster.nodes.model import DATA_LABELS, current_nodes, has_rejoined, hostname, name_and_hostname, node_name
 from ..spec.auto_pin import AUTO, BY_HOSTNAME, ONE_NODE
 from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
 from ..spec.model import JOBS, SERVICE
 from ..spec.node_size import fits
-from ..spec.placement import meets
+from ..spec.placement import matching_nodes, meets
 from ..spec.scheduling import Candidates
 from ..spec.spec import service_spec
 from ..spec.tasks import is_running, last_created
@@ -43,7 +43,7 @@ def node_label(service: str) -> str:
 
 def labeled_nodes(service: str, nodes: Sequence[Item]) -> list[Item]:
     """List the nodes whose label says that they have the data of a service."""
-    return [node for node in nodes if node_label(service) in node.values["labels"]]
+    return current_nodes({node.id for node in nodes if node_label(service) in node.values["labels"]}, nodes)
 
 
 def _task_pins(task: Document) -> list[str]:
@@ -183,7 +183,7 @@ class Pins:
         servers = [user for user in self._users.values() if user.name not in self._jobs]
         owners = [user for user in servers if user.is_bound and user.shared_with(job)]
         owners.sort(key=lambda user: (not user.written & job.mounted, user.name))
-        homes = [node for node in self.nodes if meets(self.planned.get(name, ""), node)]
+        homes = self.named_by(self.planned.get(name, ""))
         homes += [user.home for user in owners if user.home]
         suitable = Candidates(self.nodes).suitable(values)
         return next((node for node in homes if node in suitable), None)
@@ -203,7 +203,7 @@ class Pins:
         if not local_data(spec, self.storage):
             return
         pins = [constraint for constraint in current.values.get(CONSTRAINTS, ()) if constraint.startswith(ONE_NODE)]
-        bound = [node for node in self.nodes if any(meets(pin, node) for pin in pins)]
+        bound = self.named_by(*pins)
         known = labeled_nodes(item.name, self.nodes)
         if not bound or not known or hostname(bound[0]) in map(hostname, known) or hostname(known[0]) in label_entries(spec, ABANDON_LABEL):
             return
@@ -224,8 +224,8 @@ class Pins:
 
     def _bound_node(self, item: Item, current: Item, pin: str) -> Item | None:
         """Find the node that a pin means. After a new hostname, that is the one with the label."""
-        named = min((node for node in self.nodes if meets(pin, node)), key=is_stale, default=None)
         labeled = next(iter(labeled_nodes(item.name, self.nodes)), None)
+        named = min(self.named_by(pin), key=lambda node: node != labeled, default=None)
         if labeled is None or meets(pin, labeled) or not pin.startswith(BY_HOSTNAME):
             return named
         started = started_tasks(self.tasks.get(current.id, ()))
@@ -277,7 +277,7 @@ class Pins:
             mounts = dig(task, ("Spec", "ContainerSpec", "Mounts")) or ()
             if any(mount.get("Source") in sources for mount in mounts):
                 ids.add(task.get("NodeID"))
-        return [node for node in self.nodes if node.id in ids]
+        return current_nodes(ids, self.nodes)
 
     def _next_copy(self, item: Item, current: Item, node: Item, constraints: Sequence[str]) -> Item | None:
         """If the user gives up the copy on this node, find the one that a constraint names, or that of the services with the same data."""
@@ -285,14 +285,14 @@ class Pins:
         if hostname(node) not in abandoned:
             return None
         named = [constraint for constraint in constraints if constraint.startswith(ONE_NODE)]
-        homes = [other for other in self.nodes if any(meets(constraint, other) for constraint in named)]
+        homes = self.named_by(*named)
         homes += [user.home for user in group_of(item.name, self._users) if user.home]
         return next((home for home in homes if hostname(home) not in abandoned), None)
 
     def _first_node(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
         """Choose the node that has the volumes of a new service, else the one with the fewest pinned services."""
         group = group_of(item.name, self._users)
-        homes = [node for node in self.nodes if meets(self.planned.get(item.name, ""), node)]
+        homes = self.named_by(self.planned.get(item.name, ""))
         # a service that only reads can run on a node with an empty copy
         homes += [user.home for user in sorted(group, key=lambda user: not user.written) if user.home]
         suitable = Candidates(self.nodes).suitable(values)
@@ -315,12 +315,12 @@ class Pins:
         sources = {source for user in group for source in user.mounted}
         own_labels = {node_label(user.name) for user in group}
         rivals = [user for user in self._users.values() if user.serves and user not in group and user.written & sources]
-        nodes = []
+        ids = set()
         for node in self.nodes:
             notes = {name: value for name, value in self.labels[node.id].items() if name.startswith(DATA_LABELS)}
-            has_data = own_labels.intersection(notes) or sources.intersection(",".join(notes.values()).split(","))
-            if has_data and not any(rival.home == node for rival in rivals):
-                nodes.append(node)
+            if own_labels.intersection(notes) or sources.intersection(",".join(notes.values()).split(",")):
+                ids.add(node.id)
+        nodes = [node for node in current_nodes(ids, self.nodes) if not any(rival.home == node for rival in rivals)]
         if len(nodes) > 1:
             reason = f"removed services have left its data on {', '.join(map(name_and_hostname, nodes))}"
             self.warnings.append(f"{item.where}: {reason}. To choose the copy, add the constraint `node.hostname == HOSTNAME` for one run.")
@@ -365,10 +365,14 @@ class Pins:
                 reason = f"it is pinned to {name_and_hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
                 self.problems.append(Problem(item.where, reason, "change the constraint, or first run the playbook move_volume"))
 
+    def named_by(self, *pins: str) -> list[Item]:
+        """List the nodes that these pins mean."""
+        return [node for pin in pins for node in matching_nodes([pin], self.nodes)]
+
     def constraint(self, node: Item) -> str:
-        """Return the constraint that only this node meets."""
+        """Return the constraint that only this node meets, also if a machine with its hostname is switched on again."""
         by_name = f"node.hostname == {hostname(node)}"
-        matching = [candidate.id for candidate in self.nodes if meets(by_name, candidate)]
+        matching = [other.id for other in self.nodes if meets(by_name, other) and not has_rejoined(other)]
         return by_name if matching == [node.id] else f"node.id == {node.id}"
 
     def remember(self, service: str, node: Item | None, value: str = "true") -> None:

@@ -14,7 +14,7 @@ from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import name_and_hostname
 from ..spec.local_data import ABANDON_LABEL, Storage, is_within, local_data, mounts_of
-from ..spec.placement import meets
+from ..spec.placement import matching_nodes
 from .data_change import data_nodes, requested_tasks, suitable_nodes
 from .database_mounts import Files
 
@@ -68,7 +68,7 @@ def names_one_node(constraints: Sequence[str], nodes: Sequence[Item]) -> bool:
     """Return whether there are constraints, and only one node meets them."""
     if not constraints:
         return False
-    return sum(all(meets(text, node) for text in constraints) for node in nodes) == 1
+    return len(matching_nodes(constraints, nodes)) == 1
 
 
 def group_of(name: str, users: Mapping[str, User]) -> list[User]:

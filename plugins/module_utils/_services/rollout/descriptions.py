@@ -18,7 +18,7 @@ from ..registries.logins import Logins
 from ..secrets.model import Named
 from ..spec.auto_pin import ONE_NODE
 from ..spec.model import JOBS
-from ..spec.placement import meets
+from ..spec.placement import matching_nodes
 from ..spec.ports import Port, describe_ports_change, ports_text
 from ..spec.schedule import SCHEDULE_LABEL
 
@@ -48,7 +48,7 @@ def describe(item: Item, nodes: Sequence[Item]) -> str:
         parts.append(f"ports {ports_text(ports)}")
     if values.get("pinned"):
         pins = [constraint for constraint in values.get("placement.constraints", ()) if constraint.startswith(ONE_NODE)]
-        names = [node_name(node) for node in nodes if pins and meets(pins[0], node)]
+        names = [node_name(node) for pin in pins for node in matching_nodes([pin], nodes)]
         parts.append(f"pinned to {names[0] if names else 'one node'}")
     return f"service {item.name}: {', '.join(parts)}"
 

@@ -291,7 +291,8 @@ def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: Reques
     mode = service_from_spec(item.name, spec).values["mode"]
     description = f"create service {item.name} again in mode {mode}, and keep its other options"
     draft.changed.add(item.name)
-    draft.creations.append(replace(creation, description=description, restore=write_service(None, old)))
+    restore = write_service(None, old, home=draft.pins.home_of(item, current))
+    draft.creations.append(replace(creation, description=description, restore=restore))
     names = {identity: name for named in (found.secrets, found.configs) for name, (identity, _object) in named.items()}
     draft.after[item.name] = service_from_spec(item.name, with_names({"Spec": creation.call.body}, names)["Spec"])
 

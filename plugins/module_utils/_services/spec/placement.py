@@ -11,13 +11,14 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.records import Records
 from ..._base.core.table import Kind, Row, Unfit, dig
 from ..._base.core.values import TEXT, words
+from ..._cluster.nodes.model import as_one_machine, has_rejoined
 
 KEYS = ("node.id", "node.hostname", "node.ip", "node.role", "node.platform.os", "node.platform.arch")
 LABEL_PREFIXES = ("node.labels.", "engine.labels.")
@@ -100,6 +101,17 @@ def meets(constraint: str, node: Item) -> bool:
         return False
     key, operator, requested = parts
     return _holds(key, requested, node) == (operator == "==")
+
+
+def matching_nodes(constraints: Sequence[str], nodes: Iterable[Item], platforms: Sequence[Mapping[str, Any]] = ()) -> list[Item]:
+    """Return the nodes that meet all constraints and have one of the platforms.
+
+    The old node of a host keeps its hostname, role and labels, but never runs a task again. Only its ID still means it.
+    """
+    found = [node for node in nodes if all(meets(text, node) for text in constraints) and has_platform(platforms, node)]
+    if not any(_canonical(text).startswith("node.id ==") for text in constraints):
+        found = [node for node in found if not has_rejoined(node)]
+    return list(as_one_machine(found))
 
 
 def hostname_hint(constraints: Sequence[str], nodes: Sequence[Item]) -> str:

@@ -12,10 +12,10 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._cluster.nodes.model import as_one_machine, node_name, takes_tasks
+from ..._cluster.nodes.model import node_name, takes_tasks
 from .check import needs_free_port
 from .model import JOBS
-from .placement import has_platform, hostname_hint, meets
+from .placement import has_platform, hostname_hint, matching_nodes
 from .ports import ranges
 
 
@@ -101,7 +101,7 @@ def _nodes_with_other_platform(values: Mapping[str, Any], candidates: Candidates
     constraints, platforms = values.get("placement.constraints") or (), values.get("placement.platforms") or ()
     if not platforms or values["mode"] not in ("global", "global-job"):
         return []
-    nodes = [node for node in candidates.nodes if takes_tasks(node) and all(meets(constraint, node) for constraint in constraints)]
+    nodes = filter(takes_tasks, matching_nodes(constraints, candidates.nodes))
     return [node_name(node) for node in nodes if not has_platform(platforms, node)]
 
 
@@ -139,10 +139,8 @@ class Candidates:
         # platforms are mappings, which cannot be keys
         key = f"{constraints} {platforms}"
         if key not in self._found:
-            suitable = tuple(
-                node for node in self.nodes if all(meets(constraint, node) for constraint in constraints) and has_platform(platforms, node)
-            )
-            self._found[key] = (tuple(as_one_machine(suitable)), tuple(filter(takes_tasks, suitable)))
+            suitable = matching_nodes(constraints, self.nodes, platforms)
+            self._found[key] = (tuple(suitable), tuple(filter(takes_tasks, suitable)))
         return self._found[key]
 
 
@@ -156,10 +154,10 @@ def _constraint_warning(item: Item, after: Item, candidates: Candidates) -> str:
 
 def _why_no_node(values: Mapping[str, Any], nodes: Sequence[Item]) -> str:
     constraints = values.get("placement.constraints") or ()
-    unmet = [constraint for constraint in constraints if not any(meets(constraint, node) for node in nodes)]
+    unmet = [constraint for constraint in constraints if not matching_nodes([constraint], nodes)]
     if unmet:
         return "no node meets the constraint " + " or ".join(repr(constraint) for constraint in unmet)
-    if constraints and any(all(meets(constraint, node) for constraint in constraints) for node in nodes):
+    if constraints and matching_nodes(constraints, nodes):
         return "no node that meets the constraints has one of the platforms"
     if constraints:
         return "no node meets all constraints: " + ", ".join(constraints)

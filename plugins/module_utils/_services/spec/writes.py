@@ -30,9 +30,7 @@ class ServiceWrite(Call):
 
     def fallback(self, current: Document) -> Document:
         """Return the spec to which a failure of this update must lead. The service needs it before a task stops."""
-        if not self.home or is_pinned(current) or "Replicated" not in current["Mode"]:
-            return current
-        return with_auto_pin(current, self.home)
+        return _kept_at(self.home, current)
 
     def as_kind(self, kind: type[Kind], **fields: Any) -> Kind:
         """Return the same write as a subclass, which a run applies in its own way."""
@@ -48,7 +46,7 @@ def write_service(
     With `to_previous`, Docker ignores the spec and rolls the service back.
     """
     if service is None:
-        return ServiceWrite("POST", "/services/create", body=spec)
+        return ServiceWrite("POST", "/services/create", body=_kept_at(home, spec))
     current = service["Spec"]
     if not may_unpin:
         spec = with_pin_of(spec, current)
@@ -61,3 +59,10 @@ def write_service(
     if to_previous:
         query["rollback"] = "previous"
     return ServiceWrite("POST", f"/services/{service['ID']}/update", query, spec, home=home)
+
+
+def _kept_at(home: str, spec: Document) -> Document:
+    """Return the spec with an automatic pin, if it needs one to start on the node with its data."""
+    if not home or is_pinned(spec) or "Replicated" not in spec["Mode"]:
+        return spec
+    return with_auto_pin(spec, home)
