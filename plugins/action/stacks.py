@@ -14,6 +14,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of, split
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
@@ -37,17 +38,6 @@ def options() -> dict[str, Any]:
         "stacks": {"type": "list", "elements": "dict", "required": True, "options": {**stack_options(), LAST_DEPLOY: {"type": "dict"}}},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},
-        "_host_addresses": {"type": "dict", "default": {}},
-        "_planned": {"type": "dict", "default": {}},
-        "_listeners": {"type": "list", "elements": "dict", "default": []},
-        "_volume_nodes": {"type": "dict", "default": {}},
-        "_backups": {"type": "list", "elements": "dict", "default": []},
-        "_plans": {"type": "dict", "default": {}},
-        "_only_changed": {"type": "bool", "default": False},
-        "_skip_checks": {"type": "bool", "default": False},
-        "_checks": {"type": "list", "elements": "dict", "default": []},
-        "_noted": {"type": "list", "elements": "dict"},
-        "_timeout_name": {"type": "str", "default": "wait_timeout"},
         "allow_interruption": {"type": "bool"},
         "supersede_updates": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
@@ -66,9 +56,9 @@ class ActionModule(ActionBase):
     @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the result of all modules as one. Fails before the first change if a file or the plan has a problem."""
-        super().run(tmp, task_vars)
+        arguments = self._validated(tmp, task_vars)
+        context = context_of(arguments)
         end_with_ansible()
-        _result, arguments = self.validate_argument_spec(argument_spec=options())
         unread = [entry for entry in arguments["stacks"] if entry["keep_env"] and not entry[LAST_DEPLOY]]
         if unread:
             reading = {"gather": ["_releases"], "docker_host": arguments["docker_host"], "timeout": arguments["timeout"]}
@@ -76,7 +66,7 @@ class ActionModule(ActionBase):
             for entry in unread:
                 entry[LAST_DEPLOY] = last_deploy_of(entry["name"], info.get("_releases", {}))
         request = load_stacks(arguments, self._template_of_stacks(task_vars or {}))
-        planned = {"plans": arguments["_plans"]}
+        planned: dict[str, Any] = {"plans": context.plans}
         if set(planned["plans"]) != {entry["name"] for entry in request.entries}:
             with without_log(self):
                 planned = self._execute_module(f"{COLLECTION}host_plan", {"plans": [*request.entries]}, task_vars=task_vars)
@@ -97,7 +87,7 @@ class ActionModule(ActionBase):
 
         def complete(name: str, module_options: dict[str, Any]) -> ModuleRun:
             # the playbook has printed the warnings for all waves together
-            warned = {"_warned": True} if name == "services" and plans is arguments["_plans"] else {}
+            warned = {"_warned": True} if name == "services" and plans is context.plans else {}
             return name, {**module_options, **common, **warned}
 
         def run_module(name: str, module_options: dict[str, Any]) -> dict[str, Any]:
@@ -106,13 +96,24 @@ class ActionModule(ActionBase):
         def run_all(runs: Sequence[ModuleRun]) -> list[dict[str, Any]]:
             return modules.run_all([complete(*run) for run in runs])
 
-        result = apply_stacks(request, plans, not arguments["_only_changed"], run_module, run_all)
+        result = apply_stacks(request, plans, not context.only_changed, run_module, run_all)
         self._remove_tmp_path(self._connection._shell.tmpdir)
         shown = ("changed", "steps", "diff", "failed", "unreachable", "msg", "_release")
         # Ansible has turned the warnings of modules into objects
         warnings = [without_positions(warning) if isinstance(warning, str) else warning for warning in result["warnings"]]
         kept = {name: result[name] for name in shown if name in result}
         return {**kept, "warnings": warnings}
+
+    def _validated(self, tmp: str | None, task_vars: dict[str, Any] | None) -> dict[str, Any]:
+        """Return the options with their defaults, and the context, which Ansible does not validate."""
+        given = self._task.args
+        self._task.args, private = split(given)
+        try:
+            super().run(tmp, task_vars)
+            _result, arguments = self.validate_argument_spec(argument_spec=options())
+        finally:
+            self._task.args = given
+        return {**arguments, **private}
 
     def _template_of_stacks(self, task_vars: Mapping[str, Any]) -> Template:
         """Return what renders the files. A role uses the variables of the manager, as its plan does."""

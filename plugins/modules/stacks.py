@@ -160,55 +160,6 @@ options:
           - Create all secrets of the stack again, and update the services that use them. This is a change in each run.
         type: bool
         default: false
-  _planned:
-    description: Private. The networks, secrets and configs that earlier roles would create in check mode.
-    type: dict
-    default: {}
-  _plans:
-    description: Private. The plans that the playbook has just shown, so that the stacks are not planned again.
-    type: dict
-    default: {}
-  _listeners:
-    description: Private. The ports that the programs of each host use.
-    type: list
-    elements: dict
-    default: []
-    version_added: 1.5.0
-  _volume_nodes:
-    description: Private. The IDs of the nodes that have each volume of the services.
-    type: dict
-    default: {}
-    version_added: 1.7.0
-  _backups:
-    description: Private. What the backups of the inventory save of each service.
-    type: list
-    elements: dict
-    default: []
-  _only_changed:
-    description: Private. A later task waits for the services that do not change.
-    type: bool
-    default: false
-  _skip_checks:
-    description: Private. Send no checks, not even those in the labels of services.
-    type: bool
-    default: false
-    version_added: 1.4.0
-  _checks:
-    description: Private. The entries of C(swarm_checks) that name a service.
-    type: list
-    elements: dict
-    default: []
-    version_added: 1.4.0
-  _noted:
-    description: Private. What has answered before the run. If it is set, the comparison at the end of the playbook proves the releases.
-    type: list
-    elements: dict
-    version_added: 1.5.0
-  _timeout_name:
-    description: Private. The variable that sets O(wait_timeout), for messages.
-    type: str
-    default: wait_timeout
-    version_added: 1.5.0
   allow_interruption:
     description: Allow changes of ports and names that stop all tasks of a service, as in M(meshwork.swarm.services).
     type: bool
@@ -218,11 +169,6 @@ options:
     type: bool
     default: false
     version_added: 1.5.0
-  _host_addresses:
-    description: Private. The subnets and MTUs of the hosts, with which the networks are compared.
-    type: dict
-    default: {}
-    version_added: 1.1.0
   image_references:
     description: The references to use in place of the images in the files, as in M(meshwork.swarm.services).
     type: dict

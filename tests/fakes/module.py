@@ -16,6 +16,7 @@ import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import read_controller, reconcile, renames, waiting
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import packed
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as rollout
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import read_listeners
@@ -111,7 +112,7 @@ class Runner:
         module = importlib.import_module(MODULES + name)
         arguments = {**options, "_ansible_check_mode": check, "_ansible_diff": True, "_ansible_module_name": f"meshwork.swarm.{name}"}
         self.warnings = []
-        with patch_module_args(arguments), pytest.raises(Ended) as ended:
+        with patch_module_args(packed(arguments)), pytest.raises(Ended) as ended:
             module.main()
         result: dict[str, Any] = ended.value.result
         json.dumps(result)

@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from .._base.core.context import split
 from .._base.core.errors import SwarmError
 from .._base.core.node_names import Identity
 from .._base.core.private import hide
@@ -56,8 +57,9 @@ def _read(params: DeployRequest) -> Json:
     from .._operations.swarm.read_info import info_options, read_info
     from .blanks import Blanks
 
-    with_defaults = ArgumentSpecValidator(info_options()).validate(params["read"])
-    report = dict(read_info(with_defaults.validated_parameters))
+    public, context = split(params["read"])
+    with_defaults = ArgumentSpecValidator(info_options()).validate(public)
+    report = dict(read_info({**with_defaults.validated_parameters, **context}))
     if not params["blanks"]:
         return report
     blanks = Blanks.read(params["blanks"])

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from .._base.core import reconcile
+from .._base.core.context import split
 from .._base.core.read_masking import HAS_MASKING, mask_in_output
 from .._base.core.renames import renamed_options
 from .._base.core.table import Document, Json
@@ -40,7 +41,8 @@ class InnerModule(reconcile.AnsibleModule):
         super().__init__(argument_spec=dict(spec), supports_check_mode=True)
 
     def _load_params(self) -> None:
-        self.params, warnings = renamed_options(self._plugin, self._given)
+        options, self._context = split(self._given)
+        self.params, warnings = renamed_options(self._plugin, options)
         for warning in warnings:
             self.warn(warning)
 

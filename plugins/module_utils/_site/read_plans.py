@@ -14,6 +14,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from .._base.core.context import split
 from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._base.core.item import Item
 from .._base.core.plan import Step, planned
@@ -161,12 +162,13 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
     shown = planned([])
     spec, build = module
     options, renamed = renamed_options(name, options)
-    validated = ArgumentSpecValidator(spec).validate(options)
+    public, context = split(options)
+    validated = ArgumentSpecValidator(spec).validate(public)
     if validated.error_messages:
         return {**shown, "problems": validated.error_messages}, None
     outcome = Outcome()
     try:
-        params = with_current_values({**validated.validated_parameters, client.OPEN_ENGINE: engine}, build)
+        params = with_current_values({**validated.validated_parameters, **context, client.OPEN_ENGINE: engine}, build)
         work: Any = build(SimpleNamespace(params=params, check_mode=True))
         current = work.read()
         plan = work.plan(current)

@@ -22,6 +22,7 @@ from urllib.parse import quote, quote_plus
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString, VaultHelper
 
+from ...module_utils._base.core.context import packed
 from ...module_utils._base.core.private import PRIVATE
 from ...module_utils._base.core.sensitive import (
     FREE_TEXTS,
@@ -191,7 +192,7 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         module = (module_name or action._task.action).rpartition(".")[2]
         with_texts = ("services", *WITH_LABELS) if is_for_user else ("services",)
         if module not in MODULES and not any(part in (given.get("gather") or ()) for part in with_texts):
-            result = dict(execute(module_name, module_args, **options))
+            result = dict(execute(module_name, packed(given), **options))
             # the decryption of all variables takes time
             if not (result.get("failed") or result.get("warnings") or module in QUOTE_TASKS):
                 return result
@@ -200,8 +201,8 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         learn_once()
         # a host gets no secret that it does not get anyway
         if used := secrets_in(given, NEVER_SHOWN):
-            module_args = {**given, OPTION: sorted(used)}
-        return _with_censored_events(censored(execute(module_name, module_args, **options), is_for_user))
+            given = {**given, OPTION: sorted(used)}
+        return _with_censored_events(censored(execute(module_name, packed(given), **options), is_for_user))
 
     action._execute_module = execute_censored
     _LEARNERS.append(learn_once)

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ...module_utils._backups.schedules.model import parse_backups
+from ...module_utils._base.core.context import split
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.plan import Plan
 from ...module_utils._base.core.renames import renamed_options
@@ -85,10 +86,11 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
     """Return what one of the MODULES would report on any new host, or for the `current` state."""
     spec, build = site_module(module)
     options, _warnings = renamed_options(module, options)
-    validated = ArgumentSpecValidator(spec).validate(options)
+    public, context = split(options)
+    validated = ArgumentSpecValidator(spec).validate(public)
     if validated.error_messages:
         return Messages(validated.error_messages)
-    params = {**validated.validated_parameters, OPEN_ENGINE: NoEngine()}
+    params = {**validated.validated_parameters, **context, OPEN_ENGINE: NoEngine()}
     try:
         if module in PURE_PARTS:
             result = PURE_PARTS[module](params)

@@ -25,7 +25,7 @@
     reference_clock: "{{ now().timestamp() }}"
     timeout: 20
     _details: "{{ __doctor_details | default(false) }}"
-    _watch: "{{ __doctor_watch | default(0) }}"
+    _watch: "{{ __doctor_watch | default(0) | int }}"
     _repeat: "{{ __doctor_repeat | default([]) }}"
   register: doctor_evidence
   # the diagnosis reports hosts that do not answer

@@ -45,6 +45,7 @@ class Runs:
 
     def _run(self, name: str, arguments: dict[str, Any], task_vars: Any, wrap_async: bool) -> dict[str, Any]:
         assert name == "meshwork.swarm.services"
+        arguments.update(arguments.pop("_context"))
         assert arguments["_run"]["id"]
         options = {option: value for option, value in arguments.items() if option != "_run"}
         self.options.append((json.loads(json.dumps(options)), wrap_async))

@@ -39,6 +39,7 @@ import json, os, sys
 name = os.path.basename(sys.argv[1]).removeprefix("AnsiballZ_").removesuffix(".py")
 # modules with WANT_JSON get the path of their options; the modules of Ansible contain them
 options = json.load(open(sys.argv[2])) if len(sys.argv) > 2 else {{}}
+options.update(options.pop("_context", {{}}))
 answers = json.load(open({answers!r}))
 with open({log!r} + ".runs", "a") as log:
     log.write(json.dumps([{host!r}, name]) + "\\n")

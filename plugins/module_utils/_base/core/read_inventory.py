@@ -7,18 +7,19 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Mapping
 from typing import Any
 
-from .node_names import OPTION, Identity, describe_hostname, read_identities
+from .node_names import Identity, describe_hostname, read_identities
 
 HOSTS: dict[str, Identity] = {}
 """By their names. A process runs one module. It is empty for the task of a user, whose messages have the hostnames."""
 
 
-def take_hosts(params: dict[str, Any]) -> None:
-    """Move the hosts out of the options of a module, before Ansible validates and logs these."""
+def set_hosts(inventory: Mapping[str, Any]) -> None:
+    """Keep the hosts from the context of a module."""
     HOSTS.clear()
-    HOSTS.update(read_identities(params.pop(OPTION, {})))
+    HOSTS.update(read_identities(inventory))
 
 
 def own_name() -> str:

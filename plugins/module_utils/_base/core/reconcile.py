@@ -18,13 +18,13 @@ from ansible.module_utils import basic
 
 from . import sensitive
 from .apply_lock import locked, take_all
+from .context import OPTION, context_of, split
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
-from .lock_holder import OPTION
 from .plan import Problem, Step
 from .private import hide
 from .progress import Watch
 from .read_controller import Controller
-from .read_inventory import HOSTS, take_hosts
+from .read_inventory import HOSTS, set_hosts
 from .read_placeholders import with_current_values
 from .renames import renamed_options, with_old_results
 from .sensitive_results import MODULES, censored, logged_options, with_censored_messages
@@ -59,13 +59,17 @@ class AnsibleModule(basic.AnsibleModule):
 
     def __init__(self, *positional: Any, **named: Any) -> None:
         use_venv()
+        self._context: dict[str, Any] = {}
         super().__init__(*positional, **named)
+        self.params.update(self._context)
 
     def _load_params(self) -> None:
-        """Give old options today's names, before Ansible validates and logs them."""
+        """Take the context out, and give old options today's names, before Ansible validates and logs the options."""
         super()._load_params()
-        take_hosts(self.params)
-        sensitive.KNOWN.update(self.params.pop(sensitive.OPTION, ()))
+        self._context = self.params.pop(OPTION, {})
+        context = context_of(self._context)
+        set_hosts(context.inventory)
+        sensitive.KNOWN.update(context.sensitive)
         self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]
         self.params, warnings = renamed_options(self._plugin, self.params)
         for warning in warnings:
@@ -89,7 +93,8 @@ class AnsibleModule(basic.AnsibleModule):
 
     def _returned(self, result: Mapping[str, Any]) -> dict[str, Any]:
         censor = censored if self._plugin in MODULES else with_censored_messages
-        shown = censor(hide({"invocation": {"module_args": self.params}, **result}))
+        options, _context = split(self.params)
+        shown = censor(hide({"invocation": {"module_args": options}, **result}))
         found: dict[str, Any] = with_old_results(self._plugin, shown)
         return found
 
@@ -372,7 +377,7 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
         module.params = despite_elections(functools.partial(with_current_values, module.params, build))
         work = build(module)
         if work.timeout_name in ("", "wait_timeout"):
-            work.timeout_name = (module.params.get(OPTION) or {}).get("timeout_name", work.timeout_name)
+            work.timeout_name = context_of(module.params).run.get("timeout_name", work.timeout_name)
         with Controller() as work.controller, locked(work, module):
             reconcile(work, module.check_mode, outcome)
     except Interrupted as raised:

@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the controller tells a module besides the options of the user.
+
+Inside the collection, a field stands among the options, with a leading underscore. Between the controller and the host, all fields
+travel in one record, which is in no argument spec, result or journal. Approved plans cover the names of the fields of `daemon_config`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, fields
+from typing import Any
+
+OPTION = "_context"
+Values = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Context:
+    """A user's own task gets the defaults, except for the fields that its action plugin sets."""
+
+    # several modules
+    run: Values = field(default_factory=dict)  # the holder of the locks
+    inventory: Values = field(default_factory=dict)  # the hosts, for the names of nodes
+    sensitive: Sequence[str] = ()  # the secrets in the options
+    site: Values = field(default_factory=dict)  # what other phases create or use
+    bridges: Values | None = None  # what a new bridge must not cover
+    declared: Sequence[str] = ()  # the objects of other roles, which `exclusive` keeps
+    unlisted: Sequence[str] = ()  # the kinds in which a plan looks for objects without an entry
+
+    # services
+    progress: Values | None = None
+    listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
+    volume_nodes: Values = field(default_factory=dict)
+    backups: Sequence[Values] = ()
+    checks: Sequence[Values] = ()
+    skip_checks: bool = False
+    noted: Sequence[Values] | None = None  # the baseline, if a later task verifies the release
+    only_changed: bool = False  # a later task waits for the other services
+    warned: bool = False  # the plan has shown the warnings
+    compare_tags: bool = False
+    roll_back: Sequence[str] = ()
+    timeout_name: str = "wait_timeout"
+    pins: Values = field(default_factory=dict)  # from the plan of all waves
+    continued: Sequence[str] | None = None  # the stacks that have a later wave
+    keep_unproved: bool = False  # a later wave verifies the release
+    proved: Sequence[str] = ()  # the services of earlier waves that this one verifies
+
+    # stacks, which has those of services, too
+    plans: Values = field(default_factory=dict)  # those that the playbook has just shown
+    planned: Values = field(default_factory=dict)  # what earlier roles would create in check mode
+    host_addresses: Values = field(default_factory=dict)
+
+    # networks, ingress_network, attachments, containers
+    tested_networks: Values | None = None
+    container_nodes: Sequence[str] | None = None  # where the role can move containers
+    removals: Values = field(default_factory=dict)  # the services that the run removes later
+    bypass: Values | None = None
+    stage: str = "prepare"  # of a replacement with a bypass
+    move: Values | None = None  # of all containers to another network
+    swarm_networks: Values = field(default_factory=dict)  # those that an earlier task creates
+    availability: str = "active"
+
+    # firewall
+    can_install: bool = False  # the caller installs missing packages
+    leaving: Sequence[Values] = ()  # the ports that keep their limits for now
+    only_limits: bool = False
+    without_swarm: bool = False  # act whether or not the host is in a swarm
+
+    # daemon_config, host
+    role: Values | None = None  # the variables of the role engine
+    installed: str | None = None  # "done" or "up_to_date"
+    needs: Values | None = None  # what Docker awaits at boot
+    daemon: Values | None = None  # the requested daemon.json
+
+    # cluster_info, membership, nodes, restore
+    name: str | None = None  # to resolve on the host
+    sources: Sequence[str] = ()  # the volumes and folders to test for data
+    restarted: bool = False  # the run has just restarted Docker
+    storage: Values = field(default_factory=dict)  # the mounts of each node
+    isolation: Values | None = None
+
+    # evidence, preflight_host, probe
+    details: bool = False
+    watch: int = 0  # seconds
+    repeat: Sequence[Values] = ()  # the checks to send during the watch
+    members: str = "none"  # the ports that two members test
+    untested: Sequence[str] = ()  # the nodes that send no test packet
+    firewall: bool = False  # ESP must also pass the firewall
+    attempts: str = ""  # the tests of isolation, as JSON
+    outside: bool = False  # the host is not in the swarm
+
+
+_KEYS = frozenset(f"_{each.name}" for each in fields(Context))
+
+
+def split(options: Values) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the options of the argument spec, and the fields that are set."""
+    public = {name: value for name, value in options.items() if name not in _KEYS}
+    private = {name: value for name, value in options.items() if name in _KEYS and value is not None}
+    return public, private
+
+
+def packed(options: Values) -> dict[str, Any]:
+    """Return the options as a host gets them."""
+    public, private = split(options)
+    return {**public, OPTION: private} if private else public
+
+
+def context_of(options: Values) -> Context:
+    """Return the fields among these options."""
+    _public, private = split(options)
+    return Context(**{name[1:]: value for name, value in private.items()})
