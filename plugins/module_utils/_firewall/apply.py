@@ -32,6 +32,7 @@ from .rules import guard
 from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
 from .rules.plan import (
     ABSENT,
+    OUTGOING_TEXTS,
     OUTPUT_TEXTS,
     PUBLISHED_TEXTS,
     SWARM_TEXTS,
@@ -277,6 +278,7 @@ def _shown(families: Mapping[int, Layer]) -> dict[str, Any]:
     same = all(texts == rules[4] for texts in rules.values())
     published = [_describe(entry, PUBLISHED_TEXTS) for layer in families.values() for entry in layer.published or ()]
     output = [_describe(entry, OUTPUT_TEXTS) for layer in families.values() for entry in layer.output or ()]
+    output += [_describe(entry, OUTGOING_TEXTS) for layer in families.values() for entry in layer.outgoing or ()]
     shown: dict[str, Any] = {
         "peers": [address for layer in families.values() for address in layer.peers or ()],
         "active": all(layer.attached for layer in families.values()),

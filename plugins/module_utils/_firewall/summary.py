@@ -17,6 +17,7 @@ from .rules.plan import Observed, current_published, join_words
 Line = tuple[str, str]
 """An action and its description."""
 FIRST_RULES = ("create", "allow the ports of the swarm only between its hosts, now and at boot")
+OUTGOING = "allow outgoing packets to the ports of the swarm on its other hosts"
 
 
 def summarize(desired: Desired, planned: Plan[Observed]) -> list[Line]:
@@ -25,7 +26,8 @@ def summarize(desired: Desired, planned: Plan[Observed]) -> list[Line]:
     if not (desired.present and desired.persistent and planned.steps) or before.previous or _needs_repair(before):
         return []
     if not _peers(before):
-        return [FIRST_RULES, *_limits(desired, before)]
+        outgoing = [("create", OUTGOING)] if after.runtime[4].outgoing else []
+        return [FIRST_RULES, *outgoing, *_limits(desired, before)]
     return [*_swarm_changes(before, after), *_limits(desired, before)]
 
 
@@ -33,7 +35,7 @@ def _needs_repair(state: Observed) -> bool:
     for family, layer in state.runtime.items():
         if layer != replace(state.permanent[family], removed=()):
             return True
-        entries = (*(layer.entries or ()), *(layer.published or ()), *(layer.output or ()))
+        entries = (*(layer.entries or ()), *(layer.published or ()), *(layer.output or ()), *(layer.outgoing or ()))
         if not all(entry.verb for entry in entries):
             return True
     return False
@@ -53,6 +55,8 @@ def _swarm_rules(state: Observed) -> list[str]:
         texts.append("block the ports of the swarm for other hosts")
     if layer.output:
         texts.append("block programs on the host from sending into overlay networks")
+    if layer.outgoing:
+        texts.append(OUTGOING)
     return texts
 
 

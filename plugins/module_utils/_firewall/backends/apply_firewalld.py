@@ -21,7 +21,7 @@ from ..._base.core.plan import Problem, Step
 from ..._base.system.host import Host
 from ..rules.model import Desired, Entry, Layer, in_order
 from ..rules.plan import Observed, describe_layers, describe_peers, join_words
-from . import firewalld_direct, firewalld_policy
+from . import firewalld_direct, firewalld_outgoing, firewalld_policy
 from .firewalld_policy import POLICY, POLICY_FILE, SET_FILE, SETS
 
 SETTINGS_FILE = "/etc/firewalld/firewalld.conf"
@@ -66,6 +66,10 @@ class Reading:
     stopped: bool = False
     unsaved: tuple[str, ...] = ()
     """The direct rules of others that a reload would drop."""
+    filters_output: bool = False
+    """Whether a policy applies to the packets that the host sends."""
+    has_outgoing: bool = False
+    """Whether firewalld has loaded our policy for them."""
 
 
 class Firewalld:
@@ -87,7 +91,8 @@ class Firewalld:
             return self.read_files(families)
         if done.status != 0:
             raise failed(command, done)
-        policy = firewalld_policy.read_listing(done.output).get(POLICY)
+        policies = firewalld_policy.read_listing(done.output)
+        policy = policies.get(POLICY)
         entries, attached = firewalld_policy.read_runtime(policy or {}, families)
         peers = {family: self._members(family) for family in families}
         all_direct = self._host.output(Command(("firewall-cmd", "--direct", "--get-all-rules")))
@@ -99,9 +104,11 @@ class Firewalld:
         text = self._host.read(firewalld_direct.FILE)
         permanent, files, invalid = self._permanent(families, firewalld_direct.read_file(text))
         reload = policy is None or not attached or None in peers.values()
-        reading = Reading(reload, self._runtime_only() if reload else (), files, invalid, text)
-        if reload:
-            reading = replace(reading, unsaved=self._unsaved_rules(all_direct))
+        runtime, has_outgoing = firewalld_outgoing.with_runtime(runtime, policies)
+        filters_output = firewalld_outgoing.has_output_policy(policies)
+        reading = Reading(reload, (), files, invalid, text, filters_output=filters_output, has_outgoing=has_outgoing)
+        if reload or (filters_output and not has_outgoing):
+            reading = replace(reading, runtime_only=self._runtime_only(), unsaved=self._unsaved_rules(all_direct))
         return Observed("firewalld", runtime, permanent, reading=reading)
 
     def read_files(self, families: Sequence[int]) -> Observed:
@@ -131,7 +138,8 @@ class Firewalld:
             layers[family] = Layer(peers, entries.get(family), attached, *firewalld_direct.of_family(direct, family))
             if not valid:
                 invalid.append(SET_FILE[family])
-        paths = [POLICY_FILE, *SET_FILE.values()]
+        layers = firewalld_outgoing.with_file(layers, self._host.read(firewalld_outgoing.FILE))
+        paths = [POLICY_FILE, firewalld_outgoing.FILE, *SET_FILE.values()]
         paths += [f"{path}.old" for path in paths]
         existing = [path for path in paths if self._host.exists(path)]
         return layers, tuple(existing), tuple(invalid)
@@ -163,7 +171,7 @@ class Firewalld:
         """Return why the desired rules cannot be applied."""
         if desired.present and not desired.persistent:
             return (Problem("persistent", "all policies of firewalld are permanent", "set persistent=true"),)
-        if desired.present and found.reading.unsaved:
+        if desired.present and found.reading.unsaved and _needs_reload(found, self.requested(desired, found)):
             rules = join_words([f"`{rule}`" for rule in found.reading.unsaved])
             reason = f"it must reload to read a new policy, and would drop these direct rules: {rules}"
             fix = "save each one with `firewall-cmd --permanent --direct RULE`, or remove it, and run again"
@@ -179,15 +187,25 @@ class Firewalld:
             emptied = {family: _emptied(layer) for family, layer in found.runtime.items()}
             none = {family: Layer() for family in found.permanent}
             direct = firewalld_direct.write_file(found.reading.direct, none)
-            return replace(found, runtime=emptied, permanent=none, reading=Reading(direct=direct, stopped=found.reading.stopped))
+            reading = Reading(direct=direct, stopped=found.reading.stopped, has_outgoing=found.reading.has_outgoing)
+            return replace(found, runtime=emptied, permanent=none, reading=reading)
+        # without a policy to overrule, ours would only cost a reload
+        opens_output = desired.opens_output and (found.reading.filters_output or found.reading.stopped)
+        desired = replace(desired, opens_output=opens_output)
         layers = {
             family: Layer(
-                desired.peers[family], firewalld_policy.render_policy(desired, family), True, *firewalld_direct.render(desired, family)
+                desired.peers[family],
+                firewalld_policy.render_policy(desired, family),
+                True,
+                *firewalld_direct.render(desired, family),
+                outgoing=firewalld_outgoing.render(desired, family),
             )
             for family in found.runtime
         }
         files = (POLICY_FILE, *(SET_FILE[family] for family in layers))
         reading = Reading(files=files, direct=firewalld_direct.write_file(found.reading.direct, layers))
+        if opens_output:
+            reading = replace(reading, files=(firewalld_outgoing.FILE, *files), filters_output=True, has_outgoing=True)
         return replace(found, runtime=layers, permanent=layers, reading=reading)
 
     def steps(self, desired: Desired, found: Observed, requested: Observed) -> Sequence[Step]:
@@ -210,10 +228,15 @@ class Firewalld:
             steps.append(_write_files(desired, found, requested))
         if found.reading.stopped:
             return [*steps, _start(desired, found, requested)]
-        if found.reading.reload:
+        if _needs_reload(found, requested):
             # The reload also applies the permanent direct rules.
             return [*steps, _reload(desired, found, requested)]
         return [*steps, *runtime, *_change_sets(found, requested), *_change_rules(desired, found, requested)]
+
+
+def _needs_reload(found: Observed, requested: Observed) -> bool:
+    has_new_policy = firewalld_outgoing.entries(requested.runtime) and not found.reading.has_outgoing
+    return bool(found.reading.reload or has_new_policy)
 
 
 def read_setting(host: Host, name: str) -> str:
@@ -277,6 +300,7 @@ def _write_files(desired: Desired, found: Observed, requested: Observed) -> Step
     ):
         entries = [entry for layer in requested.permanent.values() for entry in layer.entries or ()]
         actions.append(WriteFile(POLICY_FILE, firewalld_policy.policy_xml(entries)))
+    actions += firewalld_outgoing.file_actions(found.permanent, requested.permanent)
     description = f"permanent: {_describe(desired, found.permanent, requested.permanent)}"
     return Step("permanent", POLICY, description, Commands(tuple(actions)))
 
@@ -313,14 +337,16 @@ def _change_sets(found: Observed, requested: Observed) -> list[Step]:
 
 
 def _change_rules(desired: Desired, found: Observed, requested: Observed) -> list[Step]:
-    before, after = _entries(found.runtime), _entries(requested.runtime)
-    if before == after:
+    commands: tuple[Action, ...] = ()
+    for policy, entries_of in ((POLICY, _entries), (firewalld_outgoing.POLICY, firewalld_outgoing.entries)):
+        before, after = entries_of(found.runtime), entries_of(requested.runtime)
+        commands += _calls(
+            f"--policy={policy}",
+            [f"--add-rich-rule={entry.text}" for entry in after if entry not in before],
+            [firewalld_policy.removal(entry) for entry in reversed(before) if entry not in after],
+        )
+    if not commands:
         return []
-    commands = _calls(
-        f"--policy={POLICY}",
-        [f"--add-rich-rule={entry.text}" for entry in after if entry not in before],
-        [firewalld_policy.removal(entry) for entry in reversed(before) if entry not in after],
-    )
     description = f"runtime: {_describe(desired, found.runtime, requested.runtime, peers=False)}"
     return [Step("rules", POLICY, description, Commands(commands))]
 

@@ -24,12 +24,10 @@ from ..._base.system.host import Host
 from ..rules.model import Desired, Layer
 from ..rules.plan import Observed, describe_peers, describe_rules, with_removed_peers
 from . import apply_iptables_boot, iptables_chain
-from .iptables_chain import Chain, Saved
+from .iptables_chain import PARTS, Chain, Saved
 
 PACKAGES = {"iptables-save": "iptables", "iptables-restore": "iptables", "ipset": "ipset"}
 NAME = {4: "IPv4", 6: "IPv6"}
-PARTS = {iptables_chain.SWARM: "entries", iptables_chain.PUBLISHED: "published", iptables_chain.OUTPUT: "output"}
-"""The attribute of a Layer with the rules of each chain."""
 
 
 @dataclass(frozen=True)
@@ -151,13 +149,15 @@ def _layer(peers: tuple[str, ...] | None, saved: Mapping[Chain, Saved]) -> Layer
         entries=saved[iptables_chain.SWARM].entries,
         published=saved[iptables_chain.PUBLISHED].entries,
         output=saved[iptables_chain.OUTPUT].entries,
+        outgoing=saved[iptables_chain.OUTGOING].entries,
     )
 
 
 def _rendered(desired: Desired, family: int) -> Layer:
     published = iptables_chain.render_published(desired, family) if desired.published else None
     output = iptables_chain.render_output(desired) if desired.kernel_only_port else None
-    return Layer(desired.peers[family], iptables_chain.render_chain(desired, family), True, published, output)
+    outgoing = iptables_chain.render_outgoing(desired, family)
+    return Layer(desired.peers[family], iptables_chain.render_chain(desired, family), True, published, output, outgoing=outgoing)
 
 
 def _saved(layer: Layer) -> dict[Chain, Saved]:

@@ -17,7 +17,20 @@ from ..._base.core.commands import Action, Command, RemoveFile, RemoveFolder, Wr
 from ..._base.core.plan import Problem
 from ..._base.system.host import Host
 from ..rules.model import Desired, Layer
-from .iptables_chain import OUTPUT, PUBLISHED, SETS, SWARM, Chain, chain_lines, read_saved, read_set, restore_text, set_lines
+from .iptables_chain import (
+    OUTGOING,
+    OUTPUT,
+    PARTS,
+    PUBLISHED,
+    SETS,
+    SWARM,
+    Chain,
+    chain_lines,
+    read_saved,
+    read_set,
+    restore_text,
+    set_lines,
+)
 
 PARENT = "/etc/meshwork-swarm"
 FOLDER = f"{PARENT}/firewall"
@@ -37,7 +50,7 @@ SCRIPT_UNIT = "firewall.service"
 """The script of geerlingguy.firewall. With iptables-legacy, it skips each rule for which another program has the lock, even for SSH."""
 SAVED_FILES = ("/etc/iptables/rules.v4", "/etc/iptables/rules.v6", "/etc/sysconfig/iptables", "/etc/sysconfig/ip6tables")
 """The files of `netfilter-persistent save` and `service iptables save`."""
-OWN_LINES = "|".join(chain.name for chain in (SWARM, PUBLISHED, OUTPUT))
+OWN_LINES = "|".join(chain.name for chain in PARTS)
 """Matches each line about the chains of this collection."""
 PROGRAM = {4: "iptables", 6: "ip6tables"}
 NOTE = "# Managed by the Ansible module meshwork.swarm.firewall. Changes will be lost.\n"
@@ -131,10 +144,8 @@ def files(layers: Mapping[int, Layer]) -> dict[str, str]:
     for family, layer in layers.items():
         if layer.peers is not None and layer.entries is not None:
             texts[SETS_FILE[family]] = NOTE + "".join(f"{line}\n" for line in set_lines(family, layer.peers, layer.removed, create=True))
-            lines = {SWARM: chain_lines(SWARM, layer.entries)}
-            for chain, entries in ((PUBLISHED, layer.published), (OUTPUT, layer.output)):
-                if entries is not None:
-                    lines[chain] = chain_lines(chain, entries)
+            chains = {chain: getattr(layer, part) for chain, part in PARTS.items()}
+            lines = {chain: chain_lines(chain, entries) for chain, entries in chains.items() if entries is not None}
             texts[RULES_FILE[family]] = NOTE + restore_text(lines)
     if texts:
         texts[PEERS_UNIT_FILE] = peers_unit_text(sorted(layers))
@@ -144,12 +155,8 @@ def files(layers: Mapping[int, Layer]) -> dict[str, str]:
 
 def _chains(layers: Mapping[int, Layer]) -> list[Chain]:
     """Return the chains that need a jump."""
-    chains = [SWARM]
-    if any(layer.published is not None for layer in layers.values()):
-        chains.append(PUBLISHED)
-    if any(layer.output is not None for layer in layers.values()):
-        chains.append(OUTPUT)
-    return chains
+    used = {chain for chain, part in PARTS.items() for layer in layers.values() if getattr(layer, part) is not None}
+    return [chain for chain in PARTS if chain == SWARM or chain in used]
 
 
 def _jump(program: str, chain: Chain) -> str:
@@ -175,6 +182,7 @@ def read_layers(host: Host, families: Sequence[int]) -> tuple[dict[int, Layer], 
                 entries=read_saved(rules).entries,
                 published=read_saved(rules, PUBLISHED).entries,
                 output=read_saved(rules, OUTPUT).entries,
+                outgoing=read_saved(rules, OUTGOING).entries,
             )
         layers[family] = layer
     valid = (unit, peers_unit) == (unit_text(families, _chains(layers)), peers_unit_text(families))

@@ -17,9 +17,9 @@ from ..._base.core.plan import Problem, Step
 from ..._base.system.host import Host
 from ..rules.model import Desired, Layer
 from ..rules.plan import Observed, describe_layers, with_removed_peers
-from . import apply_iptables_boot, apply_nftables_boot, nftables_table
-from .nftables_parse import Ruleset, blocks_everything, read_ruleset
-from .nftables_table import OtherTable, TableKey
+from ..ruleset.nftables_parse import Ruleset, blocks_everything, read_ruleset
+from . import apply_iptables_boot, apply_nftables_boot, nftables_others, nftables_table
+from .nftables_others import Blocking, Jump, OtherTable, TableKey
 
 
 @dataclass(frozen=True)
@@ -31,7 +31,7 @@ class Reading:
     `closed` are chains of iptables that block all unknown packets.
     """
 
-    blocking: Mapping[TableKey, tuple[str, ...]] = field(default_factory=dict)
+    blocking: Blocking = field(default_factory=dict)
     others: Mapping[TableKey, OtherTable] = field(default_factory=dict)
     jumps: Mapping[TableKey, tuple[tuple[str, int], ...]] = field(default_factory=dict)
     exists: bool = False
@@ -54,12 +54,12 @@ class Nftables:
         families = (4, 6) if self._host.exists("/proc/net/if_inet6") else (4,)
         missing = () if self._host.has("nft") else ("nftables",)
         ruleset = {} if missing else read_ruleset(self._host.output(Command(("nft", "-j", "list", "ruleset"))))
-        blocking = nftables_table.blocking_chains(ruleset, families) if self._admits_peers else {}
-        others, jumps = nftables_table.read_other_tables(ruleset)
+        blocking = nftables_others.blocking_chains(ruleset, families) if self._admits_peers else {}
+        others, jumps = nftables_others.read_other_tables(ruleset)
         layers, attached = nftables_table.read_table(ruleset, families)
         runtime = {}
         for family, layer in layers.items():
-            tables = [key for key in blocking if family in nftables_table.covered(key[0], families)]
+            tables = [key for key in blocking if family in nftables_others.covered(key[0], families)]
             allowed = all(_allows_peers(others.get(key), blocking[key]) for key in tables)
             runtime[family] = replace(layer, attached=attached and allowed)
         permanent, files, enabled = apply_nftables_boot.read_layers(self._host, families, blocking)
@@ -83,7 +83,7 @@ class Nftables:
         blocking = found.reading.blocking if desired.present else {}
         reading = replace(
             found.reading,
-            others=nftables_table.rules_for_others(layers, blocking),
+            others=nftables_others.rules_for_others(layers, blocking),
             jumps={},
             exists=desired.present,
             files=apply_nftables_boot.files(permanent, found.reading.blocking),
@@ -105,9 +105,10 @@ class Nftables:
         return [*steps, *_change_boot(desired, found, requested)]
 
 
-def _allows_peers(other: OtherTable | None, chains: Sequence[str]) -> bool:
-    """Return whether each of these chains first jumps to the rules that allow peers."""
-    return other is not None and other.texts is not None and set(chains) <= set(other.chains)
+def _allows_peers(other: OtherTable | None, jumps: Sequence[Jump]) -> bool:
+    """Return whether each input chain first jumps to the rules that allow peers."""
+    existing = other.jumps if other else ()
+    return all(jump in existing for jump in jumps if jump.target == nftables_table.NAME)
 
 
 def _closed(ruleset: Ruleset) -> tuple[str, ...]:
@@ -121,7 +122,7 @@ def _layer(desired: Desired, family: int) -> Layer:
         return Layer()
     entries = nftables_table.render_input(desired, family)
     published, output = nftables_table.render_published(desired, family), nftables_table.render_output(desired, family)
-    return Layer(desired.peers[family], entries, True, published, output)
+    return Layer(desired.peers[family], entries, True, published, output, outgoing=nftables_table.render_outgoing(desired, family))
 
 
 def _own_lines(found: Observed, requested: Observed) -> list[str]:
@@ -134,9 +135,9 @@ def _other_lines(key: TableKey, now: Reading, requested: OtherTable | None) -> l
     found = now.others.get(key)
     if found == requested:
         return []
-    lines = list(nftables_table.removal_lines(key, found, now.jumps.get(key, ()))) if found is not None else []
+    lines = list(nftables_others.removal_lines(key, found, now.jumps.get(key, ()))) if found is not None else []
     if requested is not None:
-        lines += [*nftables_table.other_table_lines(key, requested), *nftables_table.jump_lines(key, requested)]
+        lines += [*nftables_others.other_table_lines(key, requested), *nftables_others.jump_lines(key, requested)]
     return lines
 
 
@@ -146,10 +147,10 @@ def _remove_jumps(now: Reading, requested: Reading) -> list[Command]:
     nft removes rules only by handle.
     """
     return [
-        nftables_table.remove_jumps(key, chain)
+        nftables_others.remove_jumps(key, jump)
         for key, other in now.others.items()
         if key not in now.jumps and other != requested.others.get(key)
-        for chain in other.chains
+        for jump in other.jumps
     ]
 
 

@@ -19,7 +19,8 @@ from ..._base.core.renames import stored_names
 from ..._base.system.host import Host
 from ..rules.model import Layer
 from .apply_iptables_boot import FOLDER, NOTE, UNITS
-from .nftables_table import NAME, OtherTable, TableKey, jump_lines, other_table_lines, read_lines, rules_for_others, table_lines
+from .nftables_others import Blocking, OtherTable, TableKey, jump_lines, other_table_lines, rules_for_others
+from .nftables_table import read_lines, table_lines
 
 RULES_FILE = f"{FOLDER}/rules.nft"
 OTHER_TABLES_FILE = f"{FOLDER}/other-tables.sh"
@@ -63,14 +64,14 @@ def other_tables_text(tables: Mapping[TableKey, OtherTable]) -> str:
         table = shlex.join(key)
         lines = "\n".join(other_table_lines(key, other))
         parts.append(f"if nft list table {table} >/dev/null 2>&1; then\nnft -f - <<'END'\n{lines}\nEND\n")
-        for chain, line in zip(other.chains, jump_lines(key, other)):
-            check = f"nft list chain {table} {shlex.quote(chain)} | grep -q 'jump {NAME} '"
+        for jump, line in zip(other.jumps, jump_lines(key, other)):
+            check = f"nft list chain {table} {shlex.quote(jump.chain)} | grep -q 'jump {jump.target} '"
             parts.append(f"{check} || nft {shlex.quote(line)}\n")
         parts.append("fi\n")
     return "".join(parts)
 
 
-def files(layers: Mapping[int, Layer], blocking: Mapping[TableKey, tuple[str, ...]]) -> dict[str, str]:
+def files(layers: Mapping[int, Layer], blocking: Blocking) -> dict[str, str]:
     """Return the text of each file by its path; no files if there are no rules.
 
     `blocking` are the chains of others that can block peers.
@@ -78,14 +79,13 @@ def files(layers: Mapping[int, Layer], blocking: Mapping[TableKey, tuple[str, ..
     if all(layer.empty for layer in layers.values()):
         return {}
     texts = {RULES_FILE: NOTE + "".join(f"{line}\n" for line in table_lines(layers))}
-    if blocking:
-        texts[OTHER_TABLES_FILE] = other_tables_text(rules_for_others(layers, blocking))
-    return {**texts, UNIT_FILE: unit_text(other_tables=bool(blocking))}
+    others = rules_for_others(layers, blocking)
+    if others:
+        texts[OTHER_TABLES_FILE] = other_tables_text(others)
+    return {**texts, UNIT_FILE: unit_text(other_tables=bool(others))}
 
 
-def read_layers(
-    host: Host, families: Sequence[int], blocking: Mapping[TableKey, tuple[str, ...]]
-) -> tuple[dict[int, Layer], dict[str, str], bool]:
+def read_layers(host: Host, families: Sequence[int], blocking: Blocking) -> tuple[dict[int, Layer], dict[str, str], bool]:
     """Read the rules that load at boot, by address family; the existing files; and whether the unit is enabled."""
     texts = {path: host.read(path) for path in PATHS}
     existing = {path: text for path, text in texts.items() if text is not None}

@@ -50,13 +50,18 @@ def render_policy(desired: Desired, family: int) -> tuple[Entry, ...]:
 
     firewalld cannot match an IPsec policy, but the rule for the data path port also matches decrypted packets.
     """
-    start = f'rule priority="{ALLOW_PRIORITY}" family="{FAMILY[family]}" source ipset="{SETS[family]}"'
-    entries = [Entry(f"{start} {_element(rule)} accept", "allow", rule.subject) for rule in desired.rules if not rule.ipsec]
+    entries = [allow_peers(rule, family, "source") for rule in desired.rules if not rule.ipsec]
     for protocol, port in desired.restricted:
         text = f'rule priority="{BLOCK_PRIORITY}" family="{FAMILY[family]}" port port="{port}" protocol="{protocol}"'
         text += f' reject type="{REJECT[family]}"'
         entries.append(Entry(text, "block", f"{port}/{protocol}"))
     return sort_entries(entries)
+
+
+def allow_peers(rule: Rule, family: int, side: str) -> Entry:
+    """Return the rich rule that accepts packets whose "source" or "destination" is a peer."""
+    start = f'rule priority="{ALLOW_PRIORITY}" family="{FAMILY[family]}" {side} ipset="{SETS[family]}"'
+    return Entry(f"{start} {_element(rule)} accept", "allow", rule.subject)
 
 
 def sort_entries(entries: Sequence[Entry]) -> tuple[Entry, ...]:
@@ -89,7 +94,9 @@ def read_listing(text: str) -> Listing:
     return found
 
 
-def read_runtime(policy: Mapping[str, tuple[str, ...]], families: Sequence[int]) -> tuple[dict[int, tuple[Entry, ...]], bool]:
+def read_runtime(
+    policy: Mapping[str, tuple[str, ...]], families: Sequence[int], attributes: Mapping[str, str] = ATTRIBUTES
+) -> tuple[dict[int, tuple[Entry, ...]], bool]:
     """Parse the entries of the policy by address family, from its listing, and whether its attributes are correct."""
     entries = []
     for name, values in policy.items():
@@ -97,7 +104,7 @@ def read_runtime(policy: Mapping[str, tuple[str, ...]], families: Sequence[int])
             entries += [_read_rich(value) if name == "rich rules" else Entry(f"{LISTS[name]} {value}") for value in values]
         elif name in SWITCHES and values == ("yes",):
             entries.append(Entry(SWITCHES[name]))
-    valid = all(policy.get(name) == (value,) for name, value in ATTRIBUTES.items())
+    valid = all(policy.get(name) == (value,) for name, value in attributes.items())
     return _by_family(entries, families), valid
 
 
@@ -110,14 +117,14 @@ def _by_family(entries: Sequence[Entry], families: Sequence[int]) -> dict[int, t
 
 
 _OWN_RULE = re.compile(
-    rf'rule priority="-\d+" family="ipv[46]" (?:source ipset="{POLICY}-[46]" )?'
+    rf'rule priority="-\d+" family="ipv[46]" (?:(?:source|destination) ipset="{POLICY}-[46]" )?'
     r'(?:port port="(?P<port>[\d-]+)" protocol="(?P<protocol>\w+)"|protocol value="(?P<bare>\w+)") (?P<action>accept|reject type="\S+")'
 )
 
 
 def _read_rich(text: str) -> Entry:
     match = _OWN_RULE.fullmatch(text)
-    if match is None or (match["action"] == "accept") != ("source ipset" in text):
+    if match is None or (match["action"] == "accept") != (" ipset=" in text):
         return Entry(text)
     subject = match["bare"].upper() if match["bare"] else f"{match['port']}/{match['protocol']}"
     if match["action"] == "accept":
@@ -126,15 +133,15 @@ def _read_rich(text: str) -> Entry:
     return Entry(text, "block", subject, (ports, match["protocol"]) if ports else None)
 
 
-def policy_xml(entries: Sequence[Entry]) -> str:
+def policy_xml(entries: Sequence[Entry], attributes: Mapping[str, str] = ATTRIBUTES) -> str:
     """Return the text of the policy's file."""
     lines = [
         '<?xml version="1.0" encoding="utf-8"?>',
-        f'<policy priority="{ATTRIBUTES["priority"]}" target="{ATTRIBUTES["target"]}">',
+        f'<policy priority="{attributes["priority"]}" target="{attributes["target"]}">',
         "  <short>meshwork.swarm</short>",
         "  <description>Ports of Docker Swarm. Managed by the Ansible module meshwork.swarm.firewall.</description>",
-        f'  <ingress-zone name="{ATTRIBUTES["ingress-zones"]}"/>',
-        f'  <egress-zone name="{ATTRIBUTES["egress-zones"]}"/>',
+        f'  <ingress-zone name="{attributes["ingress-zones"]}"/>',
+        f'  <egress-zone name="{attributes["egress-zones"]}"/>',
         *(_rule_xml(entry.text) for entry in sort_entries(entries)),
         "</policy>",
     ]
@@ -148,9 +155,11 @@ def _rule_xml(text: str) -> str:
     return f"  <{head[0]}{head[1]}>{inside}</{head[0]}>"
 
 
-def read_policy_xml(text: str, families: Sequence[int]) -> tuple[dict[int, tuple[Entry, ...]], bool]:
+def read_policy_xml(
+    text: str, families: Sequence[int], path: str = POLICY_FILE, attributes: Mapping[str, str] = ATTRIBUTES
+) -> tuple[dict[int, tuple[Entry, ...]], bool]:
     """Parse the entries by address family from the policy's file, and whether its attributes are correct. Raises CommandFailed."""
-    root = _parse_xml(text, POLICY_FILE)
+    root = _parse_xml(text, path)
     found = {
         "priority": root.get("priority", ""),
         "target": root.get("target", ""),
@@ -164,7 +173,7 @@ def read_policy_xml(text: str, families: Sequence[int]) -> tuple[dict[int, tuple
             entries.append(_read_rich(" ".join(words)))
         elif element.tag not in ("short", "description", "ingress-zone", "egress-zone"):
             entries.append(Entry(_words(element)))
-    return _by_family(entries, families), found == ATTRIBUTES
+    return _by_family(entries, families), found == attributes
 
 
 _ORDER = ("priority", "family")

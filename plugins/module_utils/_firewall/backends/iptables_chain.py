@@ -11,7 +11,9 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ..rules.model import BARE_PROTOCOLS, PEERS, Desired, Entry, Published, Rule, in_order, port_range, range_text
+from ..rules.model import PEERS, Desired, Entry, Published, Rule, in_order, port_range, range_text
+from ..ruleset.iptables import split_table
+from ..ruleset.packet import BARE_PROTOCOLS
 
 SETS = {4: "meshwork-swarm-4", 6: "meshwork-swarm-6"}
 SET_FAMILY = {4: "inet", 6: "inet6"}
@@ -46,6 +48,24 @@ PUBLISHED = Chain(
 """This chain is before Docker's DNAT, so packets still have the published port. It sees packets for the ingress network, for containers
 (host mode) and for docker-proxy, but not the replies to connections of this host or its containers."""
 OUTPUT = Chain("filter", "OUTPUT", "MESHWORK-OUTPUT", f'-p udp -m comment --comment "{MARK}packets of programs on this host"')
+OUTGOING = Chain("filter", "OUTPUT", "MESHWORK-SWARM-OUT", f'-m comment --comment "{MARK}ports of the peers"')
+PARTS = {SWARM: "entries", PUBLISHED: "published", OUTPUT: "output", OUTGOING: "outgoing"}
+"""The attribute of a Layer with the rules of each chain."""
+
+
+def render_outgoing(desired: Desired, family: int) -> tuple[Entry, ...] | None:
+    """Return the rules that let this host reach its peers. None if it needs none."""
+    if not desired.opens_output:
+        return None
+    matches = []
+    for rule in desired.sent:
+        # an ACCEPT would skip the chain that blocks programs, if its jump comes later
+        is_kernel_only = (rule.protocol, rule.port) == ("udp", desired.kernel_only_port)
+        owner = " -m owner ! --socket-exists" if is_kernel_only else ""
+        matches.append((rule, _to_port(rule) + owner))
+    matches += [(rule, f"-p tcp -m tcp --sport {rule.port} -m conntrack --ctdir REPLY") for rule in desired.answered]
+    to_peers = f"-m set --match-set {SETS[family]} dst"
+    return tuple(_entry(f"{match} {to_peers}", rule.purpose, "ACCEPT", "allow", rule.subject, OUTGOING) for rule, match in matches) or None
 
 
 def render_output(desired: Desired) -> tuple[Entry, ...]:
@@ -101,10 +121,14 @@ def render_chain(desired: Desired, family: int) -> tuple[Entry, ...]:
     return (*loopback, *allow, *block)
 
 
+def _to_port(rule: Rule) -> str:
+    if rule.port is None:
+        return f"-p {rule.protocol}"
+    return f"-p {rule.protocol} -m {rule.protocol} --dport {rule.port}"
+
+
 def _allow(rule: Rule, family: int) -> Entry:
-    match = f"-p {rule.protocol}"
-    if rule.port is not None:
-        match += f" -m {rule.protocol} --dport {rule.port}"
+    match = _to_port(rule)
     if rule.ipsec:
         match += " -m policy --dir in --pol ipsec"
     return _entry(f"{match} -m set --match-set {SETS[family]} src", rule.purpose, "ACCEPT", "allow", rule.subject)
@@ -150,26 +174,15 @@ class Saved:
 
 def read_saved(text: str, chain: Chain = SWARM) -> Saved:
     """Read the output of iptables-save, or a file for iptables-restore."""
-    entries: list[Entry] | None = None
-    hooked: list[str] = []
-    table = ""
-    for line in text.splitlines():
-        if line.startswith("*"):
-            table = line[1:].strip()
-        elif table != chain.table:
-            continue
-        elif line.startswith(f":{chain.name} "):
-            entries = entries or []
-        elif line.startswith(f"-A {chain.name} "):
-            entries = [*(entries or []), _read_entry(line)]
-        elif line.startswith(f"-A {chain.hook} "):
-            hooked.append(line)
+    chains = split_table(text, chain.table)
+    entries = tuple(map(_read_entry, chains[chain.name].lines)) if chain.name in chains else None
+    hooked = chains[chain.hook].lines if chain.hook in chains else []
     jumps = tuple(line for line in hooked if chain.name in line and _target(line) == chain.name)
     others = [line for line in hooked if line not in jumps]
     first, last = _valid_numbers(others)
     number = 1 + sum(1 for line in hooked[: hooked.index(jumps[0])] if line not in jumps) if jumps else 0
     attached = len(jumps) == 1 and canonical(jumps[0]) == canonical(f"-A {chain.jump}") and first <= number <= last
-    return Saved(None if entries is None else tuple(entries), jumps, first, attached)
+    return Saved(entries, jumps, first, attached)
 
 
 def _valid_numbers(others: Sequence[str]) -> tuple[int, int]:
@@ -196,7 +209,7 @@ def _target(line: str) -> str:
     return words[words.index("-j") + 1] if "-j" in words[:-1] else ""
 
 
-_PORTS = re.compile(r"--dports? (\S+)")
+_PORTS = re.compile(r"--[ds]ports? (\S+)")
 _PROTOCOL = re.compile(r"-p (\S+)")
 _SOURCE = re.compile(r"-s (\S+?)(?:/32|/128)?(?:\s|$)")
 _VERBS = {"REJECT": "block", "DROP": "block"}

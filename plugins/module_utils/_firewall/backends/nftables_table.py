@@ -6,71 +6,44 @@
 
 In nftables, a packet must pass every base chain. An accept ends only one chain, a drop ends the packet. So the rules of this table that
 block other hosts always apply. Docker's rule in the INPUT chain of iptables against cleartext VXLAN of encrypted networks also applies.
-
-But an accept in this table does not help if another chain blocks the packet. So each table whose `input` chains can block peers gets a
-chain with the rules that allow them, and the sets for these rules, since chains and sets belong to one table. The first rule of each of
-these `input` chains then jumps to the new chain.
+But an accept in this table does not help if another chain blocks the packet. See nftables_others.py for these.
 """
 
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
-from typing import Optional
 
-from ..._base.core.commands import Command
 from ..rules.model import PEERS, Desired, Entry, Layer, Published, Rule, in_order, port_range, range_text
 from ..rules.plan import join_words
+from ..ruleset.nftables_parse import NamedSet, Ruleset, Table, format_addresses, in_braces, subnet_ranges, to_subnets
+from ..ruleset.nftables_parse import Rule as Found
 from .iptables_chain import MARK
-from .nftables_parse import ADDRESS, NamedSet, Ruleset, Table, can_block, format_addresses, in_braces, subnet_ranges, to_subnets
-from .nftables_parse import Rule as Found
 
 NAME = "meshwork_swarm"
 KEY = ("inet", NAME)
 TABLE = f"inet {NAME}"
 SETS = {4: "peers4", 6: "peers6"}
-OTHER_SETS = {family: f"{NAME}_{name}" for family, name in SETS.items()}
-"""The names of the sets in the tables of others."""
 KIND = {4: "ipv4_addr", 6: "ipv6_addr"}
 SOURCE = {4: "ip saddr", 6: "ip6 saddr"}
+DESTINATION = {4: "ip daddr", 6: "ip6 daddr"}
 FAMILY = {4: "meta nfproto ipv4", 6: "meta nfproto ipv6"}
 REJECT = "reject with icmpx type admin-prohibited"
-INPUT, PUBLISHED, OUTPUT = "input", "published", "output"
+INPUT, PUBLISHED, OUTPUT, OUTGOING = "input", "published", "output", "outgoing"
 # INPUT comes just before the chains of others. PUBLISHED comes after conntrack (-200) and before Docker's DNAT (-100), so packets still
 # have the published port.
 BASE = {
     INPUT: ("filter", "input", -10, "accept"),
     PUBLISHED: ("filter", "prerouting", -150, "accept"),
     OUTPUT: ("filter", "output", 0, "accept"),
+    OUTGOING: ("filter", "output", -10, "accept"),
 }
-PARTS = {INPUT: "entries", PUBLISHED: "published", OUTPUT: "output"}
+PARTS = {INPUT: "entries", PUBLISHED: "published", OUTPUT: "output", OUTGOING: "outgoing"}
 """The attribute of a Layer with the rules of each chain."""
-JUMP = f'jump {NAME} comment "{MARK}ports of the swarm"'
 FROM_OUTSIDE = 'iifname != "lo" fib daddr type local ct direction original'
 """Matches packets from other hosts to an address of this host, but not replies."""
 NO_USER = 2**32 - 1
 """The user ID that no user has (setuid(2): -1)."""
-
-TableKey = tuple[str, str]
-"""The address family and the name of a table."""
-Sets = tuple[Optional[tuple[str, ...]], Optional[tuple[str, ...]]]
-
-
-@dataclass(frozen=True)
-class OtherTable:
-    """The rules of this module in the table of another program or user.
-
-    `peers` are the members of both sets, `texts` the rules of the chain, and `chains` the chains whose first rule jumps to it. `misplaced`
-    counts other jumps to it. `valid` is true if the sets have the type that this module creates.
-    """
-
-    peers: Sets
-    texts: tuple[str, ...] | None
-    chains: tuple[str, ...]
-    misplaced: int = 0
-    valid: bool = True
 
 
 def render_input(desired: Desired, family: int) -> tuple[Entry, ...]:
@@ -95,8 +68,22 @@ def render_input(desired: Desired, family: int) -> tuple[Entry, ...]:
     return (*loopback, *allow, *block)
 
 
+def render_outgoing(desired: Desired, family: int) -> tuple[Entry, ...] | None:
+    """Return the rules that let this host reach its peers. None if it needs none."""
+    if not desired.opens_output:
+        return None
+    matches = [(rule, _to_port(rule)) for rule in desired.sent]
+    matches += [(rule, f"tcp sport {rule.port} ct direction reply") for rule in desired.answered]
+    to_peers = f"{DESTINATION[family]} @{SETS[family]}"
+    return tuple(_entry(f"{to_peers} {match} accept", rule.purpose, "allow", rule.subject) for rule, match in matches) or None
+
+
+def _to_port(rule: Rule) -> str:
+    return f"meta l4proto {rule.protocol}" if rule.port is None else f"{rule.protocol} dport {rule.port}"
+
+
 def _allow(rule: Rule, family: int) -> Entry:
-    match = f"meta l4proto {rule.protocol}" if rule.port is None else f"{rule.protocol} dport {rule.port}"
+    match = _to_port(rule)
     if rule.ipsec:
         match = f"meta secpath exists {match}"
     return _entry(f"{SOURCE[family]} @{SETS[family]} {match} accept", rule.purpose, "allow", rule.subject)
@@ -135,7 +122,7 @@ def _entry(text: str, purpose: str, verb: str, subject: str, port: tuple[range, 
     return Entry(f'{text} comment "{MARK}{purpose}"', verb, subject, port, sources)
 
 
-_PORTS = re.compile(r"(\w+) dport (?:\{ )?([\d, -]*\d)")
+_PORTS = re.compile(r"(\w+) [ds]port (?:\{ )?([\d, -]*\d)")
 _SOURCES = re.compile(r"ip6? saddr (?:\{ )?([^@{} ,]+(?:, [^ ,]+)*)")
 
 
@@ -184,7 +171,9 @@ def read_table(ruleset: Ruleset, families: Sequence[int]) -> tuple[dict[int, Lay
                 entries = unknown + (entries or ())
         published = _entries(table.chains[PUBLISHED].rules, family) if _based(table, PUBLISHED) else None
         output = _entries(table.chains[OUTPUT].rules, family) if _based(table, OUTPUT) else None
-        layers[family] = Layer(read_members(table.sets.get(SETS[family]), family), entries, attached, published, output)
+        outgoing = _entries(table.chains[OUTGOING].rules, family) if _based(table, OUTGOING) else None
+        peers = read_members(table.sets.get(SETS[family]), family)
+        layers[family] = Layer(peers, entries, attached, published, output, outgoing=outgoing)
     return layers, attached
 
 
@@ -209,76 +198,6 @@ def read_members(found: NamedSet | None, family: int) -> tuple[str, ...] | None:
     if found is None or found.kind != KIND[family]:
         return None
     return in_order([str(element) for element in found.elements])
-
-
-def blocking_chains(ruleset: Ruleset, families: Sequence[int]) -> dict[TableKey, tuple[str, ...]]:
-    """Return the chains of others, by table, that can block packets of peers, at any priority.
-
-    Excludes tables of iptables, which cannot read a table with other rules, and tables of programs.
-    """
-    found = {}
-    for key, table in ruleset.items():
-        if key == KEY or table.dormant or table.of_program or not covered(table.family, families):
-            continue
-        chains = [chain for chain in table.chains.values() if chain.on_input() and not chain.of_iptables]
-        names = tuple(sorted(chain.name for chain in chains if can_block(table, chain)))
-        if names:
-            found[key] = names
-    return found
-
-
-def covered(family: str, families: Sequence[int]) -> tuple[int, ...]:
-    """Return the address families of this host whose packets pass a table of nftables."""
-    found = {"inet": (4, 6), "ip": (4,), "ip6": (6,)}.get(family, ())
-    return tuple(version for version in found if version in families)
-
-
-def read_other_tables(ruleset: Ruleset) -> tuple[dict[TableKey, OtherTable], dict[TableKey, tuple[tuple[str, int], ...]]]:
-    """Return the rules of this module in the tables of others, and their jumps by chain and handle."""
-    found, jumps = {}, {}
-    for key, table in ruleset.items():
-        own = table.chains.get(NAME)
-        sets = {family: table.sets.get(name) for family, name in OTHER_SETS.items()}
-        jumping = [(chain, rule) for chain in table.chains.values() for rule in chain.rules if _is_jump(rule)]
-        if key == KEY or not (own or jumping or any(sets.values())):
-            continue
-        chains = tuple(sorted(chain.name for chain, rule in jumping if chain.rules[0] is rule and rule.text == JUMP))
-        members = {family: read_members(named_set, family) for family, named_set in sets.items()}
-        valid = all(members[family] is not None or named_set is None for family, named_set in sets.items())
-        ipv4_peers = members[4] or (None if sets[4] is None else ())
-        ipv6_peers = members[6] or (None if sets[6] is None else ())
-        peers = (ipv4_peers, ipv6_peers)
-        texts = None if own is None else tuple(rule.text for rule in own.rules)
-        found[key] = OtherTable(peers, texts, chains, len(jumping) - len(chains), valid)
-        jumps[key] = tuple((chain.name, rule.handle) for chain, rule in jumping)
-    return found, jumps
-
-
-def _is_jump(rule: Found) -> bool:
-    expressions = [expression for expression in rule.expr if isinstance(expression, dict)]
-    return any(expression.get(word, {}).get("target") == NAME for expression in expressions for word in ("jump", "goto"))
-
-
-def rules_for_others(layers: Mapping[int, Layer], blocking: Mapping[TableKey, tuple[str, ...]]) -> dict[TableKey, OtherTable]:
-    """Return the rules that the tables of others need, so that their `blocking` chains do not block peers."""
-    found = {}
-    for key, chains in blocking.items():
-        families = [family for family in covered(key[0], list(layers)) if layers[family].peers is not None]
-        peers = {family: layers[family].peers for family in families}
-        entries = [entry for family in families for entry in layers[family].entries or () if entry.verb in ("allow", "loopback")]
-        texts = tuple(_other_table_text(key[0], entry.text) for entry in entries)
-        found[key] = OtherTable((peers.get(4), peers.get(6)), texts, chains)
-    return found
-
-
-def _other_table_text(family: str, text: str) -> str:
-    """Return a rule of this module for another table, with the names of the sets there.
-
-    A table for one address family needs no match for it.
-    """
-    _start, _blank, rest = text.partition(' iifname "lo" ')
-    text = f'iifname "lo" {rest}' if rest and family in ADDRESS else text
-    return text.replace(" saddr @", f" saddr @{NAME}_")
 
 
 def table_lines(layers: Mapping[int, Layer]) -> tuple[str, ...]:
@@ -328,48 +247,7 @@ def read_lines(text: str, families: Sequence[int]) -> dict[int, Layer]:
     for family in families:
         former = tuple(removed.get(SETS[family], "").split())
         parts = {name: tuple(read_entry(rule) for rule in found if _family_of(rule) == family) for name, found in rules.items()}
-        layers[family] = Layer(peers.get(SETS[family]), parts.get(INPUT), True, parts.get(PUBLISHED), parts.get(OUTPUT), former)
+        layers[family] = Layer(
+            peers.get(SETS[family]), parts.get(INPUT), True, parts.get(PUBLISHED), parts.get(OUTPUT), former, parts.get(OUTGOING)
+        )
     return layers
-
-
-def other_table_lines(key: TableKey, other: OtherTable) -> tuple[str, ...]:
-    """Return the lines that create or replace the chain and the sets in the table of another. They fail if that table does not exist."""
-    table = " ".join(key)
-    lines = [f"add chain {table} {NAME}", f"flush chain {table} {NAME}"]
-    for family, peers in zip(OTHER_SETS, other.peers):
-        if peers is not None:
-            name = f"{table} {OTHER_SETS[family]}"
-            lines += [f"add set {name} {{ type {KIND[family]}; }}", f"flush set {name}"]
-            if peers:
-                lines.append(f"add element {name} {{ {', '.join(peers)} }}")
-    lines += [f"add rule {table} {NAME} {text}" for text in other.texts or ()]
-    return tuple(lines)
-
-
-def jump_lines(key: TableKey, other: OtherTable) -> tuple[str, ...]:
-    """Return the lines that add the jumps to the chain in the table of another."""
-    return tuple(jump_line(key, chain) for chain in other.chains)
-
-
-def jump_line(key: TableKey, chain: str) -> str:
-    """Return the line that adds the jump to one chain."""
-    return f"insert rule {' '.join(key)} {chain} {JUMP}"
-
-
-def remove_jumps(key: TableKey, chain: str) -> Command:
-    """Return the command that removes the jumps from a chain in the table of another. It reads their handles first."""
-    target = shlex.join((*key, chain))
-    handles = f"nft -a list chain {target} | sed -n 's/.*jump {NAME} .*# handle //p'"
-    return Command(("/bin/sh", "-c", f"for handle in $({handles}); do nft delete rule {target} handle $handle; done"))
-
-
-def removal_lines(key: TableKey, other: OtherTable, jumps: Sequence[tuple[str, int]]) -> tuple[str, ...]:
-    """Return the lines that remove the rules of this module from the table of another. `jumps` are their jumps by chain and handle."""
-    table = " ".join(key)
-    lines = [f"delete rule {table} {name} handle {handle}" for name, handle in jumps]
-    if other.texts is not None:
-        lines += [f"flush chain {table} {NAME}", f"delete chain {table} {NAME}"]
-    for family, peers in zip(OTHER_SETS, other.peers):
-        if peers is not None:
-            lines.append(f"delete set {table} {OTHER_SETS[family]}")
-    return tuple(lines)

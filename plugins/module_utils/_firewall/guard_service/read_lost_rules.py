@@ -20,14 +20,14 @@ from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.core.plan import Step
 from ..._base.kernel import netlink
 from ..._base.system.host import Host
-from ..backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy, iptables_chain, nftables_table
+from ..backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy, iptables_chain, nftables_others, nftables_table
 from ..backends.apply_firewalld import Firewalld
-from ..backends.apply_iptables import NAME, PARTS, read_families, read_peers, read_rules
-from ..backends.iptables_chain import MARK, PUBLISHED
-from ..backends.nftables_parse import Table, read_ruleset
-from ..backends.nftables_table import TableKey
+from ..backends.apply_iptables import NAME, read_families, read_peers, read_rules
+from ..backends.iptables_chain import MARK, PARTS, PUBLISHED
+from ..backends.nftables_others import Jump, TableKey
 from ..rules.model import PEERS, Desired, Entry, Layer, parse_published, range_text
 from ..rules.plan import Observed, current_published
+from ..ruleset.nftables_parse import Table, read_ruleset
 from .repairs import Repair, repair_ipset, repair_iptables, repair_nftables, repair_set
 
 FALLBACK = replace(PUBLISHED, name="MESHWORK-GUARD")
@@ -35,7 +35,7 @@ FALLBACK = replace(PUBLISHED, name="MESHWORK-GUARD")
 rules of Docker and the runtime settings of the administrator."""
 TABLES = ("filter", "mangle")
 _ZONES = re.compile(r"^-A INPUT -j INPUT_(POLICIES|ZONES)", re.MULTILINE)
-_JUMPS = re.compile(rf"insert rule (\S+) (\S+) (\S+) jump {nftables_table.NAME} ")
+_JUMPS = re.compile(rf"insert rule (\S+) (\S+) (\S+) jump ({nftables_table.NAME}\w*) ")
 
 
 def read_backends(host: Host) -> Iterator[tuple[str, Mapping[int, Layer]]]:
@@ -135,27 +135,28 @@ class StoredRules:
                 steps += _steps(f"restored table {nftables_table.TABLE} from {apply_nftables_boot.RULES_FILE}", repair, ("nft", "-f", "-"))
         with self._noting_errors():
             script = self._host.read(apply_nftables_boot.OTHER_TABLES_FILE) or ""
-        opened: dict[TableKey, set[str]] = {}
-        for family, table, chain in _JUMPS.findall(script):
-            opened.setdefault((family, table), set()).add(chain)
-        for key, chains in opened.items():
+        opened: dict[TableKey, set[Jump]] = {}
+        for family, table, chain, target in _JUMPS.findall(script):
+            opened.setdefault((family, table), set()).add(Jump(chain, target))
+        for key, needed in opened.items():
             with self._noting_errors():
-                steps += self._other_table(key, chains, stored)
+                steps += self._other_table(key, needed, stored)
         return steps
 
-    def _other_table(self, key: TableKey, chains: set[str], stored: Mapping[int, Layer]) -> list[Step]:
-        """Plan the rules for peers in the table of an administrator. `chains` are those that a run has opened for them."""
+    def _other_table(self, key: TableKey, needed: set[Jump], stored: Mapping[int, Layer]) -> list[Step]:
+        """Plan the rules for peers in the table of an administrator. A run has added the `needed` jumps."""
         table, name = self._list(key, terse=True), " ".join(key)
-        others, jumps = nftables_table.read_other_tables({key: table})
-        allowing = {chain for chain, _handle in jumps[key]} if key in others and others[key].texts else set()
-        closed = sorted(chains.intersection(table.chains) - allowing)
+        others, jumps = nftables_others.read_other_tables({key: table})
+        jumping = {chain for chain, _handle in jumps.get(key, ())}
+        allowing = {jump for jump in needed if jump.chain in jumping and others[key].texts.get(jump.target)}
+        closed = sorted(jump.chain for jump in needed - allowing if jump.chain in table.chains)
         if closed:
             script = apply_nftables_boot.OTHER_TABLES_FILE
             description = f"restored the rules for peers in table {name} from {script}: they come first in chain {', '.join(closed)}"
             return [_step(description, Command(("/bin/sh", script)))]
         repair = Repair()
         for family, layer in stored.items():
-            own_set = nftables_table.OTHER_SETS[family]
+            own_set = nftables_others.OTHER_SETS[family]
             if own_set in table.sets:
                 members = self._list(key, own_set).sets.get(own_set)
                 repair_set(repair, f"{name} {own_set}", nftables_table.read_members(members, family), layer)

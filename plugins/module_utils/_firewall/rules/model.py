@@ -50,8 +50,6 @@ OPTIONS: dict[str, Any] = {
 ESP = "ESP"
 """The subject of the rule for encrypted networks."""
 INSIDE_IPSEC = " inside IPsec"
-BARE_PROTOCOLS = {"50": "esp", "112": "vrrp"}
-"""The protocols without ports by their numbers. Firewalls print the one or the other."""
 PEERS = "peers"
 """The source that stands for the addresses of all peers."""
 ANY_SOURCE = {4: "0.0.0.0/0", 6: "::/0"}
@@ -88,6 +86,7 @@ class Rule:
         }
 
 
+MANAGEMENT = Rule("management", "tcp", MANAGEMENT_PORT, "cluster management, on managers")
 VRRP = Rule("floating", "vrrp", None, "floating addresses (keepalived)")
 
 
@@ -170,6 +169,8 @@ class Layer:
     published: tuple[Entry, ...] | None = None
     output: tuple[Entry, ...] | None = None
     removed: tuple[str, ...] = ()
+    outgoing: tuple[Entry, ...] | None = None
+    """The rules that let this host reach its peers. Only a host that filters its output has them."""
 
     @property
     def empty(self) -> bool:
@@ -192,6 +193,19 @@ class Desired:
     published: tuple[Published, ...] = ()
     confirm_within: int = 0
     kernel_only_port: int = 0
+    opens_output: bool = False
+
+    @property
+    def sent(self) -> tuple[Rule, ...]:
+        """What this host sends to its peers. A worker connects to the managers, too."""
+        rules = [rule for rule in self.rules if not rule.ipsec and rule != MANAGEMENT]
+        is_node = any(rule.port for rule in rules)
+        return (MANAGEMENT, *rules) if is_node else tuple(rules)
+
+    @property
+    def answered(self) -> tuple[Rule, ...]:
+        """The ports from which this host replies to its peers."""
+        return tuple(rule for rule in self.rules if rule.protocol == "tcp")
 
     @property
     def peer_count(self) -> str:
@@ -228,6 +242,7 @@ def parse_firewall(options: Mapping[str, Any]) -> Desired:
         published=parse_published(options.get("published") or ()),
         confirm_within=options.get("confirm_within") or 0,
         kernel_only_port=port if options.get("block_local_vxlan") else 0,
+        opens_output=bool(options.get("opens_output")),
     )
     _check_swarm_ports(desired)
     return desired
@@ -328,7 +343,7 @@ def swarm_rules(manager: bool, data_path_port: int, encrypted: bool) -> tuple[Ru
     """
     rules = []
     if manager:
-        rules.append(Rule("management", "tcp", MANAGEMENT_PORT, "cluster management, on managers"))
+        rules.append(MANAGEMENT)
     rules += [
         Rule("gossip-tcp", "tcp", GOSSIP_PORT, "communication between nodes"),
         Rule("gossip-udp", "udp", GOSSIP_PORT, "communication between nodes"),

@@ -77,6 +77,7 @@ def current_options(layers: Collection[Layer]) -> dict[str, Any]:
         "encrypted": ESP in allowed,
         "vrrp": VRRP.subject in allowed,
         "block_local_vxlan": any(layer.output for layer in layers),
+        "opens_output": any(layer.outgoing for layer in layers),
     }
 
 
@@ -207,6 +208,7 @@ PUBLISHED_TEXTS = {"allow": "allow {}", "block": "block {} for other clients"}
 """The same for a published port. Its subject includes the clients."""
 OUTPUT_TEXTS = {"block": "block programs on this host from sending to {}"}
 """The same for packets that this host sends."""
+OUTGOING_TEXTS = {"allow": "allow outgoing {} to {}"}
 
 
 def describe_layers(desired: Desired, found: Mapping[int, Layer], requested: Mapping[int, Layer], peers: bool = True) -> str:
@@ -225,6 +227,7 @@ def describe_rules(desired: Desired, found: Layer, requested: Layer) -> list[str
     texts = _describe_changes(found.entries or (), requested.entries or (), desired.peer_count, SWARM_TEXTS)
     texts += _describe_changes(found.published or (), requested.published or (), "", PUBLISHED_TEXTS)
     texts += _describe_changes(found.output or (), requested.output or (), "", OUTPUT_TEXTS)
+    texts += _describe_changes(found.outgoing or (), requested.outgoing or (), desired.peer_count, OUTGOING_TEXTS)
     if requested.attached and not found.attached:
         texts.append("apply these rules to incoming packets")
     return texts

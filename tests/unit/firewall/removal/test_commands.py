@@ -10,11 +10,11 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import Packet
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.commands import allow_commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.read import member_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.verdicts import End
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import Packet
 
 ESP = Packet("esp", source="10.9.0.12")
 
@@ -23,6 +23,21 @@ def test_a_rule_for_ufw_comes_before_a_rule_that_denies() -> None:
     assert allow_commands("ufw", ESP, End("DROP", "INPUT")) == ["ufw allow proto esp from 10.9.0.12"]
     denied = End("DROP", "ufw6-user-input", 1)
     assert allow_commands("ufw", Packet("udp", 7946, "fd00::2"), denied) == ["ufw prepend allow proto udp from fd00::2 to any port 7946"]
+
+
+@pytest.mark.parametrize(
+    ("backend", "chain", "command"),
+    [
+        ("ufw", "OUTPUT", "ufw allow out proto udp to fd00::2 port 7946"),
+        ("iptables", "OUTPUT", "ip6tables -A OUTPUT -d fd00::2 -p udp --dport 7946 -j ACCEPT"),
+        ("nftables", "inet own output", "nft insert rule inet own output ip6 daddr fd00::2 udp dport 7946 accept"),
+        ("firewalld", "inet firewalld filter_OUT_policy_egress", "--policy=egress --add-rich-rule='rule family=ipv6 destination address="),
+        ("firewalld", "OUTPUT_direct", "firewall-cmd --direct --add-rule ipv6 filter OUTPUT -1 -d fd00::2 -p udp --dport 7946 -j ACCEPT"),
+    ],
+)
+def test_the_commands_for_outgoing_packets(backend: str, chain: str, command: str) -> None:
+    packet = Packet("udp", 7946, "fd00::1", "fd00::2", from_host=True)
+    assert command in allow_commands(backend, packet, End("DROP", chain))[0]
 
 
 def test_vrrp_needs_no_recent_ufw() -> None:
