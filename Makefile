@@ -20,7 +20,7 @@ LAB_NAME ?= main
 NODES ?= 3
 NICS ?= 2
 LABS ?= 2
-# TESTED_CORES of plugins/plugin_utils/_runtime/packed_modules.py, without the one in .venv
+# TESTED_CORES of plugins/plugin_utils/_runtime/ansible_internals/changes.py, without the one in .venv
 CORES ?= 2.20 2.21 2.22
 SCENARIO ?= default
 SCENARIOS := $(patsubst molecule/%/molecule.yml,%,$(wildcard molecule/*/molecule.yml))
@@ -147,7 +147,7 @@ unit-newest: venv ## run the unit tests of the controller with the newest ansibl
 unit-cores: venv ## test our uses of the private interfaces of ansible-core with each version in CORES
 	@for core in $(CORES); do \
 	    tests/bin/other-core.sh $(NEWEST_PYTHON) $$core --junitxml=$(RESULTS)/unit-core-$$core.xml \
-	        tests/unit/base/core/test_{startup,code_cache,packed_modules}.py tests/unit/inventory/test_ansible_internals.py \
+	        tests/unit/base/core/test_{startup,code_cache,packed_modules}.py tests/unit/ansible_internals tests/unit/inventory/test_ansible_internals.py \
 	        tests/unit/action/test_plain_output.py tests/unit/compose/test_vault_and_templates.py \
 	        tests/unit/playbooks/test_exclusive_unknown_calls.py::test_a_later_call_keeps_its_service; \
 	done

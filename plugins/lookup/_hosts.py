@@ -55,6 +55,7 @@ from ansible.utils.display import Display
 from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.filter.swarm_group import WITHOUT_A_RUN, swarm_group
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import UnsupportedAnsible, require_safeguards
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import warn
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import lock_marker
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model import groups as names
@@ -85,6 +86,7 @@ class LookupModule(LookupBase):
         if playbook == "validate" and is_only_playbook():
             skip_locked_files(self._loader)
         try:
+            require_safeguards()
             check_playbook(playbook, variables, self._loader)
             for warning in warnings_without_areas(playbook, context.CLIARGS.get("args") or (), context.CLIARGS.get("tags") or ()):
                 warn(warning)
@@ -97,7 +99,7 @@ class LookupModule(LookupBase):
                 return chosen_hosts(name, self._templar.template(variables[name]), hosts)
             check_node_in_inventory(name, variables, self._loader, hosts)
             return hosts
-        except SwarmError as error:
+        except (SwarmError, UnsupportedAnsible) as error:
             # For an error in `hosts`, Ansible exits with 4, which pipelines accept for an unreachable host.
             Display().error(f"{error} Nothing was changed.")
             raise SystemExit(2) from None

@@ -8,11 +8,13 @@ from __future__ import annotations
 
 from ansible.release import __version__ as ansible_version
 
-from ._runtime.packed_modules import keep_packed_modules
 from ._runtime.startup import flush_each_line, keep_bytecode, require_supported_ansible, wants_caches
 
 require_supported_ansible(ansible_version)
 if wants_caches():
     keep_bytecode()
-    keep_packed_modules(ansible_version)
+    # from here on, an import has its bytecode
+    from ._runtime.ansible_internals import keep_packed_modules
+
+    keep_packed_modules()
 flush_each_line()

@@ -18,16 +18,15 @@ import time
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 from ansible import constants
 from ansible.errors import AnsibleError
-from ansible.utils.display import Display
 
 from ...module_utils._base.core.apply_lock import process_has_ended
 from ...module_utils._base.core.lock_holder import HELD, LOST, RENEWAL_SECONDS
 from ...module_utils._base.core.waiting import look_until
+from .ansible_internals import discard_output
 
 MODULE = "meshwork.swarm._lock"
 RELEASED = "released"
@@ -93,8 +92,7 @@ class Keeper:
         # Ansible's handlers would end the process group of the task
         signal.signal(signal.SIGINT, signal.SIG_DFL)
         signal.signal(signal.SIGTERM, signal.SIG_DFL)
-        no_output: Any = SimpleNamespace(send_display=lambda *_arguments, **_options: None)
-        Display().set_queue(no_output)
+        discard_output()
 
     def _keep(self) -> None:
         while "deploy" in self._run and not self._is_idle() and not self._is_over():

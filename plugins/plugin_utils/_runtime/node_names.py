@@ -11,8 +11,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from ...module_utils._base.core.node_names import OPTION
-
-COLLECTION = "meshwork.swarm."
+from .ansible_internals import COLLECTION, modules_run_by
 
 
 @contextmanager
@@ -27,11 +26,8 @@ def with_node_names(action: Any) -> Iterator[None]:
             module_args = {**given, OPTION: hosts}
         return execute(module_name, module_args, **options)
 
-    action._execute_module = execute_with_names
-    try:
+    with modules_run_by(action, execute_with_names):
         yield
-    finally:
-        action._execute_module = execute
 
 
 def _identities(variables: Mapping[str, Any]) -> Mapping[str, Any]:

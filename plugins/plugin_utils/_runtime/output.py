@@ -20,7 +20,16 @@ from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
-from .ansible_internals import extra_variables, handles_failure, short_error, task_warnings, warning_text, without_origin
+from .ansible_internals import (
+    UnsupportedAnsible,
+    extra_variables,
+    handles_failure,
+    require_safeguards,
+    short_error,
+    task_warnings,
+    warning_text,
+    without_origin,
+)
 from .known_secrets import censored_message, with_known_secrets
 from .messages import without_positions
 from .node_names import with_node_names
@@ -56,6 +65,21 @@ def readable(run_action: ActionRun) -> ActionRun:
             return result
         without_origin(action._task)
         return _printed_once(action._task, result, task_vars or {})
+
+    return _with_safeguards(run)
+
+
+def _with_safeguards(run_action: ActionRun) -> ActionRun:
+    """Let a task fail with one message if a safeguard cannot work with this ansible-core."""
+
+    @functools.wraps(run_action)
+    def run(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
+        try:
+            require_safeguards()
+            return run_action(action, tmp, task_vars)
+        except UnsupportedAnsible as error:
+            without_origin(action._task)
+            return _printed_once(action._task, {"failed": True, "msg": str(error)}, task_vars or {})
 
     return run
 

@@ -18,10 +18,6 @@ from typing import Any, NamedTuple
 
 from ansible import context
 from ansible.errors import AnsibleError
-from ansible.playbook import Playbook
-from ansible.playbook.block import Block
-from ansible.playbook.role_include import IncludeRole
-from ansible.playbook.task_include import TaskInclude
 from ansible.template import Templar, trust_as_template
 
 from .ansible_internals import (
@@ -31,8 +27,11 @@ from .ansible_internals import (
     imported_folder,
     included_blocks,
     inventory_of,
+    kind_of,
+    load_plays,
     playbook_path,
-    render_role_name,
+    reads_playbooks,
+    role_blocks,
     role_of,
 )
 from .output import PLAYBOOKS
@@ -79,6 +78,7 @@ class _Progress:
     regroups: bool = False
 
 
+@reads_playbooks
 def other_calls(task: Any, role: str, hosts: Sequence[str]) -> Calls:
     """Return the calls of a role beside that of the task, each with its variables on the first of the `hosts` that its play has.
 
@@ -107,13 +107,13 @@ def _playbooks() -> list[Path]:
 
 
 def _walk_playbooks(task: Any, role: str, hosts: Sequence[str], progress: _Progress) -> Calls:
-    loader, manager = task.get_loader(), task.get_variable_manager()
+    loader = task.get_loader()
     current_folder = loader.get_basedir()
     calls = Calls()
     try:
         for path in _playbooks():
             try:
-                for play in Playbook.load(str(path), variable_manager=manager, loader=loader).get_plays():
+                for play in load_plays(str(path), task):
                     loader.set_basedir(imported_folder(play) or os.path.dirname(path))
                     of_play = _Walk(play, hosts, role, task, progress).calls()
                     calls.found += of_play.found
@@ -206,11 +206,12 @@ class _Walk:
     def _visit(self, nodes: Iterable[Any], inside: Sequence[str] = ()) -> None:
         """Note each call, by the include in main.yml of the role. `inside` are the places of the includes around the nodes."""
         for node in nodes:
-            if isinstance(node, Block):
+            kind = kind_of(node)
+            if kind == "block":
                 self._visit([*node.block, *node.rescue, *node.always], inside)
                 continue
             role, entry_point = role_of(node)
-            is_include = isinstance(node, TaskInclude)
+            is_include = kind != "task"
             if is_include and (role, entry_point) == (COLLECTION + self._role, "main"):
                 place = inside[-1] if inside else self._play.get_path()
                 self._add(place, self._readings(node), call_of(node), self._can_be_current(node, inside))
@@ -338,10 +339,8 @@ class _Walk:
     def _load(self, include: Any) -> Any:
         """Return the blocks that an include adds to the play."""
         tools = {"play": self._play, "variable_manager": self._manager, "loader": self._loader}
-        if isinstance(include, IncludeRole):
-            render_role_name(include, Templar(self._loader, self._variables(include)))
-            blocks, handlers = include.get_block_list(**tools)
-            return [*blocks, *handlers]
+        if kind_of(include) == "include_role":
+            return role_blocks(include, Templar(self._loader, self._variables(include)), **tools)
         tasks = self._read_file(include, "tasks")
         return included_blocks(include, tasks, **tools)
 

@@ -10,7 +10,6 @@ import io
 import os
 import sys
 from collections.abc import Sequence
-from contextlib import suppress
 from functools import cache
 from importlib.machinery import FileFinder, ModuleSpec, SourceFileLoader
 from types import CodeType
@@ -18,7 +17,6 @@ from types import CodeType
 from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 from ...module_utils._base.core.code_cache import MIB, CodeCache
 
@@ -91,6 +89,5 @@ class BytecodeFinder:
 def keep_bytecode() -> None:
     """Keep our bytecode between runs. The loader of Ansible compiles each file on each run."""
     # without the loader of Ansible, Python keeps the bytecode anyway
-    with suppress(ValueError):
-        position = sys.meta_path.index(AnsibleCollectionConfig.collection_finder)
-        sys.meta_path.insert(position, BytecodeFinder())
+    if not isinstance(__spec__.loader, SourceFileLoader):
+        sys.meta_path.insert(0, BytecodeFinder())

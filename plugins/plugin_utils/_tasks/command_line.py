@@ -12,8 +12,6 @@ from typing import Any
 
 from ansible import context
 from ansible.inventory.manager import InventoryManager
-from ansible.parsing.quoting import is_quoted
-from ansible.parsing.splitter import split_args
 from ansible.parsing.vault import is_encrypted
 from ansible.vars.manager import VariableManager
 
@@ -25,7 +23,7 @@ from .._inventory.playbooks import PLAYBOOKS, SPECS, Playbook, playbook_variable
 from .._inventory.source import located
 from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES
-from .._runtime.ansible_internals import extra_variables
+from .._runtime.ansible_internals import extra_variables, has_quotes, words_of
 from .._runtime.output import warn
 from .._site.model.variables import role_variables, variables_by_role
 
@@ -102,10 +100,10 @@ def check_quotes_of_command(options: Sequence[str], own: Sequence[str]) -> None:
     for option in options:
         if option.startswith(("@", "{", "[")):
             continue
-        words = split_args(option)
+        words = words_of(option)
         for word, following in zip(words, words[1:]):
             name, _equals, value = word.partition("=")
-            if name != "exec_command" or is_quoted(value):
+            if name != "exec_command" or has_quotes(value):
                 continue
             next_name = following.partition("=")[0]
             if next_name not in own and not next_name.startswith(("ansible_", "swarm_")):

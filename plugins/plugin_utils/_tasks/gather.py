@@ -9,13 +9,11 @@ import functools
 from collections.abc import Mapping
 from typing import Any
 
-from ansible import constants
 from ansible.errors import AnsibleError
-from ansible.vars.clean import clean_facts, namespace_facts
 
 from ...module_utils._base.core.table import Json
 from .._inventory.facts import FACTS, has_facts
-from .._runtime.ansible_internals import COLLECTION
+from .._runtime.ansible_internals import COLLECTION, with_gathered_facts
 from .._runtime.output import ActionRun
 from .._site.model.facts import fact_use
 from .task import PHASE, current_run
@@ -32,9 +30,7 @@ def with_facts(run_action: ActionRun) -> ActionRun:
         facts = _gather(action, variables) if _needs_facts(action, variables) else {}
         if not facts:
             return run_action(action, tmp, task_vars)
-        injected = clean_facts(facts) if constants.config.get_config_value("INJECT_FACTS_AS_VARS") else {}
-        named_facts = {**variables.get(FACTS, {}), **namespace_facts(facts)[FACTS]}
-        variables = {**injected, **variables, FACTS: named_facts}
+        variables = with_gathered_facts(variables, facts)
         action._templar = action._templar.copy_with_new_env(available_variables=variables)
         result = run_action(action, tmp, variables)
         if result.get("failed") or result.get("unreachable"):

@@ -12,14 +12,14 @@ from pathlib import Path
 from typing import Any
 
 from ansible import context
-from ansible.parsing.vault import AnsibleVaultError, EncryptedString
+from ansible.parsing.vault import EncryptedString
 from ansible.template import trust_as_template
 
 from .._inventory.facts import OF_ALL_HOSTS, find_fact_use
 from .._inventory.source import located, short_path, where
 from .._inventory.template_names import templates_of
 from .._inventory.templates import UNKNOWN
-from .._runtime.ansible_internals import Unresolved, has_vault_password, with_replacements
+from .._runtime.ansible_internals import Unresolved, has_vault_password, read_locked_files_as_empty, with_replacements
 from .._runtime.output import PLAYBOOKS
 from .report import Report
 
@@ -42,16 +42,7 @@ def is_only_playbook() -> bool:
 
 def skip_locked_files(loader: Any) -> None:
     """Let a DataLoader read a file that it cannot decrypt as an empty one. Ansible would stop before the first task."""
-    load = loader.load_from_file
-
-    def load_or_skip(file_name: str, *args: Any, **options: Any) -> Any:
-        try:
-            return load(file_name, *args, **options)
-        except AnsibleVaultError:
-            LOCKED_FILES.add(short_path(str(file_name)))
-            return {}
-
-    loader.load_from_file = load_or_skip
+    read_locked_files_as_empty(loader, lambda path: LOCKED_FILES.add(short_path(path)))
 
 
 def tolerant_template(templar: Any, variables: Mapping[str, Any], report: Report) -> Callable[[Any], Any]:

@@ -12,7 +12,8 @@ from types import SimpleNamespace
 import pytest
 from ansible.module_utils._internal import _messages
 from ansible.utils import display
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import ansible_internals, output
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import output
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import short_output
 
 MESSAGE = "node1 is down.\nStart it."
 FAILURE = {"failed": True, "msg": MESSAGE}
@@ -48,7 +49,7 @@ def test_this_ansible_core_prints_the_message_once():
 @pytest.mark.parametrize(
     "change",
     [
-        lambda patch: patch.setitem(sys.modules, ansible_internals.MESSAGES, None),
+        lambda patch: patch.setitem(sys.modules, short_output.MESSAGES, None),
         lambda patch: patch.delattr(_messages, "ErrorSummary"),
         lambda patch: patch.delattr(_messages, "Event"),
         lambda patch: patch.setattr(_messages, "Event", lambda text: text),

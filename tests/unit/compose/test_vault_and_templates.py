@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.model import Contents, RequestedContents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import plan_contents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import CONFIG, SECRET, Family
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import ansible_internals as _ansible_internals
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import vault_values
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.gates import read_review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import Request, load_stacks
@@ -42,7 +42,7 @@ def vault(content: str | bytes, password: VaultSecret = PASSWORD) -> bytes:
 def passwords(monkeypatch: pytest.MonkeyPatch) -> list[Any]:
     """The vault passwords of the run."""
     found = [("default", PASSWORD)]
-    monkeypatch.setattr(_ansible_internals, "_vault_secrets", lambda: found)
+    monkeypatch.setattr(vault_values, "_vault_secrets", lambda: found)
     return found
 
 

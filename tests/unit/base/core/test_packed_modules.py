@@ -20,8 +20,9 @@ import pytest
 import yaml
 from ansible.executor import module_common
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.payload import FOLDER
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.packed_modules import keep_packed_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.startup import SWITCH
+from fakes.ansible_interfaces import OF_CACHES
+from fakes.changed_ansible import code_without
 
 pytestmark = pytest.mark.playbook
 
@@ -210,6 +211,12 @@ def test_both_work_without_file_locks(machine):
     assert machine.play("-i", "b,c") == WARM
 
 
+@pytest.mark.parametrize("interface", OF_CACHES)
+def test_a_module_runs_if_ansible_lacks_an_interface_of_the_caches(machine, interface):
+    (machine.plugins / "action/probe.py").write_text(code_without(interface) + ACTION)
+    assert machine.play() == COLD
+
+
 def test_one_variable_turns_both_off(machine):
     assert machine.play(**{SWITCH: "false"}) == COLD
     assert not machine.packs.exists()
@@ -220,9 +227,3 @@ def test_the_end_of_reset_leaves_no_bytecode(machine):
     machine.set_tasks(PROBE, END_OF_RESET, {"meshwork.swarm._lock": {}})
     machine.play()
     assert not machine.bytecode.exists()
-
-
-def test_an_untested_ansible_stays_as_it_is():
-    before = module_common._find_module_utils
-    keep_packed_modules("2.99.0")
-    assert module_common._find_module_utils is before

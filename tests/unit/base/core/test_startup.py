@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import os
-import re
 import subprocess
 import sys
 import zipfile
@@ -96,9 +95,3 @@ def test_the_oldest_ansible_is_that_of_the_metadata() -> None:
     oldest = ".".join(map(str, _startup.OLDEST_ANSIBLE))
     _startup.require_supported_ansible(f"{oldest}.0rc1")
     assert f'requires_ansible: ">={oldest}.0"' in (CHECKOUT / "meta/runtime.yml").read_text()
-
-
-def test_only_one_file_writes_into_the_private_state_of_ansible() -> None:
-    private = re.compile(r"(?<!play_context=self)\._play_context\b|\._ds\b|manager\._inventory\b")
-    using = [path.name for path in CHECKOUT.glob("plugins/**/*.py") if private.search(path.read_text())]
-    assert using == ["ansible_internals.py"]

@@ -12,25 +12,25 @@ from __future__ import annotations
 
 import dataclasses
 import fcntl
+import functools
 import hashlib
 import os
 import sys
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
-from ansible import constants, context, release
-from ansible.executor import module_common
-from ansible.plugins.loader import module_utils_loader
+from ansible import constants, context, module_utils, release
 
-from ...module_utils._base.core.code_cache import MIB, CodeCache
-from ...module_utils._base.core.payload import ACCESS, READ, WRITE
+from ....module_utils._base.core.code_cache import MIB, CodeCache
+from ....module_utils._base.core.payload import ACCESS, READ, WRITE
+from ..startup import PLUGINS, kept_folder
+from .changes import CHANGED_INTERFACE
 from .packing import COLLECTION, quick_packing
-from .startup import PLUGINS, kept_folder
 
-TESTED_CORES = ("2.19", "2.20", "2.21", "2.22")
-"""This file uses private names of ansible-core. `make unit-cores` tests it with these versions."""
+REQUEST = frozenset(("module_path", "b_module_data", "module_compression", "module_args"))
+"""What the caches read of the arguments with which Ansible builds a module."""
 LIMIT = 128 * MIB
 PACK_IS_READY = b"\n        sys.path.insert(0, modlib_path)\n"
 """After this line, the script that Ansible sends to the host can import from the pack."""
@@ -43,23 +43,31 @@ USE_BYTECODE = """\
 """Starts our importer before the files of Ansible are compiled. After an error, the module repeats the import and reports it."""
 
 
-def keep_packed_modules(version: str) -> None:
-    """Turn both caches on, unless this version of ansible-core is not tested."""
-    if ".".join(version.split(".")[:2]) not in TESTED_CORES:
-        return
-    build = module_common._find_module_utils
+def keep_packed_modules() -> None:
+    """Turn both caches on. Each stays off if this ansible-core lacks what it needs."""
+    with suppress(*CHANGED_INTERFACE):
+        from ansible.executor import module_common
 
-    def build_with_caches(**request: Any) -> Any:
-        path = Path(request["module_path"])
-        if path.parent != COLLECTION / "plugins" / "modules":
-            return build(**request)
-        with _kept_pack(path.stem, request["b_module_data"], request["module_compression"]):
-            built = build(**request)
-        access = _access_on_host(path.stem, request["module_args"])
-        lines = USE_BYTECODE.format(variable=ACCESS, access=access, plugins=PLUGINS).encode()
-        return dataclasses.replace(built, b_module_data=built.b_module_data.replace(PACK_IS_READY, PACK_IS_READY + lines, 1))
+        module_common._find_module_utils = functools.partial(_build_with_caches, module_common._find_module_utils)
 
-    module_common._find_module_utils = build_with_caches
+
+def _build_with_caches(build: Callable[..., Any], /, *arguments: Any, **request: Any) -> Any:
+    path = Path(request.get("module_path", ""))
+    if path.parent != COLLECTION / "plugins" / "modules" or not REQUEST.issubset(request):
+        return build(*arguments, **request)
+    with ExitStack() as stack:
+        with suppress(OSError, *CHANGED_INTERFACE):
+            stack.enter_context(_kept_pack(path.stem, request["b_module_data"], request["module_compression"]))
+        built = build(*arguments, **request)
+    with suppress(*CHANGED_INTERFACE):
+        return _with_bytecode(built, _access_on_host(path.stem, request["module_args"]))
+    return built
+
+
+def _with_bytecode(built: Any, access: str) -> Any:
+    lines = USE_BYTECODE.format(variable=ACCESS, access=access, plugins=PLUGINS).encode()
+    script = built.b_module_data.replace(PACK_IS_READY, PACK_IS_READY + lines, 1)
+    return dataclasses.replace(built, b_module_data=script)
 
 
 def _access_on_host(module: str, options: Mapping[str, Any]) -> str:
@@ -95,9 +103,8 @@ def _restored_or_stored(pack: Path, source: bytes) -> Iterator[None]:
     is_first = _create(Path(f"{pack}.first"))
     if kept := cache.get(key):
         incomplete = Path(f"{pack}.{os.getpid()}")
-        with suppress(OSError):
-            incomplete.write_bytes(kept)
-            incomplete.replace(pack)
+        incomplete.write_bytes(kept)
+        incomplete.replace(pack)
     try:
         yield
     finally:
@@ -118,8 +125,11 @@ def _create(path: Path) -> bool:
 
 def _source_files() -> dict[str, int]:
     """Return each file that can shape a pack, with the time of its last change."""
+    from ansible.executor import module_common
+    from ansible.plugins.loader import module_utils_loader
+
     # a folder module_utils of the user can replace files of Ansible
-    roots = [*module_utils_loader._get_paths(subdirs=False), module_common._MODULE_UTILS_PATH, COLLECTION / "plugins" / "module_utils"]
+    roots = [*module_utils_loader._get_paths(subdirs=False), *module_utils.__path__, COLLECTION / "plugins" / "module_utils"]
     paths = [module_common.__file__, str(COLLECTION / "meta" / "runtime.yml")]
     for root in dict.fromkeys(map(os.path.abspath, roots)):
         below_root = []

@@ -9,26 +9,28 @@ from __future__ import annotations
 import gc
 import os
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
-from ansible.executor import module_common
+from ..startup import PLUGINS
+from .changes import CHANGED_INTERFACE
 
-from .startup import PLUGINS
-
-COLLECTION = Path(__file__).parents[3]
+COLLECTION = Path(__file__).parents[4]
 PACKAGE = tuple(PLUGINS.split("."))
 
 
 @contextmanager
 def quick_packing() -> Iterator[None]:
     """Let Ansible look for each of our files, and not for each name that is imported from them."""
+    from ansible.executor import module_common
+
     find_imports = module_common.ModuleDepFinder.__init__
 
     def find_files(finder: Any, *arguments: Any, **options: Any) -> None:
         find_imports(finder, *arguments, **options)
-        finder.submodules = set(map(_imported_file, finder.submodules))
+        with suppress(*CHANGED_INTERFACE):
+            finder.submodules = set(map(_imported_file, finder.submodules))
 
     collects_garbage = gc.isenabled()
     # syntax trees have so many objects that Python would search for garbage all the time

@@ -1,0 +1,70 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The boundary to the private interfaces of ansible-core. Each function says why no public one does the job.
+
+A function imports its private names itself, so the collection loads without them. If one has changed, a convenience
+turns itself off, and a safeguard raises UnsupportedAnsible. `require_safeguards` finds that out before the first change.
+
+The members that ActionBase gives to each action plugin, such as `_task` and `_execute_module`, are
+its documented interface despite their underscore, so other files use them, too.
+"""
+
+from __future__ import annotations
+
+from .changes import UnsupportedAnsible
+from .inventory import hosts_in_limit, inventory_behind, inventory_of, loader_of, parsed_sources, running_inventory
+from .module_runs import discard_output, modules_run_by, without_log
+from .packed_modules import keep_packed_modules
+from .playbooks import imported_folder, included_blocks, kind_of, load_plays, playbook_path, reads_playbooks, role_blocks, role_of
+from .probes import require_safeguards
+from .short_output import handles_failure, short_error, task_warnings, warning_text, without_origin
+from .templates import Unresolved, read_locked_files_as_empty, with_replacements
+from .variables import COLLECTION, Call, call_of, extra_variables, has_quotes, host_variables, with_gathered_facts, words_of
+from .vault_values import decrypted, encrypted, has_ciphertext, has_vault_password, loaded_variables, origin
+
+__all__ = [
+    "COLLECTION",
+    "Call",
+    "Unresolved",
+    "UnsupportedAnsible",
+    "call_of",
+    "decrypted",
+    "discard_output",
+    "encrypted",
+    "extra_variables",
+    "handles_failure",
+    "has_ciphertext",
+    "has_quotes",
+    "has_vault_password",
+    "host_variables",
+    "hosts_in_limit",
+    "imported_folder",
+    "included_blocks",
+    "inventory_behind",
+    "inventory_of",
+    "keep_packed_modules",
+    "kind_of",
+    "load_plays",
+    "loaded_variables",
+    "loader_of",
+    "modules_run_by",
+    "origin",
+    "parsed_sources",
+    "playbook_path",
+    "read_locked_files_as_empty",
+    "reads_playbooks",
+    "require_safeguards",
+    "role_blocks",
+    "role_of",
+    "running_inventory",
+    "short_error",
+    "task_warnings",
+    "warning_text",
+    "with_gathered_facts",
+    "with_replacements",
+    "without_log",
+    "without_origin",
+    "words_of",
+]

@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The inventory of the run. A plugin gets only its hosts and groups in public, and not which sources have failed."""
+
+from __future__ import annotations
+
+import traceback
+from collections.abc import Mapping
+from types import SimpleNamespace
+from typing import Any
+
+from ansible.inventory.manager import InventoryManager
+from ansible.parsing.dataloader import DataLoader
+from ansible.vars.manager import VariableManager
+
+from .changes import expect, expect_members, needed_to
+
+reads_inventory = needed_to("check that Ansible has read the whole inventory")
+
+
+@reads_inventory
+def inventory_of(node: Any) -> Any:
+    """Return the inventory of a task or a play. A plugin gets only the names of its hosts."""
+    return node.get_variable_manager()._inventory
+
+
+@reads_inventory
+def inventory_behind(variables: Mapping[str, Any]) -> Any:
+    """Return the InventoryManager behind the variables of a host. None if they come from none."""
+    hostvars = variables.get("hostvars")
+    if hostvars is None or type(hostvars) is dict:
+        return None
+    return hostvars._inventory
+
+
+def running_inventory() -> Any:
+    """Return the InventoryManager for the keyword `hosts`, or None. Only the callers of its template have it."""
+    for frame, _line in traceback.walk_stack(None):
+        if frame.f_globals.get("__name__") == "ansible.executor.playbook_executor":
+            return getattr(frame.f_locals.get("self"), "_inventory", None)
+    return None
+
+
+@reads_inventory
+def loader_of(manager: Any) -> Any:
+    """Return the DataLoader of an InventoryManager. It has the vault passwords, and the files that it has read."""
+    return manager._loader
+
+
+@reads_inventory
+def parsed_sources(manager: Any) -> list[str]:
+    """Return the sources that a plugin of an InventoryManager has accepted."""
+    return list(manager._inventory.processed_sources)
+
+
+@reads_inventory
+def hosts_in_limit(task: Any) -> list[str]:
+    """Return the hosts of the inventory that `--limit` allows. `ansible_limit` has only its pattern, which can name a file."""
+    return [host.name for host in inventory_of(task).get_hosts("all", ignore_restrictions=True)]
+
+
+@reads_inventory
+def probe_inventory() -> None:
+    """Check that a task and its variables lead to their inventory."""
+    from ansible.vars.hostvars import HostVars
+
+    loader = DataLoader()
+    inventory = InventoryManager(loader, parse=False)
+    manager = VariableManager(loader, inventory)
+    hostvars = HostVars(inventory=inventory, variable_manager=manager, loader=loader)
+    expect(inventory_behind({"hostvars": hostvars}) is inventory, "hostvars has no inventory")
+    expect_members(hostvars, "raw_get")
+    hosts_in_limit(SimpleNamespace(get_variable_manager=lambda: manager))
+    loader_of(inventory)
+    parsed_sources(inventory)
