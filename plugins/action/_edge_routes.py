@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.hosts import EdgeHosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FOLLOWING, readable, remember, take
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
@@ -41,7 +42,7 @@ class ActionModule(ActionBase):
         if problems:
             return refusal(self, problems)
         for warning in warnings:
-            Display().warning(warning)
+            Display().warning(censored_message(warning))
         steps: dict[str, Callable[[], dict[str, Any]]] = {
             "limits": dict,
             "idle": lambda: {"hosts": hosts.idle_endpoints()},
@@ -57,8 +58,8 @@ def _report(hosts: EdgeHosts) -> dict[str, Any]:
     for line in report.lines:
         Display().display(line)
     for warning in report.warnings:
-        Display().warning(warning)
+        Display().warning(censored_message(warning))
     # only the last report of a run counts
     take(FOLLOWING)
-    remember(FOLLOWING, report.following)
+    remember(FOLLOWING, map(censored_message, report.following))
     return {"serving": hosts.serving()}

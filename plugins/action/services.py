@@ -14,6 +14,8 @@ from functools import reduce
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import RECEIPT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED
@@ -26,7 +28,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_rele
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, with_phase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, warn_of_routes, with_phase
 
 
 class ActionModule(ActionBase):
@@ -48,13 +50,19 @@ class ActionModule(ActionBase):
         options = dict(self._task.args)
         shared = options.pop(SHARED, {})
         before = shared.get("before", {})
-        results = modules.run_all([*_runs_of(before), ("services", options), *_runs_of(shared.get("after", {}))])
+        first = dict(options)
+        # the result of a job in the background stays in a file on the host, and does not pass this plugin
+        if not self._task.async_val and not is_ours(task_vars or {}):
+            first["_returns_effects"] = True
+        results = modules.run_all([*_runs_of(before), ("services", first), *_runs_of(shared.get("after", {}))])
+        warn_of_routes(results)
         # only the module services has a release, so no other failure rolls one back
         if results[-1].get("failed") and "_release" in results[-1]:
             results[-1] = _end_failed_release(results[-1], options, modules)
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)
         result = reduce(merge_results, results)
+        result.pop(RECEIPT, None)
         return {**result, "_contents": _results_by_kind(before, results)} if before else result
 
 

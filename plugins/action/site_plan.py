@@ -132,7 +132,7 @@ def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]], edge_lines: lis
     if plan.problems:
         # Ansible shows the summary of a failure
         lines = lines[:-1]
-    lines += [(line, "cyan") for line in edge_lines]
+    lines += [(censored_message(line), "cyan") for line in edge_lines]
     for line, color in lines:
         Display().display(line, color=color or None)
     count_warnings(plan.warnings)

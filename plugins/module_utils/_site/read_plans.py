@@ -15,6 +15,7 @@ from typing import Any, Callable
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._base.core.context import split
+from .._base.core.effects import returned_effects
 from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._base.core.item import Item
 from .._base.core.plan import Step, planned
@@ -194,6 +195,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         "prepared": name == "host" and bool(current.files),
         "results": {} if name in LARGE_RESULTS else outcome.returned,
         "diff": outcome.diff[1:],
+        **returned_effects(name, outcome.before, outcome.after),
     }, plan.after
 
 

@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
+from ...module_utils._base.core.effects import Effects
 from ...module_utils._base.core.table import Document, Json
+from .._runtime.records import effects_of
 from .._site.model.run import Run
 from .._site.options.hosts.floating import EDGE
 from .._site.plan.across_hosts import host_results
@@ -47,19 +49,17 @@ class Changes:
     after: Document
 
     @classmethod
-    def of_diffs(cls, diffs: Sequence[Document]) -> Changes:
-        """Return the changes in the diffs of modules. Those of a stack also have its networks and secrets."""
-
-        def services(side: str) -> Json:
-            return {name: options for diff in diffs for name, options in diff.get(side, {}).items() if "image" in options}
-
-        return cls(services("before"), services("after"))
+    def of_effects(cls, effects: Effects) -> Changes:
+        """Return the changes in the record of a plan."""
+        before = {service["name"]: service for service in effects.before.services}
+        after = {service["name"]: service for service in effects.after.services}
+        return cls(before, after)
 
     @classmethod
     def of_plan(cls, run: Run) -> Changes:
         """Return the changes in the plan of `site`, or of a deploy."""
         plans = [plan for result in host_results(run).values() for plan in result.get("plans", {}).values()]
-        return cls.of_diffs([diff for plan in plans if plan.get("phase") in RELEASE_ROLES for diff in plan.get("diff", ())])
+        return cls.of_effects(effects_of(plan for plan in plans if plan.get("phase") in RELEASE_ROLES))
 
     @property
     def entries(self) -> list[Json]:
@@ -174,7 +174,7 @@ def with_edge(run: Run, plan: SitePlan) -> list[Json]:
     return [*files, FOLLOW]
 
 
-def module_warnings(result: Document) -> list[str]:
+def module_warnings(plans: Iterable[Document]) -> list[str]:
     """Return a warning if a user's task with the module `services` or `stacks` changes a route."""
-    moved = titles(Changes.of_diffs(result.get("diff") or ()).moved_routes)
+    moved = titles(Changes.of_effects(effects_of(plans)).moved_routes)
     return [f"A module does not update HAProxy. These routes can fail until you run the playbook edge: {moved}."] if moved else []

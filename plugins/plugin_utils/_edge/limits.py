@@ -11,9 +11,10 @@ from contextlib import suppress
 from ipaddress import ip_address, ip_network
 
 from ...module_utils._base.core.errors import SwarmError
-from ...module_utils._base.core.table import Unfit, dig
+from ...module_utils._base.core.table import Unfit
 from ...module_utils._firewall.limits import is_enforced, limit_of
 from ...module_utils._firewall.rules.model import Published, is_address, parse_published
+from .._runtime.records import effects_of
 from .._site.model.partial_entries import partial_entries
 from .._site.model.run import Run
 from .._site.model.variables import Variables
@@ -61,11 +62,10 @@ def blocked_edges(run: Run) -> tuple[list[str], list[str]]:
 def _leaving_peers(run: Run, manager: str) -> set[str]:
     """Return the peers that the plan of `site` removes. A former node can still be an edge host."""
     plan = run.site[manager].result(HOST_PLAN_RESULT).get("plans", {}).get("firewall", {})
-
-    def peers(side: str) -> set[str]:
-        return {peer for diff in plan.get("diff", ()) for peer in dig(diff, (side, "in force", "peers")) or ()}
-
-    return peers("before") - peers("after") if peers("after") else set()
+    effects = effects_of([plan])
+    if not effects.after.peers:
+        return set()
+    return set(effects.before.peers).difference(effects.after.peers)
 
 
 def _backends(own: Variables) -> list[Backend]:

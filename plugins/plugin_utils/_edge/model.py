@@ -15,9 +15,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
 
+from ...module_utils._base.core.effects import ROUTE_LABELS
 from ...module_utils._base.core.errors import InvalidOption, SwarmError
 
-PREFIX = "io.meshwork.edge."
+PREFIX = ROUTE_LABELS
 HTTP, TCP = "http", "tcp"
 _HOST = re.compile(r"(\*\.)?[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*")
 _PATH = re.compile(r"/[A-Za-z0-9._~%+=@:/-]*")

@@ -15,14 +15,14 @@ import json
 import math
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from typing import Any
 from urllib.parse import quote, quote_plus
 
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString, VaultHelper
 
-from ...module_utils._base.core.context import packed
+from ...module_utils._base.core.context import context_of, packed
 from ...module_utils._base.core.private import PRIVATE
 from ...module_utils._base.core.sensitive import (
     FREE_TEXTS,
@@ -37,7 +37,8 @@ from ...module_utils._base.core.sensitive import (
 )
 from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, censored, with_censored_messages
 from ...module_utils._base.core.table import Json, dig
-from .ansible_internals import loaded_variables, origin, warning_text
+from .ansible_internals import loaded_variables, origin, warning_text, without_log
+from .records import logs_results, without_effects
 from .vault import is_vault_file
 
 NEVER_SHOWN = ("env", "content", "content_base64", "password")
@@ -174,7 +175,7 @@ def _censored_warning(warning: Any) -> Any:
 
 @contextmanager
 def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: bool) -> Iterator[None]:
-    """Tell the modules of an action plugin which secrets are in their options, and censor their results."""
+    """Send the modules of an action plugin their context, with the secrets in their options, and censor their results."""
     execute = action._execute_module
 
     @functools.cache
@@ -202,7 +203,11 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         # a host gets no secret that it does not get anyway
         if used := secrets_in(given, NEVER_SHOWN):
             given = {**given, OPTION: sorted(used)}
-        return _with_censored_events(censored(execute(module_name, packed(given), **options), is_for_user))
+        with ExitStack() as stack:
+            if context_of(given).returns_effects and logs_results():
+                stack.enter_context(without_log(action))
+            result = without_effects(execute(module_name, packed(given), **options))
+        return _with_censored_events(censored(result, is_for_user))
 
     action._execute_module = execute_censored
     _LEARNERS.append(learn_once)

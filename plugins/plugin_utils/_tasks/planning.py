@@ -11,7 +11,6 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
@@ -21,6 +20,7 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import PLANNED, DeployReport, DeployRequest
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
+from .._runtime.records import logs_results
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .._site.deploy.assumed_report import assumed_results, blanks_of
 from .._site.deploy.selection import SELECTION
@@ -38,8 +38,6 @@ OF_DEPLOY = ("images", "volumes", "networks", "secrets", "configs", "services", 
 """The module `_deploy` can plan these, with much less source than `host_plan`."""
 CRASHED = "The plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a secret."""
-RESULTS_IN_LOG = 3
-"""From this verbosity on, a connection prints the result of each module."""
 
 
 @dataclass(frozen=True)
@@ -91,8 +89,7 @@ def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, Firs
     assumed = {**variables, **assumed_results(variables["inventory_hostname"], variables[SELECTION])}
     run = current_run(action, assumed, planning=True)
     blanks = blanks_of(run)
-    is_logged = max(Display().verbosity, constants.LOG_VERBOSITY or 0) >= RESULTS_IN_LOG
-    if not blanks or is_logged:
+    if not blanks or logs_results():
         return read_host(action, variables), FirstPlan()
     requested = requested_plans(run)
     if requested.problems or not requested.entries or not _is_small(requested.entries):

@@ -20,6 +20,7 @@ from .._edge.deploys import module_warnings
 from .._inventory.module_options import long_forms
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, without_origin
 from .._runtime.interpreter import execute_module
+from .._runtime.known_secrets import censored_message
 from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
 from .._site.deploy.selection import limited
@@ -160,6 +161,12 @@ def variable_warnings(run: Run) -> list[str]:
     return [] if run.in_site else run.site.warnings
 
 
+def warn_of_routes(plans: Iterable[Json]) -> None:
+    """Name the routes that a user's own task moves, since only the roles update the edge."""
+    for warning in module_warnings(plans):
+        Display().warning(censored_message(warning))
+
+
 def _with_long_forms(action: Any, run_module: Callable[[], Json]) -> Json:
     """Run the module of a user's task, whose options can have the short forms of the inventory."""
     given = action._task.args
@@ -206,10 +213,7 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
     result = gate.judge(execute())
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)
-    warnings = missing_timers(result)
-    if action._task.action.endswith(("services", "stacks")) and not is_ours(variables):
-        warnings += module_warnings(result)
-    for warning in warnings:
+    for warning in missing_timers(result):
         Display().warning(warning)
     return result
 

@@ -36,7 +36,7 @@ class Runs:
         shell = SimpleNamespace(tmpdir=None)
         connection = SimpleNamespace(has_native_async=False, _shell=shell)
         templar = SimpleNamespace(template=lambda value: value)
-        self.action = services.ActionModule(SimpleNamespace(**values), connection, None, None, templar, None)
+        self.action = services.ActionModule(SimpleNamespace(**values), connection, SimpleNamespace(no_log=False), None, templar, None)
         self.options: list[tuple[dict[str, Any], bool]] = []
         self.shown: list[str] = []
         self._results = [dict(each) for each in results]
@@ -46,6 +46,7 @@ class Runs:
     def _run(self, name: str, arguments: dict[str, Any], task_vars: Any, wrap_async: bool) -> dict[str, Any]:
         assert name == "meshwork.swarm.services"
         arguments.update(arguments.pop("_context"))
+        assert not (arguments.pop("_returns_effects", False) and wrap_async)
         assert arguments["_run"]["id"]
         options = {option: value for option, value in arguments.items() if option != "_run"}
         self.options.append((json.loads(json.dumps(options)), wrap_async))

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.effects import returned_effects
 from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
@@ -170,6 +171,16 @@ def listed(name: str, node: Node, nodes: Mapping[str, Node]) -> dict[str, Any]:
     }
 
 
+def with_effects(plans: Mapping[str, Any]) -> dict[str, Any]:
+    """Add to each plan with changed objects the record that its module returns for them."""
+    found = dict(plans)
+    for name, plan in plans.items():
+        if isinstance(plan, Mapping) and plan.get("diff"):
+            (diff,) = plan["diff"]
+            found[name] = {**plan, **returned_effects(name.removeprefix("stack_"), diff["before"], diff["after"])}
+    return found
+
+
 def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], plans: Mapping[str, Any]) -> dict[str, Any]:
     """The results of the modules on a host."""
     node = nodes[name]
@@ -254,7 +265,7 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "_upgrade": {"work": "reboot", "action": "", "engine_version": ""},
         "firewall": {"backend": "nftables"},
         "ping": {"ping": "pong"},
-        "host_plan": {"*": CHANGED, "job_timers": {}, **plans.get("*", {}), **plans.get(name, {})},
+        "host_plan": {"*": CHANGED, "job_timers": {}, **with_effects({**plans.get("*", {}), **plans.get(name, {})})},
         **node.results,
         node.refusing: {"failed": True, "msg": "The host has refused."},
     }

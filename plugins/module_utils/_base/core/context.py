@@ -41,6 +41,7 @@ class Context:
     noted: Sequence[Values] | None = None  # the baseline, if a later task verifies the release
     only_changed: bool = False  # a later task waits for the other services
     warned: bool = False  # the plan has shown the warnings
+    returns_effects: bool = False  # as a plan does
     compare_tags: bool = False
     roll_back: Sequence[str] = ()
     timeout_name: str = "wait_timeout"

@@ -19,6 +19,7 @@ from ansible.module_utils import basic
 from . import sensitive
 from .apply_lock import locked, take_all
 from .context import OPTION, context_of, split
+from .effects import returned_effects
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
 from .plan import Problem, Step
 from .private import hide
@@ -390,6 +391,8 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
         unfinished = True
     if work:
         outcome.returned.update(work.apply_results())
+    if context_of(module.params).returns_effects:
+        outcome.returned.update(returned_effects(module._plugin, outcome.before, outcome.after))
     for warning in outcome.warnings:
         module.warn(warning)
     watched = {}

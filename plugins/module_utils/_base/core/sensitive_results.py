@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
+from .effects import EFFECTS
 from .private import HIDDEN, hide
 from .sensitive import (
     FREE_TEXTS,
@@ -36,7 +37,7 @@ MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs"
 FOR_LATER_TASKS = frozenset(
     {
         *("ansible_facts", "results_file", "ansible_job_id"),
-        *("results", "pruned", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted"),
+        *("results", "pruned", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted", "_receipt"),
         *("kept", "baseline", "check_results", "_release", "_unread_health", "_loose_databases", "_test", "_move"),
     }
 )
@@ -67,6 +68,9 @@ def with_censored_messages(result: Document) -> Json:
 
 
 def _part(name: str, value: Any, is_shown: bool, is_report: bool) -> Any:
+    if name == EFFECTS:
+        # the controller takes it out of the result
+        return value
     if name == "invocation":
         return logged_options(value)
     if name in WORKLOADS and isinstance(value, list):

@@ -116,6 +116,9 @@ class Outcome:
         self.done = 0
         self.warnings: tuple[str, ...] = ()
         self.diff: list[dict[str, Any]] = []
+        # the changed objects, with their real values
+        self.before: dict[str, Any] = {}
+        self.after: dict[str, Any] = {}
         self.returned: dict[str, Any] = {}
         self._doubtful: Sequence[Step] = ()
 
@@ -136,7 +139,7 @@ class Outcome:
         """Add a new plan. It follows the applied steps, and replaces steps that were not applied."""
         self.resolve(plan.steps)
         if not self.done:
-            self.diff = []
+            self.diff, self.before, self.after = [], {}, {}
         self.next(plan.steps)
         self.warnings = plan.warnings
         self.returned = dict(work.results(plan.after))
@@ -145,10 +148,11 @@ class Outcome:
         if plan.steps:
             self.diff.append({"prepared": plan.table()})
             header = _objects(plan.steps)
-            old, new = hide_change(
-                {name: before[name] for name in changed if name in before},
-                {name: after[name] for name in changed if name in after},
-            )
+            old = {name: before[name] for name in changed if name in before}
+            new = {name: after[name] for name in changed if name in after}
+            self.before = {**old, **self.before}
+            self.after.update(new)
+            old, new = hide_change(old, new)
             self.diff.append({"before": old, "after": new, "before_header": header, "after_header": header})
 
     def next(self, steps: Sequence[Step]) -> None:

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
 
 from ....module_utils._base.core.wording import list_names
 from ..._inventory.playbooks import PLAYBOOKS
+from ..._runtime.records import effects_of
 from ..model.run import Run
 from .across_hosts import host_results
 from .combined import SitePlan
@@ -77,16 +77,12 @@ def _kept_peers(run: Run) -> Iterator[str]:
         return
     added: set[str] = set()
     for result in host_results(run).values():
-        for diff in result["plans"].get("firewall", {}).get("diff", ()):
-            # to the first rules of a host, the nodes are no news
-            added |= _peers(diff["after"]) - (_peers(diff["before"]) or set(run.hosts.node_addresses))
+        effects = effects_of([result["plans"].get("firewall", {})])
+        # to the first rules of a host, the nodes are no news
+        added |= set(effects.after.peers).difference(effects.before.peers or run.hosts.node_addresses)
     others = [name for name in outside if run.configured_address(name) not in added]
     if added and others:
         yield (
             f"{list_names(sorted(added))}: --limit keeps this new peer from the firewalls of {list_names(others)}. "
             "Until they allow it, they drop its swarm traffic. Run again without --limit."
         )
-
-
-def _peers(shown: Mapping[str, Any]) -> set[str]:
-    return {peer for rules in shown.values() for peer in rules.get("peers", ())}

@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.follow import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import lost_routes
 from fakes.edge import API, NODES, OF_1_7, WIKI, node, role_plan, service, swarm, written
+from fakes.effects import plan_with
 from fakes.site import report, run_of, site
 
 MOVED_WIKI = service("wiki", 8083, host="wiki.test")
@@ -165,9 +166,9 @@ def test_the_edge_of_another_swarm_and_an_edited_file_are_known():
 
 
 def test_a_module_names_the_routes_that_it_moves():
-    (warning,) = module_warnings({"diff": [{"prepared": ""}, {"before": {"wiki": WIKI}, "after": {"wiki": MOVED_WIKI}}]})
+    (warning,) = module_warnings([plan_with("services", {"wiki": WIKI}, {"wiki": MOVED_WIKI})])
     assert warning.endswith("until you run the playbook edge: wiki.test.")
-    assert module_warnings({"diff": [{"before": {"wiki": WIKI}, "after": {"wiki": {**WIKI, "image": "app:2"}}}]}) == []
+    assert module_warnings([plan_with("services", {"wiki": WIKI}, {"wiki": {**WIKI, "image": "app:2"}})]) == []
 
 
 def test_the_role_removes_no_route_of_another_swarm():
@@ -184,7 +185,7 @@ def test_an_edge_host_must_not_lose_its_routes_with_its_place_among_the_peers(le
     diff = {"before": {"in force": {"peers": ["10.0.0.1", leaving]}}, "after": {"in force": {"peers": ["10.0.0.1"]}}}
     manager = {
         "live_manager_info": {**report(1, "manager", live_manager=True), "_limits": [limit]},
-        "site_host_plan": {"plans": {"firewall": {"diff": [diff]}}},
+        "site_host_plan": {"plans": {"firewall": plan_with("firewall", **diff)}},
     }
     common = {
         "groups": {"all": ["m1", "e1"], "swarm": ["m1"], "swarm_managers": ["m1"], "edge": ["e1"]},

@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keeps the `Effects` of plans out of results and logs, and gives them to later tasks.
+
+Tasks share no memory, and a record can have values from the vault. So it is encrypted into the temporary folder that Ansible deletes
+at the end of the run, and the plan gets the random key in its place. Neither the file nor the result alone reveals anything.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable, Sequence
+from dataclasses import fields
+from pathlib import Path
+
+from ansible import constants
+from ansible.utils.display import Display
+from cryptography.fernet import Fernet
+
+from ...module_utils._base.core.effects import EFFECTS, Effects, Side
+from ...module_utils._base.core.table import Document, Json
+from ...module_utils._site.model import PLANNED
+
+RECEIPT = "_receipt"
+RESULTS_IN_LOG = 3
+
+
+def logs_results() -> bool:
+    """Return whether a connection prints all that a module returns."""
+    return bool(max(Display().verbosity, constants.LOG_VERBOSITY or 0) >= RESULTS_IN_LOG)
+
+
+def without_effects(result: Document) -> Json:
+    """Store the records in the result of a module, and return it with a RECEIPT for each."""
+    found = dict(result)
+    if EFFECTS in found:
+        key = Fernet.generate_key().decode()
+        record = json.dumps(found.pop(EFFECTS))
+        _file(key).write_bytes(Fernet(key).encrypt(record.encode()))
+        found[RECEIPT] = key
+    if "plans" in found:
+        found["plans"] = {name: without_effects(plan) for name, plan in found["plans"].items()}
+    if PLANNED in found:
+        found[PLANNED] = without_effects(found[PLANNED])
+    return found
+
+
+def effects_of(plans: Iterable[Document]) -> Effects:
+    """Return the records of these plans as one."""
+    keys = [plan[RECEIPT] for plan in plans if RECEIPT in plan]
+    records = [json.loads(Fernet(key).decrypt(_file(key).read_bytes())) for key in keys]
+    return Effects(_joined(records, "before"), _joined(records, "after"))
+
+
+def _joined(records: Sequence[Document], side: str) -> Side:
+    kinds = [each.name for each in fields(Side)]
+    return Side(**{kind: [entry for record in records for entry in record[side][kind]] for kind in kinds})
+
+
+def _file(key: str) -> Path:
+    return Path(constants.DEFAULT_LOCAL_TMP, f"meshwork-effects-{hashlib.sha256(key.encode()).hexdigest()}")
