@@ -98,8 +98,12 @@ class Edge:
             answering = self.swarm.answering(node.id, server.port) if node else []
             if answering and service not in answering:
                 yield f"service {answering[0]} at {server.endpoint}"
-            elif server.endpoint in self.occupied and self.swarm.is_complete(service):
+            elif self._is_occupied(service, server.endpoint):
                 yield f"another program at {server.endpoint}"
+
+    def _is_occupied(self, service: str, place: str) -> bool:
+        """Return whether another program answers at an endpoint. Until a service is complete, it can be a task that starts."""
+        return place in self.occupied and self.swarm.is_complete(service)
 
     def _with_listed_nodes(self, name: str, backend: Backend) -> Backend:
         """Return a backend with the nodes that it has already. A drain, an outage or a constraint can end without a run."""
@@ -107,6 +111,8 @@ class Edge:
         for server in self.servers(name):
             node = self._nodes.get(server.address)
             if node is None or self.swarm.has_rival(backend.route.service, node.id, backend.published):
+                continue
+            if self._is_occupied(backend.route.service, endpoint(node.address, backend.published)):
                 continue
             if server.port == backend.published or server.address not in self._active:
                 nodes.add(node)
@@ -133,12 +139,16 @@ class Edge:
             return [line for line in self.configured.backends[name] if all(map(is_published, servers_in([line])))]
         shown = show_backend(self._with_listed_nodes(name, backend))
         servers = [Server(**server) for server in shown["servers"]]
+        listed = [server._asdict() for server in servers if is_safe(server)]
         if future:
-            servers += _additional(servers, future)
-        if future and future.route.check != backend.route.check:
-            # each release can lack the path of the other one
-            shown["check"] = ""
-        return list(backend_lines({**shown, "servers": [server._asdict() for server in servers if is_safe(server)]}))
+            # only the new release answers at a new endpoint
+            for server in filter(is_safe, _additional(servers, future)):
+                listed.append({**server._asdict(), "proxy_protocol": future.route.proxy_protocol})
+            coming = show_backend(future)
+            if any(coming[setting] != shown[setting] for setting in ("check", "check_host")):
+                # each release can lack the path or the host name of the other one
+                shown["check"] = ""
+        return list(backend_lines({**shown, "servers": listed}))
 
     def covered_listeners(self, later: Swarm) -> Iterator[str]:
         """Yield a problem for each TCP route whose port the routing mesh would take from HAProxy, if this host is a node."""

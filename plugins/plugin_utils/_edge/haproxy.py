@@ -13,6 +13,7 @@ from typing import Any
 from ...module_utils._hosts.haproxy.model import RUN, endpoint, section
 
 Shown = Mapping[str, Any]
+SEND_PROXY = {"": "", "v1": " send-proxy check-send-proxy", "v2": " send-proxy-v2 check-send-proxy"}
 RETRIES_PER_SERVER = 3
 UNLESS_HTTPS = "unless { req.hdr(X-Forwarded-Proto) -m str https }"
 HEAD = """\
@@ -125,8 +126,9 @@ def backend_lines(backend: Shown) -> Iterator[str]:
         yield f"option httpchk GET {backend['check']}"
         if backend["check_host"]:
             yield f"http-check send hdr Host {backend['check_host']}"
-    proxy = {"": "", "v1": " send-proxy check-send-proxy", "v2": " send-proxy-v2 check-send-proxy"}[backend["proxy_protocol"]]
-    yield from (f"server {server['name']} {endpoint(server['address'], server['port'])}{proxy}" for server in backend["servers"])
+    for server in backend["servers"]:
+        proxy = SEND_PROXY[server.get("proxy_protocol", backend["proxy_protocol"])]
+        yield f"server {server['name']} {endpoint(server['address'], server['port'])}{proxy}"
     yield "load-server-state-from-file global"
     if len(backend["servers"]) > 1:
         # until the checks have noticed a move, all servers but one can refuse a connection
