@@ -20,7 +20,7 @@ from typing import Any
 from urllib.parse import quote, quote_plus
 
 from ansible.errors import AnsibleError
-from ansible.parsing.vault import EncryptedString, VaultHelper
+from ansible.parsing.vault import EncryptedString
 
 from ...module_utils._base.core.context import context_of, packed
 from ...module_utils._base.core.private import PRIVATE
@@ -37,7 +37,7 @@ from ...module_utils._base.core.sensitive import (
 )
 from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, censored, with_censored_messages
 from ...module_utils._base.core.table import Json, dig
-from .ansible_internals import loaded_variables, origin, warning_text, without_log
+from .ansible_internals import has_ciphertext, loaded_variables, modules_run_by, origin, warning_text, without_log
 from .records import logs_results, without_effects
 from .vault import is_vault_file
 
@@ -138,7 +138,7 @@ def _is_from_vault(value: Any) -> bool:
         return True
     if not origin(value):
         return False
-    return is_from_vault_file(value) or bool(VaultHelper.get_ciphertext(value, with_tags=False))
+    return is_from_vault_file(value) or has_ciphertext(value)
 
 
 def is_from_vault_file(value: Any) -> bool:
@@ -209,10 +209,9 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
             result = without_effects(execute(module_name, packed(given), **options))
         return _with_censored_events(censored(result, is_for_user))
 
-    action._execute_module = execute_censored
     _LEARNERS.append(learn_once)
     try:
-        yield
+        with modules_run_by(action, execute_censored):
+            yield
     finally:
         _LEARNERS.pop()
-        action._execute_module = execute
