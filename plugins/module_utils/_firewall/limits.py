@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .backends.nftables_parse import format_addresses, subnet_ranges
 from .rules.model import FAMILIES, Published, port_range
+from .ruleset.nftables_parse import format_addresses, subnet_ranges
 
 KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
 UNREAD_LIMIT = "Port {}: its limit stays, because Ansible does not apply {}. Correct or remove what is there."

@@ -16,9 +16,9 @@ from .._base.core.errors import CommandFailed
 from .._base.core.plan import Problem
 from .._base.system.host import Host
 from .backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy
-from .backends.nftables_parse import read_ruleset
 from .backends.nftables_table import KEY
-from .read_published_ports import DOCKER_TABLE
+from .ruleset.docker_rules import DOCKER_TABLE
+from .ruleset.nftables_parse import read_ruleset
 
 OWN_FILES: Mapping[str, tuple[str, ...]] = {
     "firewalld": (firewalld_policy.POLICY_FILE, *firewalld_policy.SET_FILE.values()),

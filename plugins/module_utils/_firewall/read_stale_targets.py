@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import re
 
+from .._base.core.bridge_subnets import GWBRIDGE
 from .._base.core.commands import Command
 from .._base.system.host import Host
+from .ruleset.docker_rules import published_ports
+from .ruleset.iptables import from_iptables
 
-_RULE = re.compile(r"-A DOCKER ! -i docker_gwbridge -p (\w+) .*--dport (\d+) -j DNAT --to-destination ([\d.]+):")
 _PROXY = re.compile(r"-proto (\w+) -host-ip 0\.0\.0\.0 -host-port (\d+) -container-ip ([\d.]+) ")
 
 
@@ -29,4 +31,8 @@ def read_misdirected(host: Host, saved: str) -> frozenset[tuple[int, str]]:
 
 
 def _first_targets(saved: str) -> dict[tuple[int, str], str]:
-    return {(int(port), protocol): address for protocol, port, address in reversed(_RULE.findall(saved))}
+    targets: dict[tuple[int, str], str] = {}
+    for port, protocol, rule in published_ports(from_iptables(saved)):
+        if rule.value("incoming", negated=True) == GWBRIDGE and not rule.on("destination"):
+            targets.setdefault((port, protocol), rule.to.address)
+    return targets

@@ -7,15 +7,19 @@
 from __future__ import annotations
 
 import ipaddress
-import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import GWBRIDGE
-from ...module_utils._firewall.encryption.packet_path import BaseChain, Packet, Ruleset, inside, parse
 from ...module_utils._firewall.rules.model import Published
-from ...module_utils._firewall.rules.user_chain import USER_CHAIN
+from ...module_utils._firewall.ruleset.chain_walk import Way, walk_chain
+from ...module_utils._firewall.ruleset.docker_rules import BRIDGES, USER_CHAIN
+from ...module_utils._firewall.ruleset.iptables import from_iptables
+from ...module_utils._firewall.ruleset.matches import Values, inside
+from ...module_utils._firewall.ruleset.model import Ruleset
+from ...module_utils._firewall.ruleset.packet import Packet
+from ...module_utils._firewall.ruleset.walk import Outcome, translate
 
 ANY_CLIENT = "192.0.2.1/32"
 """An address that no rule should name (RFC 5737)."""
@@ -38,9 +42,10 @@ def find_drops(saved: str, ports: Iterable[str], limits: Sequence[Published], ad
     """Return what the rules drop of the published `ports` ("8080/tcp"). `addresses` has the routes and interfaces of the host."""
     if not saved:
         return []
-    ruleset = parse(saved)
+    ruleset = from_iptables(saved)
     # the members of the sets are not read, but a list of clients does not have every address
-    for_any_client = replace(ruleset, sets=dict.fromkeys(re.findall(r"--match-set (\S+) src ", saved), ()))
+    lists = [match.ipset for rule in ruleset.select() for match in rule.on("source") if match.ipset]
+    for_any_client = replace(ruleset, sets=dict.fromkeys(lists, Values(())))
     found: dict[tuple[str, tuple[str, ...]], list[str]] = {}
     for name in ports:
         number, _slash, protocol = name.partition("/")
@@ -64,15 +69,15 @@ def _denying_rule(ruleset: Ruleset, packet: Packet, source: str, addresses: Docu
     route = max(routes, key=lambda route: ipaddress.ip_network(route["subnet"], strict=False).prefixlen, default={"interface": ""})
     own = next(iter(addresses.get("_interfaces", {}).get(route["interface"], ())), "")
     arriving = replace(packet, source=client, destination=own, incoming=route["interface"])
-    container, _colon, port = ruleset.translate(arriving, "PREROUTING").to.partition(":")
-    if not container or not port.isdigit() or "-" in container:
+    translated = translate(ruleset, arriving, "PREROUTING").plain.packet
+    container = translated.destination
+    if not translated.original or not container:
         return ""
     bridges = (route["interface"] for route in addresses.get("routes", ()) if _is_bridge_of(route, container))
-    forwarded = replace(arriving, destination=container, port=int(port), outgoing=next(bridges, GWBRIDGE), to_host=False)
-    user_chain = replace(ruleset, hooks={"FORWARD": [BaseChain(0, "filter", USER_CHAIN)]})
-    verdict = user_chain.follow(replace(forwarded, original=(own, packet.port)), ["FORWARD"])
-    return verdict.rule if verdict.denied else ""
+    forwarded = replace(translated, outgoing=next(bridges, GWBRIDGE), to_host=False)
+    (user_chain,) = ruleset.find("filter", USER_CHAIN)
+    return str(Outcome(walk_chain(ruleset, user_chain, [Way(forwarded)])).denied_by or "")
 
 
 def _is_bridge_of(route: Document, container: str) -> bool:
-    return route["interface"].startswith(("docker", "br-")) and bool(inside(container, route["subnet"]))
+    return route["interface"].startswith(BRIDGES) and bool(inside(container, route["subnet"]))

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_stale_targets import read_misdirected
 
-RULE = "-A DOCKER ! -i docker_gwbridge -p tcp -m tcp --dport 9100 -j DNAT --to-destination 172.18.0.{}:8080\n"
+RULE = "*nat\n-A DOCKER ! -i docker_gwbridge -p tcp -m tcp --dport 9100 -j DNAT --to-destination 172.18.0.{}:8080\n"
 OLD, NEW = RULE.format(4), RULE.format(6)
 PROXY = "812 /usr/bin/docker-proxy -proto tcp -host-ip 0.0.0.0 -host-port 9100 -container-ip 172.18.0.6 -container-port 8080\n"
 

@@ -17,6 +17,9 @@ from ..._base.kernel import routing
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import IPSEC_MARK
 from ..._firewall.backends.read_nftables_listing import HANDLES, list_ruleset
+from ..._firewall.ruleset.docker_rules import PREFIX, USER_CHAIN
+from ..._firewall.ruleset.iptables import SavedChain, split_tables
+from ..._firewall.ruleset.nftables import split_listing
 from .cluster import GWBRIDGE, addresses_of
 from .read_host import text_of
 
@@ -26,13 +29,12 @@ Facts = Iterator[tuple[str, str]]
 OWN = "OWN-ADDRESS"
 SYSCTLS = Path("/proc/sys")
 OF_CONTAINERS = re.compile(r"\b(?:veth\w+|br-[0-9a-f]{12}|vx-[\w-]+|docker0)\b")
-_OF_DOCKER = re.compile(r"^-A (?!DOCKER-USER)DOCKER|--bytecode|--u32|meshwork|--dport 2377 .*-j ACCEPT|-s (\S+) -d \1 .*-j MASQUERADE")
+_OF_DOCKER = re.compile(r"--bytecode|--u32|meshwork|--dport 2377 .*-j ACCEPT|-s (\S+) -d \1 .*-j MASQUERADE")
 """Rules that depend on the tasks and the role of a node. The checks follow packets through them."""
 _OF_ONE_CONTAINER = re.compile(r"-A PREROUTING -d \S+/(?:32|128) ! -i (?:docker_gwbridge|lo -p \w+ -m \w+ --dport \d+) -j DROP")
 """Since Engine 28, the table raw has such a rule for each container, and for each port on 127.0.0.1."""
 _VARYING = re.compile(r"_key$|secret|_count$|/base_reachable_time$|/retrans_time$")
 """Keys, counters, and old names of other parameters."""
-_COUNTERS = re.compile(r"counter packets \d+ bytes \d+ ?| # handle \d+| expires \w+")
 _SHOWN = re.compile(r"ip6? (?:filter|nat|mangle|raw|security) (?:[A-Z]|ufw)|.*(?:meshwork|docker-)")
 """The chains that iptables shows, and those of Docker and of the playbook site."""
 
@@ -74,15 +76,20 @@ def _iptables(host: Host) -> Iterator[str]:
     else:
         programs = ["iptables", "ip6tables"]
     for program in programs:
-        table = ""
-        for line in lines(host, f"{program}-save"):
-            table = line[1:] if line.startswith("*") else table
-            if table == "raw" and _OF_ONE_CONTAINER.fullmatch(line):
-                continue
-            if line.startswith("-A ") and not _OF_DOCKER.search(line):
-                yield f"{program} -t {table} {line}"
-            elif line.startswith(":") and " DROP " in line:
-                yield f"{program} -t {table} -P {line[1:].split()[0]} DROP"
+        for table, chains in split_tables("\n".join(lines(host, f"{program}-save"))).items():
+            for name, chain in chains.items():
+                yield from (f"{program} -t {table} {line}" for line in _own_lines(table, name, chain))
+
+
+def _own_lines(table: str, name: str, chain: SavedChain) -> Iterator[str]:
+    if chain.policy == "DROP":
+        yield f"-P {name} DROP"
+    if name.startswith(PREFIX) and name != USER_CHAIN:
+        return
+    for line in chain.lines:
+        of_one_container = table == "raw" and _OF_ONE_CONTAINER.fullmatch(line)
+        if not of_one_container and not _OF_DOCKER.search(line):
+            yield line
 
 
 def _nftables(host: Host) -> Iterator[str]:
@@ -90,14 +97,9 @@ def _nftables(host: Host) -> Iterator[str]:
         listed = list_ruleset(host, HANDLES)
     except CommandFailed:
         return
-    table = chain = ""
-    for line in _COUNTERS.sub("", listed).splitlines():
-        if line.startswith("table "):
-            table, chain = line[6:].rstrip(" {"), ""
-        elif line.endswith("{") and not line.startswith("\t\t"):
-            chain = line.split()[1] if line.startswith("\tchain ") else ""
-        elif chain and line.startswith("\t\t") and not line.endswith("policy accept;") and not _SHOWN.match(f"{table} {chain}"):
-            yield f"nft {table} {chain}: {line.strip()}"
+    for table, chain, _handle, text in split_listing(listed):
+        if not text.endswith("policy accept;") and not _SHOWN.match(f"{table} {chain}"):
+            yield f"nft {table} {chain}: {text}"
 
 
 def routes(host: Host, evidence: Shown) -> Facts:

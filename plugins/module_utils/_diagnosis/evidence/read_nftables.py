@@ -11,17 +11,18 @@ from typing import Any
 
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
-from ..._firewall.backends.nftables_parse import Chain, read_ruleset
-from ..._firewall.backends.nftables_path import FOLLOWED, parse
 from ..._firewall.backends.read_nftables_listing import HANDLES, JSON, list_ruleset
-from ..._firewall.encryption.packet_path import Ruleset
 from ..._firewall.rules.guard import ENCRYPTION_TABLE
+from ..._firewall.ruleset.model import Ruleset
+from ..._firewall.ruleset.nftables import from_nft
+from ..._firewall.ruleset.nftables_parse import Chain, read_ruleset
 
 SUBJECT = "rules of nftables"
+FOLLOWED = ("ip", "inet")
 LINK_LAYER = ("netdev", "bridge")
 
 
-def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[str, str]) -> dict[str, Ruleset]:
+def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[str, str]) -> Ruleset:
     """Return the rules that iptables does not show.
 
     `chains` are those that the kernel lists. Adds to `unread` what is missing in the result.
@@ -34,16 +35,18 @@ def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[
             policy = " (policy drop)" if chain["drops"] else ""
             others.append(f"{chain['family']} {chain['table']} {chain['name']}{policy}")
     if not others and not host.has("nft"):
-        return {}
+        return Ruleset()
     try:
         ruleset = list_ruleset(host, JSON)
         if not any(f'"{action}"' in ruleset for action in ("drop", "reject", "dnat", "redirect")):
-            return {}
-        early = [" ".join(key) for key, table in read_ruleset(ruleset).items() if table.family in LINK_LAYER and "drop" in repr(table)]
+            return Ruleset()
+        tables = read_ruleset(ruleset)
+        early = [" ".join(key) for key, table in tables.items() if table.family in LINK_LAYER and "drop" in repr(table)]
         if early:
             unread[SUBJECT] = f"table {', '.join(early)} drops packets, and only the families ip and inet are checked"
-        return {"nft": parse(ruleset, list_ruleset(host, HANDLES))}
+        # the table of the guard drops only what lacks IPsec, which has findings of its own
+        return from_nft(tables, list_ruleset(host, HANDLES), skipped=ENCRYPTION_TABLE)
     except CommandFailed as error:
         if others:
             unread[SUBJECT] = f"the kernel has the chain {', '.join(others)}. {error}"
-        return {}
+        return Ruleset()

@@ -10,25 +10,25 @@ no effect. The guard, the module `firewall` and the doctor all judge with this f
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import lru_cache
+from dataclasses import replace
+from functools import partial
 from typing import NamedTuple
 
 from ..._cluster.membership.ports import IPSEC_MARK
+from ..ruleset.chain_walk import Way, walk_chain
+from ..ruleset.iptables import SavedChain, parse_rule, split_table
+from ..ruleset.matches import Match, all_hold
+from ..ruleset.model import Chain, Rule, Ruleset
+from ..ruleset.packet import Packet
+from ..ruleset.walk import Outcome
 from .docker_encryption import DROPPING, MARKING, RuleKey, encryption_rules
-from .packet_path import MAX_DEPTH, Packet, Rule, Ruleset, inside, masked, parse_rule
 
-Chains = Mapping[str, Sequence[str]]
-"""The lines of iptables-save for one table, by chain."""
 HOOKS = {MARKING: "OUTPUT", DROPPING: "INPUT"}
-ACCEPTING = ("ACCEPT", "NFQUEUE")
-_OVERRULED, _UNMARKED, _PROBABLE, _CERTAIN = range(4)
+OUTER_POSITIONS = 8
+"""Each tried position costs a walk. So in a long chain, only this many at each end are tried."""
+_OVERRULED, _UNMARKED, _MARKED = range(3)
 _MARKS_ALL = f"-A OUTPUT -j MARK --set-xmark {IPSEC_MARK:#x}/0xffffffff"
-_DESTINATION = re.compile(r" -d (\S+)")
-_WITHOUT_SETS = Ruleset({}, {}, {}, {})
-_parsed = lru_cache(maxsize=4096)(parse_rule)
 
 
 class Tunnel(NamedTuple):
@@ -64,39 +64,68 @@ class Correction(NamedTuple):
         return f"{subject}: restored {rule}"
 
 
-@dataclass(frozen=True)
-class Marking:
-    """The mark of a packet and of its connection. `cause` is the last rule that has set the mark, or has ended the way without one.
+class Marking(NamedTuple):
+    """The effect of the rules on the way without assumptions, and on the worst way. The lower of two markings is the worse one.
 
-    `doubt` is a later rule that changes the mark, but depends on more than the packet. `accepted` packets pass no further rule.
+    `cause` is the last rule that has set another mark, or has ended the way without one.
     """
 
-    mark: int = 0
-    connection: int = 0
+    plain: int
+    worst: int
     cause: str = ""
-    doubt: str = ""
-    accepted: bool = False
+
+    @property
+    def rank(self) -> tuple[int, int]:
+        return self.plain, self.worst
+
+    @property
+    def is_marked(self) -> bool:
+        return self.plain == _MARKED
+
+    @property
+    def is_overruled(self) -> bool:
+        return self.plain == _OVERRULED
 
 
-def read_chains(saved: str, table: str) -> dict[str, list[str]]:
-    """Return the lines of one table by chain, from the output of iptables-save."""
-    section = f"\n{saved}".partition(f"\n*{table}\n")[2].partition("\nCOMMIT")[0]
-    chains: dict[str, list[str]] = {}
-    for line in section.splitlines():
-        if line.startswith("-A "):
-            chains.setdefault(line.split(" ", 2)[1], []).append(line)
-    return chains
+class Table:
+    """The table of one of Docker's two rules. `lines` are those of its built-in chain, which a plan changes."""
+
+    def __init__(self, saved: str, name: str) -> None:
+        chains = split_table(saved, name)
+        policy, self.lines = chains.pop(HOOKS[name], SavedChain("", []))
+        self._base = Chain("iptables", name, HOOKS[name], tuple, policy=policy or "ACCEPT")
+        self._ruleset = Ruleset(tuple(Chain("iptables", name, own, partial(self.rules, chain.lines)) for own, chain in chains.items()))
+        self._parsed: dict[str, Rule] = {}
+
+    def walk(self, lines: Sequence[str], packet: Packet) -> Outcome:
+        """Follow a packet as if the built-in chain had these lines."""
+        return Outcome(walk_chain(self._ruleset, self._with(lines), [Way(packet)]))
+
+    def reachable_rules(self) -> list[Rule]:
+        return [rule for chain in self._ruleset.reachable(self._with(self.lines)) for rule in chain.rules]
+
+    def rules(self, lines: Sequence[str]) -> Iterator[Rule]:
+        """Parse the lines, except those that only deny packets: they cause no cleartext, and a host can have thousands of them."""
+        for line in lines:
+            if line.endswith(" -j DROP") or " -j REJECT" in line:
+                continue
+            if line not in self._parsed:
+                self._parsed[line] = parse_rule(line)
+            yield self._parsed[line]
+
+    def _with(self, lines: Sequence[str]) -> Chain:
+        return replace(self._base, parse=partial(self.rules, lines))
 
 
 def plan_corrections(saved: str, family: int, tunnels: Sequence[Tunnel], lost: Mapping[RuleKey, str]) -> Iterator[Correction]:
     """Plan the return of the `lost` rules, and the move of those without an effect. Each position counts on the corrections before it."""
     rules = {**lost, **encryption_rules(saved, family)}
-    tables = {table: read_chains(saved, table) for table in {key.table for key in rules}}
+    tables = {table: Table(saved, table) for table in {key.table for key in rules}}
     for key, rule in sorted(rules.items()):
-        chains, hook, line = tables[key.table], HOOKS[key.table], f"-A {rule}"
-        lines = chains.setdefault(hook, [])
+        table, hook, line = tables[key.table], HOOKS[key.table], f"-A {rule}"
+        lines = table.lines
         place = _place_marking if key.table == MARKING else _place_dropping
-        position, cause = place(chains, line, key.vni, tunnels)
+        position, cause = place(table, line, key.vni, tunnels)
         if position is None:
             if cause:
                 yield Correction(key, "", cause)
@@ -107,137 +136,106 @@ def plan_corrections(saved: str, family: int, tunnels: Sequence[Tunnel], lost: M
         # Without a number, the rule also follows one that a script has added since the reading.
         if key.table == MARKING and position == len(others):
             addition = line
-        chains[hook] = [*others[:position], line, *others[position:]]
+        table.lines = [*others[:position], line, *others[position:]]
         yield Correction(key, "\n".join([f"*{key.table}", *removals, addition, "COMMIT", ""]), cause)
 
 
-def _place_marking(chains: Chains, line: str, vni: int, tunnels: Sequence[Tunnel]) -> tuple[int | None, str]:
+def _place_marking(table: Table, line: str, vni: int, tunnels: Sequence[Tunnel]) -> tuple[int | None, str]:
     """Return the new index of a marking rule (None if it stays), and the rule that overrules it now."""
-    lines = chains[HOOKS[MARKING]]
-    others = {**chains, HOOKS[MARKING]: [other for other in lines if other != line]}
-    packets = sent_packets(chains, tunnels, _port(line), vni)
-    if line not in lines:
-        position = better_position(others, packets)
-        return (len(lines) if position is None else position), ""
-    current = worst_marking(chains, packets)
-    if _rank(current) == _CERTAIN:
+    others = [other for other in table.lines if other != line]
+    packets = sent_packets(table, tunnels, _port(line), vni)
+    if line not in table.lines:
+        position = better_position(table, others, packets)
+        return (len(others) if position is None else position), ""
+    # Docker's rule applies to its own packets, also if it has a match that is unknown
+    current = worst_marking(table, [_MARKS_ALL if other == line else other for other in table.lines], packets)
+    if current.worst == _MARKED:
         return None, ""
-    position = better_position(others, packets, current)
-    if current.mark != IPSEC_MARK:
-        return position, current.cause
-    return (None, "") if position is None else (position, current.doubt)
+    position = better_position(table, others, packets, current)
+    if position is None and current.is_marked:
+        return None, ""
+    return position, current.cause
 
 
-def _place_dropping(chains: Chains, line: str, vni: int, tunnels: Sequence[Tunnel]) -> tuple[int | None, str]:
+def _place_dropping(table: Table, line: str, vni: int, tunnels: Sequence[Tunnel]) -> tuple[int | None, str]:
     """Return the same for a rule that drops cleartext. It belongs before each rule that can accept such a packet, from any address."""
-    lines = chains[HOOKS[DROPPING]]
-    if line not in lines:
+    if line not in table.lines:
         return 0, ""
+    earlier = table.lines[: table.lines.index(line)]
+    if not any(table.rules(earlier)):
+        return None, ""
     for interface in sorted({tunnel.interface for tunnel in tunnels} or {""}):
         packet = Packet("udp", _port(line), incoming=interface, vni=vni, sent_by_program=False)
-        for rule in _rules(lines[: lines.index(line)]):
-            if _can_accept(chains, rule, packet, 0):
-                return 0, rule.text
+        for way in table.walk(earlier, packet).ways:
+            if not way.denied and way.left_at and way.left_at.rule:
+                return 0, way.left_at.rule.text
     return None, ""
 
 
 def _port(line: str) -> int:
-    return next((int(value) for option, value, _negated in _parsed(line).matches if option == "--dport" and value.isdigit()), 0)
+    port = parse_rule(line).value("port")
+    return int(port) if port.isdigit() else 0
 
 
-def sent_packets(chains: Chains, tunnels: Sequence[Tunnel], port: int, vni: int) -> list[Packet]:
+def sent_packets(table: Table, tunnels: Sequence[Tunnel], port: int, vni: int) -> list[Packet]:
     """Return a VXLAN packet for each group of tunnels that the rules can tell apart."""
-    subnets = _DESTINATION.findall("\n".join(rule.text for lines in chains.values() for rule in _rules(lines)))
+    matches = [match for rule in table.reachable_rules() for match in rule.on("destination")]
     groups = {}
     for tunnel in tunnels or [Tunnel()]:
-        matched = tuple(inside(tunnel.destination, subnet) for subnet in subnets)
-        groups[tunnel.source, matched] = tunnel
-    packet = Packet("udp", port, vni=vni, from_host=True, to_host=False, sent_by_program=False)
+        matched = _results(matches, tunnel) if matches else ()
+        groups[tunnel.source, tunnel.interface, matched] = tunnel
+    packet = Packet("udp", port, vni=vni, from_host=True, to_host=False, sent_by_program=False, mark=0, connmark=0)
     return [replace(packet, source=way.source, destination=way.destination, outgoing=way.interface) for way in groups.values()]
 
 
-def worst_marking(chains: Chains, packets: Sequence[Packet]) -> Marking:
+def _results(matches: Sequence[Match], tunnel: Tunnel) -> tuple[bool | None, ...]:
+    packet = Packet("udp", destination=tunnel.destination)
+    return tuple(match.holds(packet, {}) for match in matches)
+
+
+def worst_marking(table: Table, lines: Sequence[str], packets: Sequence[Packet]) -> Marking:
     """Follow the packets through the table mangle, and return the worst result. A mark in POSTROUTING comes too late to matter."""
-    results = []
+    outcomes = []
     for packet in packets:
-        first = _follow(chains, HOOKS[MARKING], packet, Marking(), 0)
+        first = table.walk(lines, packet)
+        outcomes.append(first)
         # later packets can get the mark that the first one has saved in the connection
-        later = _follow(chains, HOOKS[MARKING], packet, Marking(connection=first.connection), 0)
-        results += [first, later]
-    return min(results, key=_rank)
+        if first.plain.packet.connmark:
+            outcomes.append(table.walk(lines, replace(packet, connmark=first.plain.packet.connmark)))
+    return min(map(_marking, outcomes))
 
 
-def better_position(chains: Chains, packets: Sequence[Packet], current: Marking | None = None) -> int | None:
-    """Return the last index in OUTPUT at which a marking rule has the best effect. None if it has none, or no better one than `current`."""
-    lines = chains.get(HOOKS[MARKING], ())
-    ends = (*ACCEPTING, "RETURN", *chains)
-    positions = [index for index, line in enumerate(lines) if line.rpartition(" -j ")[2].partition(" ")[0] in ends or " -g " in line]
+def better_position(table: Table, lines: Sequence[str], packets: Sequence[Packet], current: Marking | None = None) -> int | None:
+    """Return the last index at which a marking rule has the best effect. None if it has none, or no better one than `current`."""
+    with_any_mark = [replace(packet, mark=None, connmark=None) for packet in packets]
+    exits = {rule.text for rule in table.rules(lines) if rule.target and _can_apply(rule, with_any_mark)}
+    positions = [index for index, line in enumerate(lines) if line in exits]
     best = None
-    best_rank = max(_rank(current or Marking()), _UNMARKED)
-    for position in reversed([*positions, len(lines)]):
-        with_marking = [*lines[:position], _MARKS_ALL, *lines[position:]]
-        tried = {**chains, HOOKS[MARKING]: with_marking}
-        rank = _rank(worst_marking(tried, packets))
-        if rank > best_rank:
-            best, best_rank = position, rank
+    best_rank = current.rank if current else (_OVERRULED, _OVERRULED)
+    for position in sorted({*positions[:OUTER_POSITIONS], *positions[-OUTER_POSITIONS:], len(lines)}, reverse=True):
+        marking = worst_marking(table, [*lines[:position], _MARKS_ALL, *lines[position:]], packets)
+        if marking.is_marked and marking.rank > best_rank:
+            best, best_rank = position, marking.rank
+        if marking.worst == _MARKED:
+            break
     return best
 
 
-def _rank(marking: Marking) -> int:
-    """Rate a result. A packet without any mark stays encrypted if the guard has marked it inside of its network."""
-    if marking.mark == IPSEC_MARK:
-        return _PROBABLE if marking.doubt else _CERTAIN
-    return _OVERRULED if marking.mark else _UNMARKED
+def _can_apply(rule: Rule, packets: Sequence[Packet]) -> bool:
+    return any(all_hold(rule.matches, packet, {}) is not False for packet in packets)
 
 
-def _rules(lines: Sequence[str]) -> Iterator[Rule]:
-    """Parse the lines, except those that only deny packets: they cause no cleartext, and a host can have thousands of them."""
-    return (_parsed(line) for line in lines if not line.endswith(" -j DROP") and " -j REJECT" not in line)
+def _marking(outcome: Outcome) -> Marking:
+    plain = outcome.plain
+    worst = min([plain, *(way for way in outcome.ways if not way.denied)], key=_effect)
+    effect = _effect(plain)
+    way = worst if effect == _MARKED else plain
+    rules = (place.rule for place in (way.marked_by, way.decided_by, way.left_at) if place)
+    return Marking(effect, _effect(worst), next((rule.text for rule in rules if rule), ""))
 
 
-def _follow(chains: Chains, chain: str, packet: Packet, state: Marking, depth: int) -> Marking:
-    for rule in _rules(chains[chain] if chain in chains and depth < MAX_DEPTH else ()):
-        if packet.mark != state.mark:
-            packet = replace(packet, mark=state.mark)
-        matched = _WITHOUT_SETS.matches(rule, packet)
-        if matched is False:
-            continue
-        after = _apply(rule, state)
-        if rule.target in chains:
-            after = _follow(chains, rule.target, packet, state, depth + 1)
-        if not matched:
-            doubt = after.doubt if after.mark == state.mark else after.cause
-            state = replace(state, doubt=doubt)
-        elif after.accepted or rule.leaves_chain:
-            return replace(after, cause=after.cause or rule.text)
-        else:
-            state = after
-    return state
-
-
-def _apply(rule: Rule, state: Marking) -> Marking:
-    """Return the state after the target of a rule (iptables-extensions(8))."""
-    if rule.target in ACCEPTING:
-        return replace(state, accepted=True)
-    if rule.target not in ("MARK", "CONNMARK"):
-        return state
-    if "--save-mark" in rule.options:
-        return replace(state, connection=state.mark & int(rule.options.get("--nfmask", "0xffffffff"), 0))
-    if "--restore-mark" in rule.options:
-        value, mask = state.connection, int(rule.options.get("--nfmask", "0xffffffff"), 0)
-    else:
-        value, mask = masked(rule.options.get("--set-xmark", "0/0"))
-        if rule.target == "CONNMARK":
-            return replace(state, connection=(state.connection & ~mask) ^ value)
-    mark = (state.mark & ~mask) ^ value
-    if mark == state.mark and mask != 0xFFFFFFFF:
-        return state
-    return replace(state, mark=mark, cause=rule.text, doubt="")
-
-
-def _can_accept(chains: Chains, rule: Rule, packet: Packet, depth: int) -> bool:
-    if depth >= MAX_DEPTH or _WITHOUT_SETS.matches(rule, packet) is False:
-        return False
-    if rule.target in ACCEPTING:
-        return True
-    return any(_can_accept(chains, inner, packet, depth + 1) for inner in _rules(chains.get(rule.target, ())))
+def _effect(way: Way) -> int:
+    """Rate a way. A packet without any mark stays encrypted if the guard has marked it inside of its network."""
+    if way.packet.mark == IPSEC_MARK:
+        return _MARKED
+    return _UNMARKED if way.packet.mark == 0 else _OVERRULED

@@ -10,17 +10,16 @@ not. Each description is a line for the journal.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..backends import iptables_chain, nftables_table
 from ..backends.iptables_chain import MARK, SWARM, Chain, Saved
-from ..backends.nftables_parse import Table
 from ..backends.nftables_table import KIND, PARTS, TABLE
 from ..rules.model import Entry, Layer
-
-_DROPS_EVERYTHING = re.compile(r"^(-A INPUT -j (DROP|REJECT)|:INPUT DROP)", re.MULTILINE)
+from ..ruleset.iptables import from_iptables
+from ..ruleset.model import DENIED
+from ..ruleset.nftables_parse import Table
 
 
 @dataclass
@@ -69,11 +68,18 @@ def repair_iptables(saved: str, table: str, stored: Mapping[Chain, Sequence[Entr
             repair.lines += [f"-D{jump[2:]}" for jump in current.jumps]
             repair.lines.append(f"-I {chain.hook} {current.number}{chain.jump.removeprefix(chain.hook)}")
             repair.changes.append(f"the jump from {chain.hook} to {chain.name}")
-            if chain == SWARM and _DROPS_EVERYTHING.search(saved):
+            if chain == SWARM and _drops_everything(saved):
                 repair.changes[-1] += ", which admits the peers above a rule that drops everything"
     if repair.lines:
         repair.lines = [f"*{table}", *repair.lines, "COMMIT"]
     return repair
+
+
+def _drops_everything(saved: str) -> bool:
+    for chain in from_iptables(saved).find(SWARM.table, SWARM.hook):
+        if chain.policy in DENIED or any(rule.target in DENIED and not rule.matches for rule in chain.rules):
+            return True
+    return False
 
 
 def _repair_chain(repair: Repair, chain: Chain, current: Saved, stored: Sequence[Entry]) -> None:

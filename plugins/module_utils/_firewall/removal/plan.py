@@ -6,11 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from ..._base.core.plan import Plan, Problem
+from ..._cluster.membership.ports import MANAGEMENT_PORT
 from ..rules.model import VRRP, Rule, parse_published, swarm_rules
 from ..rules.plan import Observed, current_published, join_words, last_options
 from ..ruleset.model import Ruleset
@@ -61,6 +62,10 @@ class _Blocked(NamedTuple):
     packet: Packet
     block: Block
 
+    @property
+    def peer(self) -> str:
+        return self.packet.destination if self.packet.from_host else self.packet.source
+
 
 def with_consequences(planned: Plan[Observed], remaining: Remaining | None, published: Collection[tuple[int, str]]) -> Plan[Observed]:
     """Add what the removal opens and blocks to its plan. `remaining` is None outside of a swarm. `published` are Docker's ports."""
@@ -75,7 +80,10 @@ def with_consequences(planned: Plan[Observed], remaining: Remaining | None, publ
     if options["block_others"]:
         warnings += _opened_ports(rules, remaining)
     warnings += _unread(found.backend, rules, remaining)
-    blocked = [each for rule in rules for each in _blocked(rule, remaining)]
+    blocked = [each for rule in rules for each in _blocked(rule, remaining, _packet)]
+    if options.get("opens_output"):
+        sent = _needed_rules(options, remaining.member, outgoing=True)
+        blocked += [each for rule in sent for each in _blocked(rule, remaining, sent_packet)]
     certain = [each for each in blocked if each.block.is_certain]
     possible = [each for each in blocked if not each.block.is_certain]
     if possible:
@@ -92,16 +100,23 @@ def _opened_limits(found: Observed, published: Collection[tuple[int, str]]) -> I
         yield f"Port {limit.subject} opens: `absent` removes its limit, so any client can reach {service}."
 
 
-def _needed_rules(options: Mapping[str, Any], member: Member) -> list[Rule]:
+def _needed_rules(options: Mapping[str, Any], member: Member, outgoing: bool = False) -> list[Rule]:
     is_manager = member.is_manager if member.nodes else options["role"] == "manager"
     # a worker lists only the networks that it uses now
     is_encrypted = member.has_encrypted or (options["encrypted"] and not member.is_manager)
-    rules = [rule for rule in swarm_rules(is_manager, options["data_path_port"], is_encrypted) if not rule.ipsec]
+    # each node connects to the port of the managers
+    rules = [rule for rule in swarm_rules(is_manager or outgoing, options["data_path_port"], is_encrypted) if not rule.ipsec]
     return [*rules, VRRP] if options["vrrp"] else rules
 
 
 def _packet(rule: Rule, way: Way) -> Packet:
     return Packet(rule.protocol, rule.port or 0, way.source, way.destination, way.interface or None, source_port=None)
+
+
+def sent_packet(rule: Rule, way: Way) -> Packet:
+    """Return the packet of a rule that this host sends to a peer."""
+    packet = Packet(rule.protocol, rule.port or 0, way.destination, way.source, outgoing=way.interface or None, source_port=None)
+    return replace(packet, to_host=False, from_host=True, sent_by_program=rule.purpose not in DATA_PATH)
 
 
 def _opened_ports(rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:
@@ -120,7 +135,7 @@ def _unread(backend: str, rules: Sequence[Rule], remaining: Remaining) -> Iterat
             yield f"Make sure that {backend} allows {subjects} from {join_words(sources)}. The run cannot check it: {reason}."
 
 
-def _blocked(rule: Rule, remaining: Remaining) -> list[_Blocked]:
+def _blocked(rule: Rule, remaining: Remaining, packet_of: Callable[[Rule, Way], Packet]) -> list[_Blocked]:
     """Return the packets of a rule that lose their way. A block stays certain only if the swarm certainly sends the packet."""
     member = remaining.member
     # Docker does not report which address another node has for its data path
@@ -130,22 +145,30 @@ def _blocked(rule: Rule, remaining: Remaining) -> list[_Blocked]:
     ways = [way for way in remaining.ways if not knows_sources or not of_nodes or way.destination in of_nodes]
     found = []
     for way in ways:
-        packet = replace(_packet(rule, way), ipsec=rule.purpose == "data-path" and not member.has_cleartext)
+        packet = replace(packet_of(rule, way), ipsec=rule.purpose == "data-path" and not member.has_cleartext)
         found += [_Blocked(rule, packet, block) for block in new_blocks(remaining.rulesets.get(way.family, NO_RULES), packet)]
-    closed = {each.packet.source for each in found if each.block.is_certain}
+    closed = {each.peer for each in found if each.block.is_certain}
     in_use = closed.intersection(member.nodes)
     if has_own_path:
         in_use = closed if in_use and len(closed) == len(ways) else set()
+    # of its peers, a node needs this port only on the managers
+    if rule.port == MANAGEMENT_PORT and packet_of is sent_packet and len(closed) < len(ways):
+        in_use = set()
     # the same run can remove the floating addresses
     if rule == VRRP:
         in_use = set()
-    return [each if each.packet.source in in_use else each._replace(block=replace(each.block, is_certain=False)) for each in found]
+    return [each if each.peer in in_use else each._replace(block=replace(each.block, is_certain=False)) for each in found]
+
+
+def _traffic(blocked: Sequence[_Blocked]) -> Iterator[str]:
+    for from_host, form in ((False, "{} from {}"), (True, "outgoing {} to {}")):
+        found = [each for each in blocked if each.packet.from_host == from_host]
+        if found:
+            yield form.format(join_words([each.rule.subject for each in found]), join_words([each.peer for each in found]))
 
 
 def _problem(backend: str, verb: str, blocked: Sequence[_Blocked]) -> Problem:
-    subjects = join_words([each.rule.subject for each in blocked])
-    sources = join_words([each.packet.source for each in blocked])
     commands = dict.fromkeys(command for each in blocked for command in allow_commands(backend, each.packet, each.block.end))
-    reason = f"without the rules of the collection, {backend} {verb} {subjects} from {sources}"
+    reason = f"without the rules of the collection, {backend} {verb} {', and '.join(_traffic(blocked))}"
     fix = f"to keep the swarm connected, run this on the host: `{'; '.join(commands)}`.{TO_KEEP.get(backend, '')}"
     return Problem("firewall", reason, fix)

@@ -38,7 +38,7 @@ def read_remaining(host: Host, found: Observed) -> Remaining | None:
     member = read_member(host) if options.get("data_path_port") else None
     if member is None:
         return None
-    ways = _read_ways(options["peers"])
+    ways = read_ways(options["peers"])
     rulesets, unread = {}, {}
     for family in sorted({4, *(way.family for way in ways)}):
         try:
@@ -76,7 +76,7 @@ def member_of(engine: Engine) -> Member | None:
     return Member(nodes, is_manager, has_encrypted=any(encrypted), has_cleartext=not networks or not all(encrypted))
 
 
-def _read_ways(peers: Sequence[str]) -> list[Way]:
+def read_ways(peers: Sequence[str]) -> list[Way]:
     interfaces = {address.partition("/")[0]: name for name, link in netlink.links().items() for address in link["addresses"]}
     own_addresses = {peer: _own_address_for(peer) for peer in peers if peer not in interfaces}
     return [Way(peer, own, interfaces.get(own, "")) for peer, own in own_addresses.items()]

@@ -6,7 +6,11 @@
 
 from __future__ import annotations
 
-USER_CHAIN = "DOCKER-USER"
+from collections.abc import Sequence
+
+from ..ruleset.docker_rules import USER_CHAIN, port_chains
+from ..ruleset.iptables import from_iptables
+from ..ruleset.model import Chain
 
 
 def user_rules(saved: str) -> str:
@@ -14,29 +18,16 @@ def user_rules(saved: str) -> str:
 
     Returns "" if none of these rules denies a packet.
     """
-    tables = {part.partition("\n")[0]: part.splitlines() for part in f"\n{saved}".split("\n*")}
-    chains: dict[str, list[str]] = {}
-    for line in tables.get("filter", ()):
-        if line.startswith(":"):
-            chains.setdefault(line[1:].split()[0], [])
-        elif line.startswith("-A "):
-            chains.setdefault(line.split()[1], []).append(line)
-    called, waiting, rules = {USER_CHAIN}, [USER_CHAIN], []
-    while waiting:
-        for rule in chains.get(waiting.pop(0), ()):
-            rules.append(rule)
-            target = _target(rule)
-            if target in chains and target not in called:
-                called.add(target)
-                waiting.append(target)
-    if not any(_target(rule) in ("DROP", "REJECT") for rule in rules):
+    ruleset = from_iptables(saved)
+    starts = ruleset.find("filter", USER_CHAIN)
+    if not starts or not ruleset.can_deny(starts[0]):
         return ""
-    forwarding = [line for line in tables.get("nat", ()) if line.startswith((":PREROUTING ", "-A PREROUTING ", "-A DOCKER"))]
-    # without its declaration, an empty chain would look like a verdict
-    declarations = [f":{chain} - [0:0]" for chain in sorted(called)]
-    return "\n".join(["*nat", *forwarding, "*filter", *declarations, *rules, ""])
+    forwarding = [*ruleset.find("nat", "PREROUTING"), *port_chains(ruleset)]
+    return _saved("nat", forwarding) + _saved("filter", ruleset.reachable(starts[0]))
 
 
-def _target(rule: str) -> str:
-    words = rule.replace(" -g ", " -j ").rpartition(" -j ")[2].split()
-    return words[0]
+def _saved(table: str, chains: Sequence[Chain]) -> str:
+    lines = [f"*{table}"]
+    lines += [f":{chain.name} {chain.policy if chain.hook else '-'} [0:0]" for chain in chains]
+    lines += [rule.text for chain in chains for rule in chain.rules]
+    return "".join(f"{line}\n" for line in lines)

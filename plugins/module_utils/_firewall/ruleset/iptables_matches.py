@@ -39,7 +39,7 @@ ALWAYS = ("--comment", "--dir", "--strict", "--limit", "--limit-burst", "-p all"
 MODIFIERS = ("--limit-iface-in", "--limit-iface-out", "--return-nomatch")
 """Options that change the meaning of the others of their extension."""
 _TCP_FLAGS = {**TCP_FLAGS, "all": 63, "none": 0}
-_BPF_VNI = re.compile(r",21 \d+ \d+ (\d+),")
+_BPF_VNI = re.compile(r",116 0 0 8,21 \d+ \d+ (\d+),")
 _U32_VNI = re.compile(r"(?i)@(?:0xc|12)&0xffffff00=(0x[0-9a-f]+|\d+)$")
 
 

@@ -46,8 +46,8 @@ class Outcome:
 
     @property
     def denied_by(self) -> Place | None:
-        """The rule or the policy at which the plain way ends. None if the packet can pass."""
-        return self.plain.decided_by if self.denied else None
+        """The rule or the policy that denies the way that gets furthest. None if the packet can pass."""
+        return self.ways[-1].decided_by if self.denied else None
 
 
 def walk(ruleset: Ruleset, packet: Packet, hooks: Sequence[str]) -> Outcome:
@@ -100,7 +100,7 @@ def _work_of_kernel(given: Packet, hook: str) -> Iterator[tuple[float, Stage]]:
         return
     address, port = given.original
     if given.is_reply and hook in ("POSTROUTING", "INPUT"):
-        yield SOURCE_NAT, lambda packet: replace(packet, source=address, source_port=port, from_host=None)
+        yield SOURCE_NAT, lambda packet: replace(packet, source=address, source_port=port, from_host=None) if packet.is_tracked else packet
     if not given.is_reply and hook in ENTRANCES:
         yield FIRST, lambda packet: replace(packet, destination=address, port=port, to_host=True, original=None)
         yield DESTINATION_NAT, lambda packet: _addressed_like(given, packet)

@@ -13,18 +13,18 @@ The container only keeps its network namespace open. Its image is empty, and it 
 from __future__ import annotations
 
 import hashlib
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json
+from ..._firewall.ruleset.docker_rules import published_ports
+from ..._firewall.ruleset.iptables import from_iptables
 from .names import CHAIN, COMMENT, LABEL, NAME, TABLE
 
 PROGRAM_FOLDERS = ("/bin", "/lib", "/lib64", "/usr")
 IMPORT, FORWARD, RELEASE = "import", "forward", "release"
 """The actions of the steps that are not one call of the Engine."""
-_DNAT = re.compile(r"^-A DOCKER(?:-INGRESS)? .*-p (\w+) .*--dport (\d+) .*-j DNAT --to-destination ([\d.]+):", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -207,7 +207,7 @@ def without_filter_rules(found: Node) -> str:
 
 def mesh_targets(nat: str) -> dict[tuple[str, int], str]:
     """Return the address to which Docker sends each published port, by protocol and port."""
-    return {(protocol, int(port)): address for protocol, port, address in _DNAT.findall(nat)}
+    return {(protocol, port): rule.to.address for port, protocol, rule in published_ports(from_iptables(nat))}
 
 
 def _deletions(table: str) -> list[str]:

@@ -164,7 +164,7 @@ def _denied(cluster: Cluster, host: HostState, rule: str, partial: bool, entries
         seen=f"the firewall {action} {'some ' if partial else ''}packets {direction} {affected}: {rule}",
         expected="the nodes reach each other on these ports",
         cause="a rule of the host's firewall",
-        impact=_port_impact(ports),
+        impact=_port_impact(ports, {entry["direction"] for entry in entries if entry["port"] == "2377/tcp"}),
         fix=fix,
         repair=_accept(rule, sorted({str(peer) for entry in entries for peer in entry["peers"]}), entries[0]["direction"]),
     )
@@ -208,8 +208,10 @@ def _accept(rule: str, peers: Iterable[str], direction: str) -> Repair | None:
     return repair(*commands, undo=tuple(undo))
 
 
-def _port_impact(ports: Sequence[str]) -> str:
-    if any(port.startswith("2377") for port in ports):
+def _port_impact(ports: Sequence[str], directions_of_2377: set[str]) -> str:
+    if directions_of_2377 == {"out"}:
+        return "this node does not reach the managers, and containers can be isolated from other nodes"
+    if directions_of_2377:
         return "other nodes do not reach this manager, and containers can be isolated from other nodes"
     if any("7946" in port for port in ports):
         return "this node does not learn of new tasks on other nodes, and their names do not resolve"
@@ -258,7 +260,7 @@ def check_docker_rules(cluster: Cluster) -> Iterator[Case]:
 
 def _is_foreign(published: Document) -> bool:
     """Return whether another rule than those of Docker forwards a port."""
-    return bool(published["to"] and published.get("rule") and "-A DOCKER" not in published["rule"])
+    return bool(published.get("foreign"))
 
 
 def _host_mode(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:

@@ -260,7 +260,7 @@ def copy_hostname(hosts: Hosts) -> None:
 
 def redirect_port(hosts: Hosts) -> None:
     rule = "iptables: -t nat -A PREROUTING -p tcp -m tcp --dport 8080 -j REDIRECT --to-ports 9999"
-    hosts["node2"]["firewall"]["published"]["8080/tcp"] = {"to": ":9999", "rule": rule, "denied": ""}
+    hosts["node2"]["firewall"]["published"]["8080/tcp"] = {"to": ":9999", "rule": rule, "foreign": True, "denied": ""}
 
 
 def drop_large_packets(hosts: Hosts) -> None:

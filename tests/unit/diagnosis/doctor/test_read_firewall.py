@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from typing import Any, cast
 
@@ -69,7 +70,12 @@ def test_a_redirected_port_between_the_nodes_is_closed() -> None:
 
 def test_a_published_port_that_another_rule_redirects() -> None:
     rule = "-A PREROUTING -p tcp -m tcp --dport 8080 -j REDIRECT --to-ports 22"
-    assert read(Rules(nat=f"{rule}\n"))["published"]["8080/tcp"] == {"to": ":22", "rule": f"iptables: -t nat {rule}", "denied": ""}
+    assert read(Rules(nat=f"{rule}\n"))["published"]["8080/tcp"] == {
+        "to": ":22",
+        "rule": f"iptables: -t nat {rule}",
+        "foreign": True,
+        "denied": "",
+    }
 
 
 def docker(version: str, table: str = "", *rules: str) -> Rules:
@@ -144,3 +150,38 @@ def test_the_routing_mesh_of_engine_29_8_is_in_the_chain_docker() -> None:
     assert (found["to"], found["denied"]) == ("172.18.0.2:8080", "")
     for_the_firewall = parse_rules(rules.saved, mesh="-A PREROUTING -p tcp -m tcp --dport 8080 -j MARK --set-xmark 0x100/0xffffffff")
     assert (for_the_firewall.published, for_the_firewall.missing) == ({(8080, "tcp")}, ())
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        "-A INPUT -m rpfilter --invert -j DROP",
+        "-A INPUT -p udp -m udp --dport 4789 -j NFQUEUE --queue-num 1",
+        "-A INPUT -p udp -m udp --dport 4789 -m set --match-set bans src -j DROP",
+        "-A INPUT -m mac --mac-source 02:00:00:00:00:01 -j own\n-A INPUT -j DROP\n-A own -j ACCEPT",
+        "-A INPUT -p tcp -m tcp --dport 2377 -m recent --update --hitcount 6 -j own\n-A own -j REJECT",
+    ],
+)
+def test_an_unknown_match_closes_no_port(rules: str) -> None:
+    assert read(Rules(f"{rules}\n"))["denied"] == []
+
+
+def test_the_rule_that_denies_the_allowed_clients_is_named_and_not_their_limit() -> None:
+    rules = Rules("-A FORWARD -j limit\n-A FORWARD -j REJECT\n-A limit -s 10.5.0.0/16 -j RETURN\n-A limit -j DROP\n")
+    assert read(rules)["published"]["8080/tcp"]["denied"] == "iptables: -A FORWARD -j REJECT"
+
+
+def test_a_goto_can_exempt_a_port_from_its_translation() -> None:
+    found = read(Rules(nat=":own - [0:0]\n-A PREROUTING -p tcp -g own\n"))["published"]["8080/tcp"]
+    assert (found["to"], found["exempt"]) == ("", "iptables: -t nat -A PREROUTING -p tcp -g own")
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_other_names_of_chains_and_another_match_for_the_vni_are_no_fault(version: str) -> None:
+    rules = docker(version)
+    rules.saved = re.sub("DOCKER(?!-USER)", "MOBY", rules.saved).replace("-m bpf --bytecode", "-m future --code")
+    found = read_firewall(cast(Host, rules), replace(SWARM, encrypted=[4099], gateway="172.18.0.1"), True)
+    port = found["published"]["8080/tcp"]
+    assert (port["to"], port["foreign"], port["denied"]) == ("172.18.0.2:8080", False, "")
+    assert found["egress"] == {"translated": True, "denied": "", "exempt": ""}
+    assert found["encryption"] == {"4099": {"marked": True, "guarded": True}}

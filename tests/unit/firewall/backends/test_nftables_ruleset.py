@@ -9,9 +9,9 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.nftables_parse import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables import can_block
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables_parse import (
     blocks_everything,
-    can_block,
     format_addresses,
     read_ruleset,
     subnet_ranges,

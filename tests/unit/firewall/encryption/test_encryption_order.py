@@ -143,3 +143,34 @@ def test_the_evidence_has_the_rule_that_overrules(host: Any, rules: list[str], e
     host.tables[4].mangle["OUTPUT"] = rules
     swarm = Swarm("10.9.0.11", "eth0", ["10.9.0.12", "10.9.1.12"], 4789, manager=True, encrypted=[4099])
     assert read_firewall(host, swarm, uses_iptables=True)["encryption"] == {"4099": {**expected, "guarded": False}}
+
+
+MAY_ACCEPT = "-m set --match-set lan dst -j ACCEPT"
+
+
+@pytest.mark.parametrize("earlier", [MAY_ACCEPT, "-m length --length 0:100 -j RETURN", "-m time --weekdays Mon -g empty", "-j own"])
+def test_the_marking_rule_moves_before_one_that_may_end_the_way(host: Any, earlier: str) -> None:
+    host.tables[4].mangle |= {"OUTPUT": [earlier, DOCKER], "own": [MAY_ACCEPT], "empty": []}
+    corrected(host)
+    assert host.tables[4].mangle["OUTPUT"] == [DOCKER, earlier]
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        [MAY_ACCEPT, UNKNOWN, DOCKER],
+        [DOCKER, MAY_ACCEPT],
+        [MARK, DOCKER.replace("-m udp", "-m future --option -m udp")],
+        [
+            DOCKER.replace("-m udp", "-m owner ! --socket-exists -m udp"),
+            "-p udp -m udp --dport 4789 -m owner --socket-exists -m mark --mark 0xd0c4e3 -j MARK --set-xmark 0x0/0xffffffff",
+        ],
+    ],
+    ids=["no better position", "a later accept", "an unknown match of Docker", "Engine 29.8.2"],
+)
+def test_a_healthy_host_has_no_correction_and_no_finding(host: Any, rules: list[str]) -> None:
+    host.tables[4].mangle["OUTPUT"] = rules
+    assert list(plan_corrections(host.tables[4].save(), 4, TUNNELS, {})) == []
+    host.programs.discard("ipset")
+    swarm = Swarm("10.9.0.11", "eth0", ["10.9.0.12"], 4789, manager=True, encrypted=[4099])
+    assert read_firewall(host, swarm, uses_iptables=True)["encryption"]["4099"]["marked"]

@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables import from_nft
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables import from_nft, split_listing
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables_parse import read_ruleset
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import FORWARDED, INCOMING, OUTGOING, Packet
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.walk import translate, walk
@@ -72,3 +72,11 @@ def test_the_priority_of_a_chain_decides_whether_it_sees_the_published_port(publ
 def test_chains_of_the_type_nat_translate(port: int, to: str) -> None:
     packet = translate(ORDER, Packet("tcp", port, destination="10.0.0.11", incoming="eth0"), "PREROUTING").plain.packet
     assert f"{packet.destination}:{packet.port}" == to
+
+
+@pytest.mark.parametrize("comment", ["", " # handle 3", " # handle 3 progname firewalld", " # progname firewalld"])
+def test_the_owner_of_a_table_is_no_part_of_its_name(comment: str) -> None:
+    chain = "\tchain input { # handle 1\n\t\tcounter packets 1 bytes 2 drop # handle 4\n\t}\n"
+    named_set = "\tset bans { # handle 2\n\t\ttype ipv4_addr\n\t}\n"
+    listed = f"table inet firewalld {{{comment}\n\tflags owner,persist\n\n{chain}{named_set}}}\n"
+    assert list(split_listing(listed)) == [("inet firewalld", "input", 4, "drop")]

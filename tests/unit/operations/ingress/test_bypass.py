@@ -266,4 +266,4 @@ def test_the_targets_of_the_routing_mesh_are_read_for_all_engines() -> None:
         "-A DOCKER-INGRESS -p tcp -m tcp --dport 8080 -j DNAT --to-destination 172.18.0.2:8080\n"
         "-A DOCKER ! -i docker_gwbridge -p udp -m udp --dport 53 -j DNAT --to-destination 172.18.0.3:53\n"
     )
-    assert node.mesh_targets(forwarding().nat + nat) == {("tcp", 8080): "172.18.0.2", ("udp", 53): "172.18.0.3"}
+    assert node.mesh_targets(f"*nat\n{forwarding().nat}{nat}") == {("tcp", 8080): "172.18.0.2", ("udp", 53): "172.18.0.3"}

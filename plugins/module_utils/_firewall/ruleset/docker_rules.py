@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds Docker's own rules in a ruleset. The names of its chains and tables stand only here.
+
+Docker documents only DOCKER-USER as an interface. So a rule also counts as Docker's by what it does.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ..._base.core.bridge_subnets import GWBRIDGE
+from ..._cluster.membership.ports import IPSEC_MARK
+from .changes import SetMark
+from .matches import inside
+from .model import Chain, Rule, Ruleset
+
+USER_CHAIN = "DOCKER-USER"
+PREFIX = "DOCKER"
+PORT_CHAINS = ("DOCKER", "DOCKER-INGRESS")
+ISOLATION_CHAIN = "DOCKER-ISOLATION-STAGE-2"
+DOCKER_TABLE = "docker-bridges"
+"""The table, for each address family, with the published ports of Engines with `firewall-backend: nftables` (29.0.0 and newer)."""
+BRIDGES = ("docker", "br-")
+"""The first letters of the bridges of Docker."""
+
+
+class PortRule(NamedTuple):
+    """A rule for one port."""
+
+    port: int
+    protocol: str
+    rule: Rule
+
+
+def port_chains(ruleset: Ruleset) -> list[Chain]:
+    """Return the chains that lead published ports to containers."""
+    subnets = _bridge_subnets(ruleset)
+    for_host = _chains_for_host(ruleset)
+    found = []
+    for chain in ruleset.find("nat"):
+        if chain.name in PORT_CHAINS or (chain.name in for_host and _leads_into(chain, subnets)):
+            found.append(chain)
+    return found + ruleset.find(f"* {DOCKER_TABLE}")
+
+
+def published_ports(ruleset: Ruleset) -> Iterator[PortRule]:
+    """Yield the rules of the published ports, in their order within each chain."""
+    return _of_one_port([rule for chain in port_chains(ruleset) for rule in chain.rules if rule.target == "DNAT"])
+
+
+def mesh_ports(ruleset: Ruleset) -> Iterator[PortRule]:
+    """Yield the rules that select a service for a published port, in the namespace of the routing mesh."""
+    return _of_one_port([rule for rule in ruleset.select("mangle", "PREROUTING") if mark_of(rule)])
+
+
+def mark_of(rule: Rule) -> int:
+    """Return the mark that a rule gives to packets. 0 if it sets none, or only some bits."""
+    for change in rule.changes:
+        if isinstance(change, SetMark) and change.field == "mark" and isinstance(change.value, int):
+            return change.value
+    return 0
+
+
+def marks_unknown_network(ruleset: Ruleset) -> bool:
+    """Return whether a rule marks packets for IPsec, and selects their network in a way that is not known."""
+    rules = [rule for base in ruleset.find("mangle", "OUTPUT") for chain in ruleset.reachable(base) for rule in chain.rules]
+    return any(mark_of(rule) == IPSEC_MARK and rule.on("unknown") for rule in rules)
+
+
+def has_jumps(ruleset: Ruleset) -> bool:
+    """Return whether the tables nat and filter both lead to the rules of Docker."""
+    in_nat = _calls_docker(ruleset.select("nat", "PREROUTING")) or bool(_chains_for_host(ruleset) and _bridge_subnets(ruleset))
+    return in_nat and _calls_docker(ruleset.select("filter", "FORWARD"))
+
+
+def forwards_gwbridge(ruleset: Ruleset) -> bool:
+    """Return whether a rule outside of DOCKER-USER decides about the packets from docker_gwbridge."""
+    ruleset = ruleset.without(lambda chain: chain.name == USER_CHAIN)
+    rules = (rule for base in ruleset.find("filter", "FORWARD") for chain in ruleset.reachable(base) for rule in chain.rules)
+    return any(rule.target in ("ACCEPT", "DROP") and rule.value("incoming") == GWBRIDGE for rule in rules)
+
+
+def isolates(ruleset: Ruleset) -> bool | None:
+    """Return whether the chain that isolates the bridges has its rules. None for an Engine without this chain."""
+    if not ruleset.find("filter", ISOLATION_CHAIN):
+        return None
+    return any(rule.target != "RETURN" for rule in ruleset.select("filter", ISOLATION_CHAIN))
+
+
+def _calls_docker(rules: list[Rule]) -> bool:
+    return any(rule.calls.startswith(PREFIX) for rule in rules)
+
+
+def _chains_for_host(ruleset: Ruleset) -> set[str]:
+    """Return the chains of others that can translate each packet for an address of the host."""
+    jumps = ruleset.select("nat", "PREROUTING", "JUMP")
+    return {rule.calls for rule in jumps if rule.value("destination_type") == "LOCAL" and not rule.calls.startswith("MESHWORK")}
+
+
+def _bridge_subnets(ruleset: Ruleset) -> set[str]:
+    rules = ruleset.select("nat", target="MASQUERADE") + ruleset.select("nat", target="SNAT")
+    return {rule.value("source") for rule in rules if rule.value("outgoing", negated=True).startswith(BRIDGES)}
+
+
+def _leads_into(chain: Chain, subnets: set[str]) -> bool:
+    return any(inside(rule.to.address, subnet) for rule in chain.rules for subnet in subnets)
+
+
+def _of_one_port(rules: list[Rule]) -> Iterator[PortRule]:
+    for rule in rules:
+        port, protocol = rule.value("port"), rule.value("protocol")
+        if port.isdigit() and protocol:
+            yield PortRule(int(port), protocol, rule)
