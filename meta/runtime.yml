@@ -181,6 +181,8 @@ plugin_routing:
       action_plugin: meshwork.swarm._edge_host
     _edge_servers:
       action_plugin: meshwork.swarm.run
+    _update_guard:
+      action_plugin: meshwork.swarm.run
     _upgrade:
       action_plugin: meshwork.swarm.run
     _ingress_bypass:

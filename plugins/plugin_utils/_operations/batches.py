@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from ...module_utils._hosts.daemon.series import untested_lines
 from ...module_utils._hosts.daemon.upgrade import RECORD
 from .._site.model.run import Run
 from .._site.options.hosts.engine import incompatible_versions
@@ -33,6 +34,7 @@ def plan_batches(run: Run, role: str) -> Json:
     found = {name: run.site[name].result("maintenance_work") for name in run.active}
     workers = sum(node["role"] == "worker" for node in listed_nodes(run))
     reasons = {name: REASONS[role] if result["work"] else "" for name, result in found.items()}
+    versions = {name: result["engine_version"] for name, result in found.items()}
     operation = Operation(
         role,
         "upgrade",
@@ -44,14 +46,18 @@ def plan_batches(run: Run, role: str) -> Json:
         batch_size=batch_size(f"{role}_batch_size", own.value(f"{role}_batch_size"), workers),
         rebalance=bool(own.value(f"{role}_rebalance")),
         require_traffic=True,
+        versions=versions,
+        # they differ between the hosts, so the module _upgrade has checked them
+        starts=(),
     )
     plan = plan_turns(run, operation)
     lines = list(plan["summary"])
     lines += [f"{name}: skipped, because it is not in the swarm" for name in found if name not in plan["members"]]
     if role == "reboot":
         lines += [f"{name}: an interrupted run has already rebooted it" for name, result in found.items() if not result["work"]]
-    problems, warnings = incompatible_versions(run, {name: result["engine_version"] for name, result in found.items()})
+    problems, warnings = incompatible_versions(run, versions)
     lines += warnings
+    lines += untested_lines(versions[name] for name in plan["members"])
     if not lines:
         lines.append("No host needs an upgrade.")
     if operation.rebalance:

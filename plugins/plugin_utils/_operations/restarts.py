@@ -10,10 +10,12 @@ from collections import Counter
 from collections.abc import Mapping
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._hosts.daemon.zones import RELOAD, RESTART
 from .._hosts.rolling_restart import DRAINED
 from .._runtime.ansible_internals import extra_variables
 from .._site.model.run import Run
 from .._site.options.hosts.engine import engine_hosts, incompatible_versions
+from .next_starts import zone_problems
 from .turns import Operation, plan_turns
 
 
@@ -34,6 +36,7 @@ def engine(run: Run) -> Json:
         # during repairs, tasks may not start on other nodes yet
         rebalance=bool(own.value("engine_rebalance")) and own.engine_restart == DRAINED and not repair,
         repair=repair,
+        versions={host["host"]: host.get("_next_engine", "") for host in hosts},
     )
     plan = plan_turns(run, operation)
     versions = {host["host"]: host.get("_engine_version", "") for host in hosts if host["reason"]}
@@ -68,7 +71,11 @@ def gwbridge(run: Run) -> Json:
 
 
 def firewall(run: Run) -> Json:
-    """Plan the restart on this host alone."""
+    """Plan the restart on this host alone. If no manager can drain it, the plan has only `problems`."""
+    starts_firewalld = run.result("firewall_result").get("left", {}).get("start")
+    starts = (RELOAD,) if starts_firewalld else (RESTART,)
+    if not run.live_manager or run.info.get("membership", {}).get("state") != "active":
+        return {"problems": zone_problems(run, [run.host], starts)}
     lost = ", ".join(run.result("firewall_docker")["lost"])
     reason = f"rules that a reload or flush removed: {lost}" if lost else "the start of firewalld"
     operation = Operation(
@@ -80,6 +87,7 @@ def firewall(run: Run) -> Json:
         descriptions={run.host: f"restart Docker for {reason}"},
         allow_interruption=run.own.value("maintenance_allow_interruption"),
         repair=True,
+        starts=starts,
     )
     return plan_turns(run, operation)
 

@@ -12,12 +12,16 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._base.core.wording import list_names
+from ...module_utils._firewall.rules import guard
+from ...module_utils._hosts.daemon.zones import RESTART
 from ...module_utils._operations.maintenance.standalone import container_notice
+from .._hosts.newer_engines import judge_engines
 from .._hosts.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
 from .._site.model.run import Run
+from .next_starts import changing_engines, host_report, zone_problems
 
 
 @dataclass(frozen=True)
@@ -28,6 +32,7 @@ class Operation:
     default text of the plan. The file `tasks` of the `role` does the work on a host. Messages name the variables with the `prefix`.
     If `allow_interruption` is None, only one or two managers can lose their majority. With `require_traffic`, a node must answer like the
     managers afterwards, and otherwise as it did before. A `repair` does not wait for what other runs have lost.
+    `versions` has the Engine that the work installs on each host, and `starts` how Docker starts there.
     """
 
     prefix: str
@@ -42,6 +47,8 @@ class Operation:
     rebalance: bool = False
     require_traffic: bool = False
     repair: bool = False
+    versions: Mapping[str, str] = field(default_factory=dict)
+    starts: Collection[str] = (RESTART,)
 
 
 def listed_nodes(run: Run) -> Sequence[Node]:
@@ -54,16 +61,25 @@ def listed_nodes(run: Run) -> Sequence[Node]:
 
 def storage(run: Run) -> Json:
     """Return what the hosts know about their mounts, by the ID of their node."""
-    found = {run.info_of(name).get("membership", {}).get("node_id"): _found(run, name).get("storage") for name in run.active}
+    found = {run.info_of(name).get("membership", {}).get("node_id"): host_report(run, name).get("storage") for name in run.active}
     return {"storage": {node: mounts for node, mounts in found.items() if node and mounts}}
-
-
-def _found(run: Run, host: str) -> Mapping[str, Any]:
-    return run.site[host].result("maintenance_found")
 
 
 def plan_turns(run: Run, operation: Operation) -> Json:
     """Return the `steps` with the nodes of each batch, what the role maintenance needs for them, and the plan for the user."""
+    plan = _plan_order(run, operation)
+    stopping = [host for host in plan["members"] if operation.reasons[host]]
+    engines = changing_engines(run, stopping, operation.versions)
+    # a node that needs a repair is worse off without it
+    is_accepted = operation.repair or bool(run.own.value("engine_allow_incompatible"))
+    problems, warnings = judge_engines(engines, run.result("maintenance_before"), is_accepted)
+    problems += zone_problems(run, stopping, operation.starts)
+    guards = [engine.host.name for engine in engines if host_report(run, engine.host.name).get("_has_guard")]
+    first = [f"First: update {guard.NAME} on {list_names(guards)} if it is outdated, for the new Engine"] if guards else []
+    return {**plan, "problems": [*plan["problems"], *problems], "summary": [*first, *plan["summary"], *warnings], "guards": guards}
+
+
+def _plan_order(run: Run, operation: Operation) -> Json:
     nodes = listed_nodes(run)
     hosts = [_host(run, name, reason, nodes, operation.repair) for name, reason in operation.reasons.items()]
     # without a value, each batch checks the majority before it goes
@@ -115,7 +131,7 @@ def _host(run: Run, name: str, reason: str, nodes: Sequence[Node], repair: bool)
 
     One that still has a baseline goes first, like one whose node is still drained: what ran there is not back yet.
     """
-    found, membership = _found(run, name), run.info_of(name)["membership"]
+    found, membership = host_report(run, name), run.info_of(name)["membership"]
     (host,) = read_hosts([{**found, "host": name, "membership": membership, "reason": reason, "member": membership["state"] != "inactive"}])
     current = next((str(node["availability"]) for node in nodes if node["id"] == host.node_id), "")
     return replace(host, saved=current) if found.get("noted") and not (host.saved or repair) else host
@@ -144,7 +160,7 @@ def group(restarts: Sequence[Restart], nodes: Sequence[Node], size: int, togethe
 def _described(run: Run, restart: Restart, work: str, nodes: Sequence[Node]) -> Restart:
     node = next(node for node in nodes if node["id"] == restart.node_id)
     if not restart.restart:
-        work = "" if _found(run, restart.host).get("saved_availability") else "wait for what ran there before an earlier run"
+        work = "" if host_report(run, restart.host).get("saved_availability") else "wait for what ran there before an earlier run"
     impact = "it is already drained" if restart.restart and restart.availability == "drain" else restart.impact
     description = f"{restart.host} ({node['role']}, {restart.availability}): {work}" if work else restart.description
     return replace(restart, description=description, impact=impact)
@@ -155,13 +171,13 @@ def _line(restart: Restart) -> str:
 
 
 def _floating(run: Run, host: str) -> list[str]:
-    addresses = _found(run, host).get("floating", ())
+    addresses = host_report(run, host).get("floating", ())
     return [f"{host}: floating address {address} moves to another host first, which ends its long connections." for address in addresses]
 
 
 def _notices(run: Run, restart: Restart) -> Iterator[str]:
     yield from _floating(run, restart.host)
-    for container in _found(run, restart.host).get("containers", ()):
+    for container in host_report(run, restart.host).get("containers", ()):
         yield f"{restart.host}: container {container['name']} {container_notice(container, restart.availability)}."
     if restart.availability == "pause":
         yield f"{restart.host}: if tasks or containers wait for this node, it is active until they run again. Then it is paused again."
@@ -173,7 +189,7 @@ def detached(run: Run, hosts: Iterable[str]) -> list[str]:
     return [line for host in hosts for line in _floating(run, host)] + [
         f"{host}: container {container['name']} loses the network {', '.join(container['overlays'])}."
         for host in hosts
-        for container in _found(run, host).get("containers", ())
+        for container in host_report(run, host).get("containers", ())
         if container["overlays"]
     ]
 

@@ -18,5 +18,17 @@
       when: __firewall_in_swarm
 
     - name: Restart Docker on another host
-      ansible.builtin.include_tasks: restart.yml
       when: not __firewall_in_swarm
+      block:
+        - name: Read the zones of the bridges
+          meshwork.swarm._maintenance_host:
+            step: read
+          # Python reads the result by this name
+          register: maintenance_found  # noqa: var-naming[no-role-prefix]
+
+        - name: Check that Docker can start again
+          meshwork.swarm._decide:
+            what: firewall_restart
+
+        - name: Restart Docker
+          ansible.builtin.include_tasks: restart.yml

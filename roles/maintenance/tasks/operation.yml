@@ -29,6 +29,10 @@
       changed_when: maintenance_forgotten.acted | default(false)
       when: inventory_hostname in maintenance_plan.outdated
 
+    - name: Update the guard before the Engine changes
+      ansible.builtin.include_tasks: guard.yml
+      when: inventory_hostname in maintenance_plan.guards
+
     - name: Record the baseline of the ports and checks
       ansible.builtin.include_role:
         name: meshwork.swarm.checks

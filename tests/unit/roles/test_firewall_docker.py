@@ -49,7 +49,7 @@ def test_a_restart_never_costs_the_majority(play: Play) -> None:
 @pytest.mark.parametrize(("state", "manager"), [("inactive", "one"), ("active", "")], ids=["not in a swarm", "no live manager"])
 def test_docker_is_restarted_without_a_swarm(play: Play, state: str, manager: str) -> None:
     done, output = restart(play, [], state, manager)
-    assert done == RESTART, output
+    assert done == ["host read", *RESTART], output
 
 
 def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
@@ -84,7 +84,7 @@ APPLY = [
 @pytest.mark.parametrize("answer", [LOSS, {"backend": "firewalld", "missing_docker_rules": ["8081/tcp"]}], ids=["now", "long ago"])
 def test_rules_that_do_not_return_are_repaired_without_a_wait(play: Play, answer: dict) -> None:
     done, output = play(APPLY, answer, {"one": {"ansible_host": "10.0.0.1"}})
-    assert [line.split()[0] for line in done] == ["firewall", "firewall", "reset-failed", "restart"], output
+    assert [line.split()[0] for line in done] == ["firewall", "firewall", "host", "reset-failed", "restart"], output
     assert "the run deploys" in output
 
 

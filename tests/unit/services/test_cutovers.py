@@ -355,7 +355,8 @@ def test_a_taken_port_is_refused_only_where_it_disconnects_other_tasks(swarm, ru
 
 def test_only_a_standalone_container_counts_as_another_program():
     task = {"Id": "a", "Labels": {"com.docker.swarm.task.id": "t"}, "Ports": [{"PublicPort": 80, "Type": "tcp"}]}
-    standalone = {"Id": "b", "Ports": [{"PublicPort": 81, "Type": "tcp"}, {"PrivatePort": 82, "Type": "tcp"}]}
-    ports = {"programs": {"80/tcp": "docker-proxy", "81/tcp": "docker-proxy"}}
+    standalone = {"Id": "b", "Names": ["/relay"], "Ports": [{"PublicPort": 81, "Type": "tcp"}, {"PrivatePort": 82, "Type": "tcp"}]}
+    ports = {"programs": {"80/tcp": "docker-proxy", "81/tcp": "docker-proxy"}, "loopback": []}
     found = with_containers(ports, SimpleNamespace(get=lambda _path: [task, standalone]))
     assert found["programs"] == {"80/tcp": "docker-proxy", "81/tcp": "container b"}
+    assert found["containers"] == {"81/tcp": "relay"}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -63,3 +64,40 @@ def test_host_mode_counts_only_the_nodes_of_the_service() -> None:
     assert judged("22/tcp", "host", placement={"constraints": ["node.role == worker"]}) == ("", "")
     assert "A task cannot start" in judged("22/tcp", "host", placement={"constraints": ["node.role == manager"]})[0]
     assert "A task cannot start" in judged("22/tcp", "host")[1]
+
+
+def beside(host: Listeners, version: str, exists: bool = False, **options: Any) -> tuple[str, str]:
+    """Return the problems and the warnings for three ports in the routing mesh, on one node with this Engine."""
+    node = NODES[0]
+    description = {**node.document.get("Description", {}), "Engine": {"EngineVersion": version}}
+    node = replace(node, document={**node.document, "Description": description})
+    publish = [{"target_port": port, "published_port": port} for port in (25, 587, 993)]
+    entries = parse_items(SERVICE, [{"name": "mail", "image": "mail:1", "state": "present", "publish": publish, **options}], "services")
+    plan = plan_services(RequestedServices(entries), Services(nodes=(node,)))
+    plan = with_taken_ports(type(plan)(plan.after if exists else plan.before, plan.after), entries, lambda: [host])
+    return " ".join(map(str, plan.problems)), " ".join(plan.warnings)
+
+
+@pytest.mark.parametrize("version", ["29.8.0", "29.10.0", "30.0.1"])
+@pytest.mark.parametrize(
+    ("ports", "user"),
+    [
+        ({"loopback": ["25/tcp"]}, "a program at a loopback address"),
+        ({"programs": {"25/tcp": "master"}}, "master"),
+        ({"programs": {"25/tcp": ""}}, "a program"),
+        ({"loopback": ["25/tcp"], "containers": {"25/tcp": "relay"}}, "container relay"),
+    ],
+)
+def test_a_newer_engine_needs_a_free_port_at_each_address(version: str, ports: Any, user: str) -> None:
+    host = Listeners("m1", "m1", **ports)
+    problems, warnings = beside(host, version)
+    assert f"25/tcp is in use by {user} on m1" in problems and not warnings
+    assert beside(host, version, exists=True) == ("", problems)
+    assert beside(host, version, replicas=0) == ("", problems)
+    assert beside(replace(host, outdated=True), version) == ("", problems)
+    assert beside(host, "29.7.2")[0] == ""
+
+
+def test_the_proxy_of_the_service_and_another_protocol_are_no_conflict() -> None:
+    host = Listeners("m1", "m1", programs={"25/tcp": "docker-proxy"}, loopback=["587/udp"])
+    assert beside(host, "29.10.0", exists=True) == ("", "")

@@ -34,7 +34,7 @@ from .image_store import read_choice
 from .model import DEFAULT_FILE, effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
-from .plan_role import plan_role, role_results
+from .plan_role import plan_role, role_results, starts_engine
 from .read_data_folder import (
     configured_folder,
     open_folder,
@@ -45,6 +45,7 @@ from .read_data_folder import (
     same_folder,
     stranded_folder,
 )
+from .read_next_start import read_trust, read_zones
 from .read_saved_availability import read_saved_availability
 from .read_service import read_service
 from .read_start_order import read_start_order, read_unit_files
@@ -79,7 +80,15 @@ class DaemonWork(Reconciliation[Daemon]):
 
     def read(self) -> Daemon:
         """Read the file and the Engine. Raises SwarmError if the file is not valid, or if a program fails."""
-        found = self._read_daemon()
+        found = self._with_role(self._read_daemon())
+        # firewall-cmd is too slow for each run
+        after = self._plan(found).after
+        if after.restarted != found.restarted or (self._role and starts_engine(self._role, after)):
+            settings = merge(found.settings or {}, self.requested.settings)
+            return replace(found, zones=read_zones(self._host, settings))
+        return found
+
+    def _with_role(self, found: Daemon) -> Daemon:
         if not self._role:
             return found
         files = {path: self._host.read(path) for path in (POINTER, *certificate_files(self._role.registry_cas))}
@@ -125,6 +134,7 @@ class DaemonWork(Reconciliation[Daemon]):
             python=sys.executable,
             has_previous=self._host.exists(previous_file(self._host)),
             restarted=self._restarted,
+            trust=read_trust(after, arguments),
         )
         if can_move(before, after, running):
             local = read_local_addresses(None, self._bridges)
@@ -186,11 +196,13 @@ class DaemonWork(Reconciliation[Daemon]):
             return "" if done.status == 0 else find_reason(read_objection(done, file.name), render(settings))
 
     def plan(self, found: Daemon) -> Plan[Daemon]:
-        if self._role:
-            self._planned = plan_role(self._role, self.requested, found, self._checking)
-        else:
-            self._planned = plan_daemon(self.requested, found, self._checking)
+        self._planned = self._plan(found)
         return self._planned
+
+    def _plan(self, found: Daemon) -> Plan[Daemon]:
+        if self._role:
+            return plan_role(self._role, self.requested, found, self._checking)
+        return plan_daemon(self.requested, found, self._checking)
 
     def apply(self, step: Step) -> None:
         """Apply one step. The marker is written first, so that the next run completes an interrupted one."""

@@ -7,12 +7,18 @@
 from __future__ import annotations
 
 from ..._base.core.commands import Command
+from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
+from .read_next_start import read_zones
 
 STOP = Command(("systemctl", "stop", "docker.socket", "docker.service"))
 START = Command(("systemctl", "start", "docker.service"))
 
 
 def control(command: Command, timeout: float) -> None:
-    """Run `systemctl` with a timeout in seconds. Raises CommandFailed."""
-    Host(timeout).output(command)
+    """Run `systemctl` with a timeout in seconds. It does not stop a Docker that could not start again. Raises SwarmError."""
+    host = Host(timeout)
+    problems = read_zones(host).problems() if command != START else []
+    if problems:
+        raise SwarmError(f"{problems[0]} Docker was not stopped.")
+    host.output(command)

@@ -23,6 +23,7 @@ from ..._base.system.host import Host
 from ..._base.system.packages import installed
 from .offer import APT
 from .read_data_folder import pending_move
+from .read_next_start import read_zones
 from .read_offer import open_lists, read_held, run_when_free
 from .read_restarts import is_replaced, main_pid, read_firewalls, read_jumps, reboot_reason
 from .read_saved_availability import read_saved_availability
@@ -69,6 +70,7 @@ class UpgradeWork(Reconciliation[Software]):
         self._found = replace(
             found,
             move=move,
+            zones=read_zones(host),
             bare_kernel=bare_kernel,
             without_vxlan="" if brings_modules else next_kernel_without_vxlan(host),
             boot_id=(host.read(BOOT_ID) or "").strip(),

@@ -16,18 +16,21 @@ from .data_folder import Container, DataFolder, move_problem
 from .default_bridge import DefaultBridge
 from .image_store import check_store, read_choice
 from .installation import System
+from .local_registries import RegistryTrust
 from .model import DEFAULT_FILE, Settings, argument, changes, effects, flag_keys, merge, same_settings
 from .packages import Versions, missing_libraries, missing_packages
+from .series import NEWEST_TESTED
 from .start_order import StartOrder
+from .zones import Zones
 
 SERVICE = "docker.service"
-NFTABLES_REFUSED = ((29, 0), (29, 7))
-"""These Engines refuse swarm mode with firewall-backend nftables (moby daemon/config IsSwarmCompatible). Later ones can do so, too."""
+NFTABLES_REFUSED = ((29, 0), (29, 9))
+"""These Engines refuse swarm mode with firewall-backend nftables (moby daemon/config IsSwarmCompatible, until #53125)."""
 LIVE_RESTORE = ("--live-restore", "--live-restore=true")
 INCOMPATIBLE = "--live-restore daemon configuration is incompatible with swarm mode"
 """The error of dockerd."""
-UNKNOWN_NFTABLES = (
-    "firewall-backend is nftables, which this Engine is not known to support in swarm mode. "
+EXPERIMENTAL_NFTABLES = (
+    "firewall-backend is nftables, which is experimental in swarm mode. "
     "If Docker does not start with it, set firewall-backend: iptables on all hosts."
 )
 WITHOUT_IPTABLES = (
@@ -59,6 +62,8 @@ class RequestedDaemon:
     packages: tuple[str, ...] = ()
     libraries: bool = False
     restart: bool = False
+    next_version: tuple[int, ...] = ()
+    """The (major, minor) of the Engine that the role is about to install."""
 
 
 @dataclass(frozen=True)
@@ -102,6 +107,9 @@ class Daemon:
     system: System = field(default_factory=System)
     order: StartOrder = field(default_factory=StartOrder)
     bridge: DefaultBridge = field(default_factory=DefaultBridge)
+    trust: RegistryTrust = field(default_factory=RegistryTrust)
+    zones: Zones = field(default_factory=Zones)
+    """Read only if the Engine is about to start."""
 
 
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -135,7 +143,7 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     problems += _unfit_for_swarm(requested, found, after)
     problems += _set_twice(requested, found, after)
     refused, warnings = _check_state(requested.path, found, after, bool(differ or restart or restarts))
-    problems += [*refused, *found.bridge.problems]
+    problems += [*refused, *found.bridge.problems, *found.zones.problems()]
     warnings += found.bridge.warnings
     warnings += _firewall_warnings(requested.path, found, after)
     if found.objection and not problems:
@@ -179,7 +187,7 @@ def _firewall_warnings(path: str, found: Daemon, after: Settings) -> list[str]:
         return [WITHOUT_IPTABLES]
     is_new = _uses_nftables(after) and not _uses_nftables(found.settings or {})
     if is_new and found.member and found.version[:2] > NFTABLES_REFUSED[1]:
-        return [f"{path}: {UNKNOWN_NFTABLES}"]
+        return [f"{path}: {EXPERIMENTAL_NFTABLES}"]
     return []
 
 
@@ -235,8 +243,12 @@ def _unfit_for_swarm(requested: RequestedDaemon, found: Daemon, after: Settings)
         reason = f"live-restore is true. {effect} ({INCOMPATIBLE})"
         problems.append(Problem(requested.path, reason, "set live-restore: false, or live-restore: null to remove the key"))
     first, last = NFTABLES_REFUSED
-    if _uses_nftables(after) and first <= found.version[:2] <= last:
-        version = f"{found.version[0]}.{found.version[1]}"
+    starting = requested.next_version or found.version[:2]
+    # a build that runs in a swarm with this setting supports it
+    is_in_use = found.member and found.running and _uses_nftables(found.settings or {}) and not found.restart
+    is_proven = is_in_use and starting == found.version[:2] > NEWEST_TESTED
+    if _uses_nftables(after) and first <= starting <= last and not is_proven:
+        version = ".".join(map(str, starting))
         reason = f"firewall-backend is nftables, which Engine {version} does not support in swarm mode. {effect}"
         problems.append(Problem(requested.path, reason, "set firewall-backend: iptables"))
     return problems

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
 from ..._base.core import venv
@@ -22,7 +22,9 @@ from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, write_step
 from .role import Role
+from .series import series, untested_lines
 from .start_order import plan_start_order
+from .versions import ENGINES
 
 
 def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: bool) -> Plan[Daemon]:
@@ -32,6 +34,8 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     """
     installation = plan_installation(role, found.system, found.member)
     installs = () if role.installed else tuple(_installation_steps(role, installation, found))
+    new_engine = _new_engine(role, installation, found.system)
+    requested = replace(requested, next_version=series(new_engine))
     settings = plan_daemon(requested, found, True)
     pending = bool(settings.after.restart) and not found.member and role.restart != "never"
     if found.installed and (pending or not found.running):
@@ -48,6 +52,8 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     warnings += containerd_warnings(found.system.offer, found.system.packages)
     warnings += source_warnings(role, found.system)
     warnings += first_engine_warnings(role, installation, found.system)
+    if installs:
+        warnings += untested_lines([new_engine])
     if installs and not checking:
         # the Engine that the role is about to install decides which settings are valid
         if found.objection:
@@ -59,6 +65,19 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
         warnings.append(f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.")
     all_steps = (*installs, *steps, *settings.steps)
     return Plan(found, after, all_steps, tuple(problems), (*settings.warnings, *warnings))
+
+
+def _new_engine(role: Role, installation: Installation, system: System) -> str:
+    """Return the version of the Engine that the role installs, "" if the Engine stays or the version is not known."""
+    installs = installation.engine or (installation.upgrade and role.restart != "never")
+    has_engine = any(package.name in ENGINES for package in installation.wanted)
+    return next_engine(installation, system) if installs and has_engine else ""
+
+
+def starts_engine(role: Role, state: Daemon) -> bool:
+    """Return whether the role starts Docker after the plan with this result: with its packages, or on the drained node."""
+    installation = plan_installation(role, state.system, state.member)
+    return installation.engine or (role.restart != "never" and bool(_reason(installation, state)))
 
 
 def _before_installation(path: str, found: Daemon) -> Plan[Daemon]:
@@ -170,4 +189,5 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
         "_engine_version": engine_version,
         "_next_engine": next_engine(installation, system) if is_replaced or not state.running else "",
         "_restart_reason": restart_reason,
+        "_trust": asdict(state.trust),
     }

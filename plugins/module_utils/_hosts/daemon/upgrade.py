@@ -15,6 +15,8 @@ from ..._base.core.formats import write_words
 from ..._base.core.plan import Plan, Problem, Step
 from .offer import Offer, containerd_change, containerd_warnings
 from .packages import Versions
+from .versions import CONTAINERD
+from .zones import BOOT, RELOAD, RESTART, Zones
 
 RECORD = "/var/lib/meshwork-swarm/reboot"
 """The boot ID before a reboot, until all hosts are done. With another one, the next run knows that this host is done."""
@@ -48,6 +50,7 @@ class Software:
     move: Problem | None = None
     bare_kernel: str = ""
     without_vxlan: str = ""
+    zones: Zones = field(default_factory=Zones)
 
 
 def next_action(policy: str, found: Software) -> str:
@@ -98,7 +101,9 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
     if offer.error:
         fix = "correct engine_version, the repositories or the held packages of this host, and run again"
         problems.append(Problem("packages", f"the package manager refuses the upgrade ({offer.error})", fix))
-    if not found.starts_at_boot and (action == "reboot" or (offer.packages and policy == "needed")):
+    starts = _starts(policy, found)
+    problems += found.zones.problems(starts)
+    if not found.starts_at_boot and BOOT in starts:
         problems.append(Problem("docker.service", "it would not start after a reboot", "run the playbook site, which enables it"))
     if action == "reboot":
         problems += _kernel_problems(found)
@@ -114,6 +119,18 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
     shown = [text for text, applies in warnings.items() if applies]
     shown += containerd_warnings(offer, found.installed)
     return Plan(found, after, tuple(steps), tuple(problems), tuple(shown))
+
+
+def _starts(policy: str, found: Software) -> list[str]:
+    """Return how Docker can start during the work on this host."""
+    action, packages = next_action(policy, found), found.offer.packages
+    restarting = [name for name in (*found.firewalls, *CONTAINERD) if name in packages]
+    possible = {
+        RESTART: action == "restart" or found.offer.engine_version or restarting,
+        RELOAD: "firewalld" in restarting,
+        BOOT: action == "reboot" or (packages and policy == "needed"),
+    }
+    return [start for start, applies in possible.items() if applies]
 
 
 def _kernel_problems(found: Software) -> list[Problem]:

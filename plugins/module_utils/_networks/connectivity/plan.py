@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar, Union
 
+from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
 from ..._cluster.nodes.stale import removal_advice, stale_name
 from ..._cluster.nodes.windows import WINDOWS_REASON
@@ -144,10 +145,12 @@ class ProbePlan:
         return tuple(dict.fromkeys(probe.source for probe in probes))
 
 
-def plan_probes(cluster: Cluster, here: Node, tcp_ports: Mapping[str, Sequence[int]], limited_ports: Sequence[int] = ()) -> ProbePlan:
+def plan_probes(
+    cluster: Cluster, here: Node, tcp_ports: Mapping[str, Sequence[int]], limited_ports: Sequence[int] = (), own_ipv4: str = LOOPBACK
+) -> ProbePlan:
     """Return the probes of the node `here`. `tcp_ports` has additional ports of services, which they do not publish.
 
-    Other nodes cannot reach the published `limited_ports` of a node.
+    Other nodes cannot reach the published `limited_ports` of a node. An IPv6 node asks its routing mesh at `own_ipv4`.
     """
     turn = sorted(node.id for node in cluster.nodes).index(here.id)
     sources = _sources(cluster, here)
@@ -157,12 +160,21 @@ def plan_probes(cluster: Cluster, here: Node, tcp_ports: Mapping[str, Sequence[i
         hostname=here.hostname,
         dns=tuple(share(_dns(cluster, sources), LIMIT, turn)),
         vips=tuple(share(_vips(cluster, sources, tcp_ports), LIMIT // 2, turn)),
-        ports=tuple(_ports_from(here, _published_ports(cluster), limited_ports, turn)),
+        ports=tuple(_ports_from(here, _published_ports(cluster), limited_ports, turn, own_ipv4)),
         pings=tuple(pings),
         encryption=tuple(_encryption(cluster, pings)),
         known=tuple(known),
         other_nodes=tuple(node.address for node in cluster.nodes if node.id != here.id and reachable(node)),
     )
+
+
+def mesh_address(interfaces: Mapping[str, Sequence[str]]) -> str:
+    """Return an IPv4 address at which the kernel of this host forwards to the routing mesh.
+
+    From Engine 29.8 on, docker-proxy serves the loopback address, and accepts a connection also for a dead service.
+    Each node with a routing mesh has an address on docker_gwbridge.
+    """
+    return next((address for address in interfaces.get(GWBRIDGE, ()) if ":" not in address), LOOPBACK)
 
 
 def share(items: Sequence[T], limit: int, turn: int) -> Sequence[T]:
@@ -266,7 +278,7 @@ def _is_tested(cluster: Cluster, service: Service, port: Port) -> bool:
     return port.protocol == "tcp" and port.published > 0 and not port.untested and bool(cluster.tasks_of(service.name))
 
 
-def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence[int], turn: int) -> list[PortProbe]:
+def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence[int], turn: int, own_ipv4: str) -> list[PortProbe]:
     """Return the ports that a node can reach, its own ones first.
 
     The routing mesh only forwards IPv4, so an IPv6 node tests its own one.
@@ -275,7 +287,7 @@ def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence
     others = []
     for probe in probes:
         if probe.address == here.address:
-            own.append(replace(probe, address=LOOPBACK) if probe.is_mesh_over_ipv6 else probe)
+            own.append(replace(probe, address=own_ipv4) if probe.is_mesh_over_ipv6 else probe)
         elif probe.port not in limited_ports and not probe.is_mesh_over_ipv6:
             others.append(probe)
     return [*share(own, LIMIT, turn), *share(others, max(LIMIT - len(own), LIMIT // 2), turn)]

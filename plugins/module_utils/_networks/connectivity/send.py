@@ -15,6 +15,7 @@ from ..._base.core.errors import SwarmError, sentence
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
 from ..._base.engine.client import Engine
+from ..._base.kernel.host_network import interfaces
 from ..._base.kernel.ipvs import Endpoint, backends
 from ..._base.kernel.links import egress_interfaces, mtu_by_address, vteps
 from ..._base.kernel.namespaces import Namespace, docker_namespace
@@ -24,7 +25,7 @@ from ..._cluster.nodes.stale import stale_nodes
 from .attempts import parse_attempts
 from .encryption import CapturedPackets, Peer, encryption_results, loss
 from .model import INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
-from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, plan_probes
+from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, mesh_address, plan_probes
 from .read_capture import Capture, decrypts_before_captures
 from .read_ingress_sandbox import read_ingress_sandbox
 from .send_attempts import send_attempts
@@ -202,7 +203,7 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
             f"facts: this host ({hostname}, node {node_id}) is not in the list of nodes. "
             "Run cluster_info again, on a manager of the same swarm."
         )
-    plan = plan_probes(cluster, here, params["tcp_ports"], params["limited_ports"])
+    plan = plan_probes(cluster, here, params["tcp_ports"], params["limited_ports"], mesh_address(interfaces()))
     began = time.monotonic()
     # with half of the time at most, so that the other tests are not left without any
     outcomes = send_attempts(engine, parse_attempts(params["_attempts"]), params["retry_for"], params["deadline"] / 2)

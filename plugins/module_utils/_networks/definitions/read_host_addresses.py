@@ -47,10 +47,13 @@ def with_own_host(hosts: HostAddresses, params: Mapping[str, Any], engine: Engin
     return replace(hosts, local=read_local_addresses(engine, given, params["docker_host"]))
 
 
+def bridge_interface(network: Mapping[str, Any]) -> str:
+    """Return the interface of a bridge network: the requested one, or the default (moby libnetwork bridge.go)."""
+    return str((network.get("Options") or {}).get(NAME_OPTION) or BRIDGE_PREFIX + str(network["Id"])[:SHORT_ID])
+
+
 def _show_bridge(network: Mapping[str, Any]) -> dict[str, Any]:
-    # the default name of a bridge (moby libnetwork bridge.go)
-    interface = (network.get("Options") or {}).get(NAME_OPTION) or BRIDGE_PREFIX + str(network["Id"])[:SHORT_ID]
-    return {"name": str(network["Name"]), "subnets": list(subnets_of(read_network(network))), "interface": str(interface)}
+    return {"name": str(network["Name"]), "subnets": list(subnets_of(read_network(network))), "interface": bridge_interface(network)}
 
 
 def peer_paths(report: Mapping[str, Any]) -> list[dict[str, Any]]:

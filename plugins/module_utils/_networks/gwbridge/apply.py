@@ -22,6 +22,7 @@ from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.system.host import Host
 from ..._cluster.membership.apply_manager import apply_call
 from ..._hosts.daemon.apply_service import control
+from ..._hosts.daemon.read_next_start import read_zones
 from .plan import (
     NAME,
     RESTART_MARKER,
@@ -61,7 +62,10 @@ class GwbridgeWork(Reconciliation[GatewayBridge]):
 
     def read(self) -> GatewayBridge:
         local = read_local_addresses(self.engine, self._params[OPTION], self._params["docker_host"])
-        return replace(read_bridge(self.engine, self._host), local=local)
+        found = replace(read_bridge(self.engine, self._host), local=local)
+        if found.in_swarm and self.engine.on_this_host and plan_bridge(self.requested, found, self._drained, True).steps:
+            return replace(found, zones=read_zones(self._host))
+        return found
 
     def plan(self, found: GatewayBridge) -> Plan[GatewayBridge]:
         self._needs_drain = can_replace_when_drained(self.requested, found)

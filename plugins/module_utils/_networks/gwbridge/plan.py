@@ -27,6 +27,7 @@ from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, SUBNET_OPTION
 from ..._cluster.membership.model import Membership
 from ..._cluster.membership.problems import own_problem
 from ..._cluster.membership.quorum import arithmetic, majority
+from ..._hosts.daemon.zones import Zones
 from ..definitions.address_plan import overlap_problem
 from ..definitions.bridges import place_bridge
 from ..definitions.model import MTU_OPTION, NETWORK, check_network, subnets_of
@@ -64,6 +65,10 @@ class GatewayBridge:
     saved_availability: str = ""
     standalone: tuple[str, ...] = ()
     local: LocalAddresses = field(default_factory=LocalAddresses)
+    zones: Zones = field(default_factory=Zones)
+    """Read only if Docker must restart."""
+    is_lost: bool = False
+    """Docker lists the network without its interface. After a start at which it could not set up the bridge, no restart changes that."""
 
     @property
     def in_swarm(self) -> bool:
@@ -112,9 +117,10 @@ def plan_bridge(requested: Item, current: GatewayBridge, drained: bool, assume_d
     """
     existing = current.network
     changes = differences(TABLE, requested.values, existing.values) if existing else ()
-    if existing is not None and not changes and not current.needs_restart:
+    recreates = current.is_lost and (drained or not current.in_swarm)
+    create = existing is None or bool(changes) or recreates
+    if not create and not current.needs_restart:
         return Plan(current, current)
-    create = existing is None or bool(changes)
     if changes:
         reason = "; ".join(map(str, changes))
     elif create:
@@ -141,13 +147,13 @@ def plan_bridge(requested: Item, current: GatewayBridge, drained: bool, assume_d
         users = ", ".join(current.endpoints)
         problems = (*problems, Problem(NAME, f"{reason}. These containers are connected: {users}", "Disconnect or remove them first"))
     network = predicted_network(_complete(requested, existing)) if create else existing
-    after = replace(current, network=network, needs_restart=False)
+    after = replace(current, network=network, needs_restart=False, is_lost=False)
     return Plan(current, after, _steps(requested, current, create), problems, warnings)
 
 
 def can_replace_when_drained(requested: Item, current: GatewayBridge) -> bool:
     """Return whether the bridge of a member differs, and a drain of the node is all that is missing for its replacement."""
-    plan = plan_bridge(requested, current, drained=True, assume_drained=True)
+    plan = plan_bridge(requested, replace(current, is_lost=False), drained=True, assume_drained=True)
     return current.in_swarm and plan.changed and not plan.problems
 
 
@@ -189,7 +195,7 @@ def _complete(requested: Item, existing: Item | None) -> Item:
 
 def _member_problems(current: GatewayBridge, reason: str, drained: bool) -> tuple[Problem, ...]:
     """Return what prevents a replacement on a member of a swarm, even if no container runs there."""
-    problems = []
+    problems = current.zones.problems()
     membership = current.membership
     if not drained:
         needed = "On a member of a swarm, this needs a node without running containers, and a restart of Docker"

@@ -13,7 +13,7 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.engine.client import Engine
-from ..._base.kernel.host_network import routes
+from ..._base.kernel.host_network import interface_names, routes
 from ..._base.system.host import Host
 from ..._cluster.membership.read import own_membership
 from ..._cluster.nodes.model import manager, reachable
@@ -22,6 +22,7 @@ from ..._hosts.daemon.read_saved_availability import read_saved_availability
 from ..definitions.address_plan import DEFAULT_ROUTE_PREFIX
 from ..definitions.model import TASK_LABEL, read_network, subnets_of
 from ..definitions.read_containers import container_name
+from ..definitions.read_host_addresses import bridge_interface
 from .plan import NAME, RESTART_MARKER, GatewayBridge
 
 
@@ -50,7 +51,20 @@ def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
         needs_restart=os.path.exists(RESTART_MARKER),
         saved_availability=read_saved_availability(host).of(membership.node_id),
         standalone=tuple(sorted(map(container_name, standalone))),
+        is_lost=_is_lost(engine, listed),
     )
+
+
+def has_lost_bridge(engine: Engine) -> bool:
+    """Return whether the Engine lists docker_gwbridge, although the host has no such interface."""
+    networks = map(read_network, engine.get("/networks", {"filters": {"driver": ["bridge"]}}) or ())
+    return _is_lost(engine, next((item for item in networks if item.name == NAME), None))
+
+
+def _is_lost(engine: Engine, bridge: Item | None) -> bool:
+    if bridge is None or not engine.on_this_host:
+        return False
+    return bridge_interface(bridge.document) not in interface_names()
 
 
 def _network_subnets(networks: Sequence[Item]) -> dict[str, tuple[str, ...]]:

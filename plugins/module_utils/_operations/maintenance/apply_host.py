@@ -28,10 +28,13 @@ from ..._base.engine.plain import reading_engine
 from ..._base.kernel import routing
 from ..._base.kernel.host_network import interfaces, source_address
 from ..._base.system.host import Host
+from ..._firewall.rules import guard
+from ..._hosts.daemon.read_next_start import installed_version, read_configuration, read_trust, read_zones
 from ..._hosts.daemon.read_saved_availability import FILE, read_saved_availability
 from ..._hosts.floating_addresses.model import AWAY, SETTINGS
 from ..._hosts.floating_addresses.read_foreign import foreign_addresses
 from ..._networks.definitions.model import TASK_LABEL
+from ..._services.spec.read_listeners import read_listeners, with_containers
 from .baseline import HostBaseline, read_service_baselines, show_service_baselines
 from .read_storage import read_storage
 from .send_traffic import answering, has_peers, mesh_problems
@@ -66,12 +69,17 @@ class HostStep:
         left["sources"] = {address: source for address in self._params["destinations"] if (source := source_address(address))}
         left["foreign_addresses"] = foreign_addresses()
         left["interfaces"] = interfaces()
+        left["_installed_version"] = installed_version(self._host)
+        left["_zones"] = asdict(read_zones(self._host))
+        left["_trust"] = asdict(read_trust(*read_configuration(self._host)))
+        left["_has_guard"] = self._host.exists(guard.WANTED_LINK)
         if self._host.exists(SETTINGS):
             from ..._hosts.floating_addresses.read import read_floating
 
             left["floating"] = [address for address, state in read_floating(self._host).items() if state["held"]]
         try:
             engine = reading_engine(self._params)
+            left["_listeners"] = with_containers(read_listeners(), engine)
             return {**left, "containers": _container_baselines(engine), "storage": read_storage(engine)}
         except (EngineError, EngineUnreachable):
             return {**left, "containers": []}

@@ -22,6 +22,7 @@ from ..._cluster.nodes.read import list_nodes, show_node
 from ..._services.jobs.read_running import read_running_jobs, wait_for_jobs
 from ..._services.jobs.running import Outage
 from ..._services.rollout.convergence import progress
+from ..._services.spec.read_listeners import read_published
 from .baseline import (
     missing_services,
     published_ports,
@@ -96,6 +97,7 @@ def _baseline(params: Params) -> Mapping[str, Any]:
     }
     if not away:
         result["expected"] = working(engine)
+        result.update(read_published(engine))
     spread = [service for service in services if service.replicated and service.data and len(service.placed) > 1]
     result["together"] = [sorted(service.placed) for service in spread]
     result["problems"] = _refusals(engine, nodes, services, away, params)

@@ -22,7 +22,7 @@ NOT_FIXED = (10**6,)
 KEEPS_OLD_ALIASES: Versions = ((OLDEST, (29, 5)),)
 """DNS has the aliases of the first task (moby/moby#52236)."""
 NEEDS_FREE_PORT: Versions = (((29, 8), NOT_FIXED),)
-"""The routing mesh gives up on a port that is in use (moby/moby#53118)."""
+"""The routing mesh gives up on all ports of a service if one is in use, at any address (moby/moby#53118)."""
 SHARES_PORT_RULES: Versions = (((25, 0, 13), (26,)), ((29,), NOT_FIXED))
 """Two targets of one published port have the same rules, which the first one to end deletes (moby: filterPortConfigs)."""
 CLOSES_OTHER_PORTS: Versions = (((25, 0, 13), (26,)), ((29,), (29, 8)))
@@ -33,11 +33,18 @@ DROPS_DATAGRAMS: Versions = ((OLDEST, (28,)),)
 """The same in FORWARD, when a node gets a network (moby: arrangeIngressFilterRule)."""
 HAS_INGRESS_CHAIN: Versions = ((OLDEST, (29, 8)),)
 """DOCKER-INGRESS exists only for IPv4, and accepts a port at any address."""
+BLOCKS_OWN_NODE: Versions = (((29, 8), (29, 10)),)
+"""A task does not always reach a port of the routing mesh at an address of its own node (moby/moby#53723, #54006)."""
+
+
+def includes(versions: Versions, version: Version) -> bool:
+    """Return whether a version is in one of these ranges."""
+    return any(first <= version < end for first, end in versions)
 
 
 def nodes_with(versions: Versions, nodes: Sequence[Item]) -> list[Item]:
     """Return the ready nodes that have one of these versions."""
-    return [node for node in nodes if ready(node) and any(first <= _version(node) < end for first, end in versions)]
+    return [node for node in nodes if ready(node) and includes(versions, _version(node))]
 
 
 def _version(node: Item) -> Version:

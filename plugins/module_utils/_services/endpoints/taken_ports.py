@@ -5,7 +5,7 @@
 """Published ports that a host uses itself.
 
 The routing mesh redirects a port on all addresses of all nodes, also if a program listens there (moby/moby#39089). In host mode, the
-program keeps its port, and the task fails.
+program keeps its port, and the task fails. From Engine 29.8 on, the routing mesh needs a free port, too.
 """
 
 from __future__ import annotations
@@ -21,11 +21,10 @@ from ..spec.listeners import Listeners
 from ..spec.model import PREDEFINED
 from ..spec.ports import Port, published_ports, ranges
 from ..spec.scheduling import Candidates
-from .engines import MISCOUNTS_TASKS, nodes_with
+from .engines import MISCOUNTS_TASKS, NEEDS_FREE_PORT, nodes_with
 
 OTHER_PORT = "Publish another port"
-OF_DOCKER = ("", "dockerd", "docker-proxy")
-"""The programs on the ports of tasks, which the same run can replace."""
+CLOSES_ALL = "From Engine 29.8 on, the routing mesh then opens no port of the service on that node"
 STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
@@ -34,6 +33,8 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
     before = {_name(port): port.mode for service in plan.before.items for port in published_ports(service)}
     after = {service.name: service for service in plan.after.items}
     candidates = Candidates(plan.before.nodes)
+    strict = {node.id for node in nodes_with(NEEDS_FREE_PORT, plan.before.nodes)}
+    has_host_tasks = any("host" in _networks(service) for service in plan.before.items)
     problems, warnings = [], []
     for entry in entries:
         ports = published_ports(after[entry.name]) if entry.name in after else []
@@ -46,6 +47,10 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
             problem, count = _vital_port(entry.where, port, affected)
             # Docker moves a task that fails to another node, if there is one
             certain = port.mode == "ingress" or (nodes and (count == len(nodes) or service.values["mode"] == "global"))
+            closed = [host for host in affected if host.node_id in strict and host.foreign_user(_name(port))]
+            if closed and port.mode == "ingress" and not problem:
+                problem = Problem(entry.where, f"{_in_use(port, closed)}. {CLOSES_ALL}", f"{OTHER_PORT}, or stop the program")
+                certain = service.values["replicas"] != 0 and any(_stays(host, port, has_host_tasks) for host in closed)
             if problem and certain and before.get(_name(port)) != port.mode:
                 problems.append(problem)
             elif problem:
@@ -84,23 +89,33 @@ def _effect(port: Port, program: str) -> str:
 
 def _endangered(service: Item, port: Port, hosts: Sequence[Listeners], candidates: Candidates) -> list[Listeners]:
     """Return the hosts on which a task that fails at this port disconnects other tasks."""
-    networks = {network["name"] for network in service.values["networks"]} - PREDEFINED
+    networks = _networks(service) - PREDEFINED
     is_in_mesh = any(other.mode == "ingress" for other in published_ports(service))
     if port.mode != "host" or service.values["replicas"] == 0 or not (networks or is_in_mesh):
         return []
     nodes = {node.id for node in nodes_with(MISCOUNTS_TASKS, candidates.active(service.values))}
-    taken = [host for host in hosts if _user(host, port) not in OF_DOCKER]
-    return [host for host in taken if host.node_id in nodes and not host.outdated]
+    taken = [host for host in hosts if host.foreign_user(_name(port))]
+    return [host for host in taken if host.node_id in nodes and _stays(host, port, has_host_tasks=True)]
 
 
-def _user(host: Listeners, port: Port) -> str:
-    return "a program at a loopback address" if _name(port) in host.loopback else host.programs.get(_name(port), "")
+def _networks(service: Item) -> set[str]:
+    return {network["name"] for network in service.values["networks"]}
+
+
+def _stays(host: Listeners, port: Port, has_host_tasks: bool) -> bool:
+    """Return whether the program will still have its port. One without a name can be a task on the network host, which the run replaces."""
+    can_be_task = has_host_tasks and host.programs.get(_name(port)) == ""
+    return not (host.outdated or can_be_task)
+
+
+def _in_use(port: Port, hosts: Sequence[Listeners]) -> str:
+    users = [f"{host.foreign_user(_name(port))} on {host.name}" for host in hosts]
+    return f"{_name(port)} is in use by {list_names(users)}"
 
 
 def _cuts_off(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[Problem]:
     if hosts:
-        users = list_names([f"{_user(host, port)} on {host.name}" for host in hosts])
-        reason = f"{_name(port)} is in use by {users}. When a task fails at this port, Engine 29 disconnects other tasks from its network"
+        reason = f"{_in_use(port, hosts)}. When a task fails at this port, Engine 29 disconnects other tasks from its network"
         yield Problem(where, reason, f"{OTHER_PORT}, stop the program, or exclude the node with a placement constraint")
 
 

@@ -12,6 +12,9 @@ from typing import TypedDict
 
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
 
+OF_DOCKER = ("dockerd", "docker-proxy")
+"""The programs on the ports of services, which the same run can replace."""
+
 
 class OpenPorts(TypedDict):
     """The key `_listeners` in the report of a host: the program on each port, the ports of SSH, and those in use on loopback only."""
@@ -19,6 +22,7 @@ class OpenPorts(TypedDict):
     programs: Mapping[str, str]
     ssh: Sequence[str]
     loopback: Sequence[str]
+    containers: Mapping[str, str]
 
 
 @dataclass(frozen=True)
@@ -35,6 +39,18 @@ class Listeners:
     unread: bool = False
     outdated: bool = False
     """Whether tasks of the user can have stopped a program since the host was read."""
+    containers: Mapping[str, str] = field(default_factory=dict)
+    """The name of the standalone container that publishes a port."""
+
+    def foreign_user(self, port: str) -> str:
+        """Name what has this port at any address, "" if it is free or belongs to a service."""
+        if port in self.containers:
+            return f"container {self.containers[port]}"
+        if port in self.loopback:
+            return "a program at a loopback address"
+        if port not in self.programs or self.programs[port] in OF_DOCKER:
+            return ""
+        return self.programs[port] or "a program"
 
     @property
     def swarm_ports(self) -> tuple[str, ...]:

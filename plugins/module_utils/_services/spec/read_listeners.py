@@ -13,8 +13,11 @@ from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listening, programs
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
+from ..._hosts.daemon.local_registries import loopback_address
 from ..._networks.definitions.model import SHORT_ID, TASK_LABEL
-from .listeners import Listeners, OpenPorts
+from ..._networks.definitions.read_containers import container_name
+from .image_names import registry_of
+from .listeners import OF_DOCKER, Listeners, OpenPorts
 
 SSH_SERVERS = ("sshd", "dropbear")
 
@@ -25,33 +28,41 @@ def read_listeners() -> OpenPorts:
     # with socket activation, the port of this connection belongs to systemd
     connected = (Host().ssh_connection() or "").rpartition(" ")[2]
     ssh = [port for port, name in found.items() if name in SSH_SERVERS or port == f"{connected}/tcp"]
-    return {"programs": found, "ssh": ssh, "loopback": [port for port in listening() if port not in found]}
+    return {"programs": found, "ssh": ssh, "loopback": [port for port in listening() if port not in found], "containers": {}}
 
 
 def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
     """Name the standalone containers behind Docker's proxies. Unlike a task, they keep their ports during a deploy."""
-    if "docker-proxy" not in ports["programs"].values():
+    if set(OF_DOCKER).isdisjoint(ports["programs"].values()) and not ports["loopback"]:
         return ports
     named = dict(ports["programs"])
+    in_use = {*named, *ports["loopback"]}
+    containers: dict[str, str] = {}
     for container in engine.get("/containers/json") or ():
         if TASK_LABEL not in (container.get("Labels") or {}):
             own = {f"{port.get('PublicPort')}/{port['Type']}" for port in container.get("Ports") or ()}
             named.update(dict.fromkeys(own & named.keys(), f"container {container['Id'][:SHORT_ID]}"))
-    return {**ports, "programs": named}
+            containers.update({port: container_name(container) for port in own & in_use})
+    return {**ports, "programs": named, "containers": containers}
 
 
 def read_published(engine: Engine) -> Json:
-    """Return the mode of each published port, as in {"80/tcp": "ingress"}, and the fixed ports by service. It needs a live manager."""
+    """Return the mode of each published port, as in {"80/tcp": "ingress"}, and the fixed ports by service. It needs a live manager.
+
+    `_local_registries` are those at a loopback address from which the services have their images.
+    """
     published = {}
     by_service: dict[str, list[Json]] = {}
+    registries = set()
     for service in engine.get("/services") or ():
+        registries.add(registry_of(dig(service, ("Spec", "TaskTemplate", "ContainerSpec", "Image")) or ""))
         for port in dig(service, ("Endpoint", "Ports")) or ():
             published[f"{port.get('PublishedPort')}/{port.get('Protocol') or 'tcp'}"] = port.get("PublishMode") or "ingress"
         for port in dig(service, ("Spec", "EndpointSpec", "Ports")) or ():
             if port.get("PublishedPort"):
                 fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp"}
                 by_service.setdefault(service["Spec"]["Name"], []).append(fixed)
-    return {"_published": published, "_service_ports": by_service}
+    return {"_published": published, "_service_ports": by_service, "_local_registries": sorted(filter(loopback_address, registries))}
 
 
 def known_listeners(engine: Engine, given: Sequence[Json]) -> list[Listeners]:

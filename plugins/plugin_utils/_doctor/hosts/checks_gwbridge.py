@@ -14,11 +14,12 @@ from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, Host
 from ..._hosts.uplink import DEFAULT_ROUTES, gwbridge_mtu_fix, uplink
 from ..findings.cases import BALANCER, INTERFACE, PORT, SIZE, TASKS, Case
 from ..findings.model import Finding, Repair, observed
-from ..findings.repairs import RESTART, RESTART_FIX, link_up, repair, text
+from ..findings.repairs import RESTART, link_up, repair, text
 
 MAX_PORTS = 1000
 """A Linux bridge has 1024 ports (BR_PORT_BITS in net/bridge/br_private.h)."""
 BROKEN = observed("the host cannot forward packets through the bridge")
+RESTORE = "Run the playbook mend. It restarts Docker, and recreates the network if the bridge is still missing"
 RECREATE = "Set `swarm_gwbridge` with another subnet, and run the playbook site with `--tags host -e host_gwbridge_replace=drained`"
 
 
@@ -35,7 +36,7 @@ def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         link, settings = host.links.get(GWBRIDGE), host.networks.get(GWBRIDGE)
         if link is None:
-            yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTART_FIX)
+            yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTORE)
             continue
         if not link["up"]:
             yield _case(host, "F21", "the bridge is down", "it is up", BROKEN, impact, link_up(GWBRIDGE))

@@ -16,6 +16,7 @@ from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from ..findings.model import Finding, Repair, observed
 from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, text
 from .checks_overlay import short_name
+from .overlay_mtu import expected_mtu
 
 EMBEDDED_DNS = "127.0.0.11"
 NO_LINK: Document = {}
@@ -169,6 +170,7 @@ def _addresses(host: HostState, container: Document, namespace: str, state: Docu
         impact = f"the container does not work on network {network}"
         name, link = next(((name, link) for name, link in state["links"].items() if address in addresses_of(link)), ("", NO_LINK))
         mac = (settings["endpoints"].get(address) or {}).get("mac")
+        mtu = expected_mtu(host, settings)
         if not name:
             name = next((name for name, link in state["links"].items() if link["mac"] == mac), "")
             prefix = next(iter(settings["subnets"]), "/24").rpartition("/")[2]
@@ -181,10 +183,10 @@ def _addresses(host: HostState, container: Document, namespace: str, state: Docu
         elif mac and link["mac"] != mac:
             change = repair(("ip", "link", "set", "dev", name, "address", mac), namespace=namespace)
             yield _case(host, container, "F35", f"{name} has the MAC address {link['mac']}", mac, impact, change)
-        elif settings["mtu"] and link["mtu"] != settings["mtu"]:
+        elif mtu and link["mtu"] != mtu:
             impact = f"large packets of the container on network {network} are lost"
-            change = link_mtu(name, settings["mtu"], link["mtu"], namespace)
-            yield _case(host, container, "F07", f"the MTU of {name} is {link['mtu']}", str(settings["mtu"]), impact, change)
+            change = link_mtu(name, mtu, link["mtu"], namespace)
+            yield _case(host, container, "F07", f"the MTU of {name} is {link['mtu']}", str(mtu), impact, change)
         else:
             for subnet in missing_routes(state, name):
                 change = repair(("ip", "route", "add", subnet, "dev", name), namespace=namespace)

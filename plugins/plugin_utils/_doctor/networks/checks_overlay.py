@@ -15,6 +15,7 @@ from ....module_utils._diagnosis.evidence.cluster import Cluster, Endpoint, Host
 from ..findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
 from ..findings.model import Finding, observed
 from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, rule_removal, text
+from .overlay_mtu import expected_mtu
 
 BRIDGE, VXLAN = "br0", "vxlan0"
 SHOWN = 3
@@ -161,15 +162,16 @@ def _link_impact(network: str, link: Document) -> str:
 
 
 def _sizes(host: HostState, network: str, settings: Document, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
+    mtu = expected_mtu(host, settings)
     for name, link in links.items():
-        if settings["mtu"] and link["mtu"] < settings["mtu"]:
-            found = link_mtu(name, settings["mtu"], link["mtu"], namespace)
+        if link["mtu"] < mtu:
+            found = link_mtu(name, mtu, link["mtu"], namespace)
             finding = Finding(
                 id="F07",
                 host=host.name,
                 subject=f"network {network}",
                 seen=f"the MTU of {name} in namespace {namespace} is {link['mtu']}",
-                expected=str(settings["mtu"]),
+                expected=str(mtu),
                 cause=observed("the interface has a smaller MTU than its network"),
                 impact=f"large packets on network {network} are lost",
                 fix=text(found, RESTART_FIX),

@@ -101,6 +101,11 @@ ERRORS: Mapping[str, Cause] = {
     r"(/[^\s:\"]+): read-only file system": Cause(
         "F104", "{0} is on a read-only file system", "Correct the mount. If the disk has failed, `dmesg` shows it"
     ),
+    "server gave HTTP response to HTTPS client": Cause(
+        "F111",
+        "the registry has no TLS, and the node does not list it in insecure-registries",
+        "Add it to `insecure-registries` in `engine_daemon`. From Engine 29.10 on, this list must also have a registry on 127.0.0.1",
+    ),
     UNREACHED_REGISTRY: Cause(
         "F111",
         "the node does not have the image, and does not reach its registry",

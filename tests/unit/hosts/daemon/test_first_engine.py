@@ -25,7 +25,7 @@ from fakes.site import report, run_of
 from .test_plan_role import READY, bare, planned, running
 
 SIMULATED = Finished(0, "Inst docker.io (29.1.3-0ubuntu3~24.04.2 Ubuntu:24.04/noble-updates [amd64])\n", "")
-UBUNTU = SimpleNamespace(run=lambda _command: SIMULATED, read=lambda _path: None)
+UBUNTU = SimpleNamespace(run=lambda _command: SIMULATED, read=lambda _path: None, has=lambda _program: False)
 ENCRYPTED = {"swarm_networks": [{"name": "back", "encrypted": True}]}
 
 
@@ -82,7 +82,7 @@ def test_an_installed_engine_and_a_choice_of_the_user_stay():
 def test_a_new_swarm_on_ubuntu_gets_a_warning():
     found = bare("ubuntu", candidate="29.1.3")
     assert "installs Docker 29.1.3" in planned(found).warnings[0]
-    assert planned(found, source="docker").warnings == ()
+    assert planned(found, source="docker", version="29.7").warnings == ()
 
 
 def host(number, role="", has="", gets=""):

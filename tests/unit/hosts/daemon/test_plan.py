@@ -128,7 +128,7 @@ UNIT_FIX = "from the ExecStart of docker.service (systemctl edit docker.service)
             ],
         ),
         (requested(), Daemon({"firewall-backend": "nftables"}, version=(29, 8), member=True, running=True), []),
-        (requested(firewall_backend="nftables"), Daemon({}, version=(29, 8)), []),
+        (requested(firewall_backend="nftables"), Daemon({}, version=(29, 10)), []),
         (requested(firewall_backend="nftables", iptables=False), Daemon({}, version=(29, 4)), []),
         (
             requested(mtu="big"),
@@ -166,6 +166,6 @@ def test_a_warning_for_a_swarm_without_iptables() -> None:
     assert "Published ports and encrypted networks of a swarm do not work" in warning
 
 
-def test_nftables_on_an_unknown_engine_is_a_warning() -> None:
-    plan = plan_daemon(requested(firewall_backend="nftables"), Daemon({}, version=(29, 8), member=True, running=True))
-    assert not plan.problems and "is not known to support" in plan.warnings[0]
+def test_experimental_nftables_is_a_warning() -> None:
+    plan = plan_daemon(requested(firewall_backend="nftables"), Daemon({}, version=(29, 10), member=True, running=True))
+    assert not plan.problems and "is experimental" in plan.warnings[0]

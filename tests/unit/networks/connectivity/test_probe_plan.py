@@ -11,7 +11,13 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.model import ENCRYPTION, only_used, parse
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.plan import LIMIT, ProbePlan, plan_probes, share
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.plan import (
+    LIMIT,
+    ProbePlan,
+    mesh_address,
+    plan_probes,
+    share,
+)
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -325,3 +331,10 @@ def test_nodes_with_ipv6_addresses_test_their_own_routing_mesh_over_ipv4() -> No
     assert {each.address for each in plan.ports if each.test == "host_mode"} == {"fd97::1", "fd97::2", "fd97::3"}
     assert "does not serve IPv6 clients" in skipped(plan)["over IPv6"]
     assert "over IPv6" not in skipped(planned("node1"))
+
+
+def test_an_ipv6_node_does_not_ask_the_proxy_at_its_loopback_address() -> None:
+    cluster = parse({**CLUSTER, "nodes": [node(f"node{number}", address=f"fd97::{number}") for number in (1, 2, 3)]})
+    address = mesh_address({"lo": ["127.0.0.1"], "eth0": ["fd97::1"], "docker_gwbridge": ["fe80::1", "172.18.0.1"]})
+    plan = plan_probes(cluster, cluster.nodes[0], {}, own_ipv4=address)
+    assert [each.address for each in plan.ports if each.test == "routing_mesh"] == ["172.18.0.1"]

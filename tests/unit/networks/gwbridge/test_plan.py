@@ -195,3 +195,12 @@ def test_the_plan_for_its_result_is_empty(options: dict[str, Any], found: Gatewa
     planned = plan(options, found, drained)
     if not planned.problems:
         assert plan(options, planned.after, drained).steps == ()
+
+
+def test_a_bridge_without_its_interface_is_recreated_with_its_values_on_a_drained_node() -> None:
+    lost = GatewayBridge(network("172.31.240.0/24"), MEMBER, is_lost=True)
+    planned = plan({}, lost, drained=True)
+    assert [step.action for step in planned.steps] == ["record", "remove", "create", "restart"]
+    assert planned.steps[2].call.body["IPAM"]["Config"][0]["Subnet"] == "172.31.240.0/24"
+    assert not planned.problems and not plan({}, planned.after, drained=True).steps
+    assert plan({}, lost) == Plan(lost, lost), "a refusal would keep site from its repair"

@@ -29,7 +29,7 @@ BASELINE = {"request": asdict(Request(ports=False, deployed=["shop_web"])), "wit
 def shop(run_module, tmp_path, monkeypatch):
     monkeypatch.setattr(apply_lock, "FILE", str(tmp_path / "lock"))
     monkeypatch.setattr(plain, "_listens", lambda *_arguments: False)
-    monkeypatch.setattr(read_info, "read_listeners", lambda: {"programs": {}, "ssh": []})
+    monkeypatch.setattr(read_info, "read_listeners", lambda: {"programs": {}, "ssh": [], "loopback": []})
     with http_server() as server:
         stack = CheckedStack(run_module, server, tmp_path)
         assert not stack.deploy("1")["failed"]

@@ -15,6 +15,7 @@ from ...._hosts.rolling_restart import DRAINED, plan_restarts, read_hosts, why_n
 from ...model.node_names import node_names
 from ...model.run import Run
 from .cluster import joins, must_restart
+from .joining_engines import newer_engine_messages
 
 
 def engine_hosts(run: Run) -> list[Json]:
@@ -84,6 +85,9 @@ def planned_restarts(run: Run) -> Json:
     engines = {name: results for name, results in _planned(run, "engine").items() if results.get("_restart_reason")}
     versions = {name: results.get("_engine_version", "") for name, results in engines.items()}
     problems, warnings = incompatible_versions(run, versions)
+    harms, doubts = newer_engine_messages(run, "active")
+    problems += harms
+    warnings += doubts
     # the roles start stopped Engines and unlock managers first, so the majority is not known yet
     if run.live_manager and all(run.info_of(name)["membership"]["state"] not in ("unknown", "locked") for name in run.active):
         problems += _majority_problems(run, {name: results["_restart_reason"] for name, results in engines.items()})

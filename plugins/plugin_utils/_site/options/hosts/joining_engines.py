@@ -11,10 +11,12 @@ from dataclasses import asdict
 from typing import Any
 
 from .....module_utils._base.core.table import Json
+from .....module_utils._hosts.daemon.local_registries import RegistryTrust
 from .....module_utils._hosts.daemon.role import SwarmEngines
 from ...._hosts.engine_versions import split_by_join
+from ...._hosts.newer_engines import NextEngine, judge_engines
 from ...model.run import Run
-from ..networks.ports import HOST_PLAN_RESULT
+from ..networks.ports import HOST_PLAN_RESULT, listeners_of, new_ports
 
 ASKED = "__engine_managers"
 """The reports of the managers, if the role engine runs before any role has read the hosts."""
@@ -48,17 +50,54 @@ def after_engine(run: Run, result: Json) -> Json:
     return {**result, "_ask": [name for name in run.site.groups.managers if name != run.host]}
 
 
-def _version_at_join(run: Run, host: str) -> str:
-    """Return the version that a host has after the role engine, "" if it is not known."""
+def _engine_results(run: Run, host: str) -> Mapping[str, Any]:
     results = run.site[host].result("engine_config")
     if run.planning:
         plans = run.site[host].result(HOST_PLAN_RESULT).get("plans", {})
         results = plans.get("engine", {}).get("results", {})
+    return results
+
+
+def _version_at_join(run: Run, host: str) -> str:
+    """Return the version that a host has after the role engine, "" if it is not known."""
     running = str(run.info_of(host)["membership"].get("engine_version") or "")
-    return str(results.get("_next_engine") or running)
+    return str(_engine_results(run, host).get("_next_engine") or running)
+
+
+def newer_engine_messages(run: Run, state: str) -> tuple[list[str], list[str]]:
+    """Return the problems and the warnings about the next Engines of the hosts with this state of their membership."""
+    engines = []
+    for host in run.active:
+        membership = run.info_of(host)["membership"]
+        if membership["state"] != state:
+            continue
+        old = membership.get("engine_version", "") if state == "active" else ""
+        trust = RegistryTrust(**_engine_results(run, host).get("_trust", {}))
+        engines.append(NextEngine(listeners_of(run, host), old, _version_at_join(run, host), trust))
+    manager = run.hosts.manager or run.host
+    swarm = run.info_of(manager)
+    # the plan of the services knows only the current versions
+    deploys = run.planning and run.changes_swarm and run.selects("services") and run.selects("stacks")
+    added = new_ports(run.site[manager], swarm) if deploys else []
+    ports = [f"{port.published}/{port.protocol}" for port in added if port.mode == "ingress"]
+    return judge_engines(engines, swarm, bool(run.own.value("engine_allow_incompatible")), ports)
+
+
+def joins_with_taken_port(run: Run) -> bool:
+    """Return whether a published port was in use on a host outside of the swarm when it was read."""
+    published = run.info_of(run.hosts.manager or run.host).get("_published", ())
+    outside = [name for name in run.active if run.info_of(name).get("membership", {}).get("state") == "inactive"]
+    return any(any(map(listeners_of(run, name).foreign_user, published)) for name in outside)
 
 
 def engine_messages(run: Run) -> tuple[list[str], list[str]]:
+    """Return the problems and the warnings about the Engines of the hosts that join."""
+    splits, mixes = _split_messages(run)
+    problems, warnings = newer_engine_messages(run, "inactive")
+    return [*splits, *problems], [*mixes, *warnings]
+
+
+def _split_messages(run: Run) -> tuple[list[str], list[str]]:
     """Return the problems and the warnings if a join would split encrypted networks."""
     manager = run.hosts.manager or run.host
     members = _node_versions(run.info_of(manager))

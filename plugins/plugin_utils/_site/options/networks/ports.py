@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 
 from .....module_utils._base.core.table import Json, Unfit
-from .....module_utils._services.spec.listeners import Listeners
+from .....module_utils._services.spec.listeners import OF_DOCKER, Listeners
 from .....module_utils._services.spec.ports import Port, parse_ports
 from ...model.run import Run
 from ...model.variables import Variables
@@ -79,12 +79,12 @@ def new_ports(own: Variables, info: Mapping[str, Any]) -> list[Port]:
 
 
 def wants_taken_port(run: Run) -> bool:
-    """Return whether a new port in host mode was in use when the hosts were read."""
+    """Return whether a new port was in use when the hosts were read."""
     if not run.live_manager:
         return False
     new = new_ports(run.site[run.live_manager], run.info_of(run.live_manager))
-    names = {f"{port.published}/{port.protocol}" for port in new if port.mode == "host"}
-    hosts = [_listeners(run, name) for name in run.active]
+    names = {f"{port.published}/{port.protocol}" for port in new}
+    hosts = [listeners_of(run, name) for name in run.active]
     return any(names.intersection([*host.programs, *host.loopback]) for host in hosts)
 
 
@@ -92,21 +92,45 @@ def listeners_option(run: Run) -> Json:
     """Return the option of the modules services and stacks that has what listens on each host."""
     if not any("_listeners" in run.info_of(name) for name in run.names):
         return {}
-    return {"_listeners": [asdict(_listeners(run, name)) for name in run.names]}
+    return {"_listeners": [asdict(listeners_of(run, name)) for name in run.names]}
 
 
-def _listeners(run: Run, name: str) -> Listeners:
+def listeners_of(run: Run, name: str) -> Listeners:
+    """Return what listens on a host when the run deploys its services."""
     info = run.info_of(name)
     membership = info.get("membership", {})
     found = info.get("_listeners") or {"ssh": [f"{run.site[name].text('ansible_port') or 22}/tcp"], "unread": True}
     if run.own_play and run.live_manager:
         # Docker listens on the ports of services, and an earlier role can have removed one since the hosts were read
         published = run.info_of(run.live_manager).get("_published", {})
-        programs = {port: program for port, program in found.get("programs", {}).items() if port not in published}
+        programs = {
+            port: program for port, program in found.get("programs", {}).items() if port not in published or program not in OF_DOCKER
+        }
         found = {**found, "programs": programs, "outdated": name not in run.active}
     manager = name in run.site.groups.managers or membership.get("role") == "manager"
     # in the plan, a host that joins has its name in place of an ID
-    return Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)
+    host = Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)
+    changes_containers = (run.planning or run.in_site) and not run.selection and run.selects("containers")
+    if host.containers and changes_containers and name in run.active:
+        return _after_containers(host, run.site[name].containers_list)
+    return host
+
+
+def _after_containers(host: Listeners, entries: Sequence[Json]) -> Listeners:
+    """Leave out the ports that standalone containers release. `site` changes them before the services."""
+    released = set()
+    for entry in entries:
+        own = {port for port, container in host.containers.items() if container == entry["name"]}
+        if entry.get("state") == "absent" or entry.get("running") is False:
+            released |= own
+        elif entry.get("publish") is not None:
+            released |= own - ports_of([entry]).keys()
+    return replace(
+        host,
+        programs={port: program for port, program in host.programs.items() if port not in released},
+        loopback=[port for port in host.loopback if port not in released],
+        containers={port: container for port, container in host.containers.items() if port not in released},
+    )
 
 
 def udp_flows(run: Run) -> Json | None:

@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The release series of the Engine: which ones are tested, and from which one on its settings mean something else."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from ..._base.core.ipsec_versions import LATEST
+
+Series = tuple[int, ...]
+NEWEST_TESTED = (29, 7)
+STRICT_REGISTRIES = (29, 10)
+"""With insecure-registries, a registry at a loopback address needs TLS unless it is listed (moby/moby#53868)."""
+_LAST = 999
+
+
+def series(version: str) -> Series:
+    """Return (29, 7) for "29.7.2", and () for an unknown version. "29" and LATEST mean the newest one that they can be."""
+    if version == LATEST:
+        return (_LAST, _LAST)
+    numbers = [int(number) for number in re.findall(r"\d+", version)]
+    return (*numbers, _LAST)[:2] if numbers else ()
+
+
+def docker_name(version: str) -> str:
+    """Name an Engine in a sentence."""
+    return "the latest Docker" if version == LATEST else f"Docker {version}"
+
+
+def untested_lines(versions: Iterable[str]) -> list[str]:
+    """Return one line for a plan that installs these Engines, if any is newer than the tested ones."""
+    newer = sorted({docker_name(version) for version in versions if series(version) > NEWEST_TESTED})
+    if not newer:
+        return []
+    tested = ".".join(map(str, NEWEST_TESTED))
+    return [
+        f"The run installs {' and '.join(newer)}. This collection is tested up to Docker {tested}. To choose a version, set engine_version."
+    ]

@@ -1,0 +1,167 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Each way in which a node gets a newer Engine checks the same things first."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_update import GuardUpdate
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import Guard
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.local_registries import RegistryTrust, insecure_registries
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.engine import planned_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.joining_engines import engine_messages
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_of
+from fakes.site import report, run_of
+
+from .test_plan_role import bare, planned
+
+SWARM = {
+    "_published": {"53/udp": "ingress", "5000/tcp": "ingress", "9100/tcp": "host"},
+    "_service_ports": {"dns": [{"port": 53, "protocol": "udp"}]},
+    "_local_registries": ["127.0.0.1:5000"],
+}
+WAYS = ("upgrade", "reboot", "engine", "site")
+
+
+def swarm_run(way, new, old="29.7.2", loopback=(), insecure=None, zones=None, **variables):
+    """The run in which the worker w1 gets the Engine `new`. For a reboot, it is already installed."""
+    common = {"state": "ready", "availability": "active", "engine_version": old, "labels": {}}
+    nodes = [
+        {**common, "id": "n1", "hostname": "m1", "address": "10.0.0.1", "role": "manager", "reachability": "reachable", "leader": True},
+        {**common, "id": "n2", "hostname": "w1", "address": "10.0.0.2", "role": "worker", "reachability": "", "leader": False},
+    ]
+    found = {"_listeners": {"programs": {"5000/tcp": "dockerd"}, "loopback": loopback}, "_trust": {"insecure": insecure}}
+    results = {**found, "_next_engine": new, "_restart_reason": "the packages"}
+    manager = {"live_manager_info": {**report(1, "manager", engine_version=old), **SWARM, "nodes": nodes}}
+    worker = {
+        "live_manager_info": {**report(2, "" if way == "join" else "worker", engine_version=old), **found},
+        "maintenance_found": {**found, "_installed_version": new if way == "reboot" else old, "_has_guard": True, "_zones": zones or {}},
+        "maintenance_work": {"work": way, "engine_version": new if way == "upgrade" else ""},
+        "engine_config": results,
+        "site_host_plan": {"plans": {"engine": {"results": results}}},
+    }
+    shared = {"maintenance_before": SWARM, "maintenance_work": {"work": "", "engine_version": ""}, **variables}
+    return run_of({"m1": manager, "w1": worker}, "w1", shared, planning=way == "site")
+
+
+def judged(way, new, **options):
+    """Return the problems and the other lines of the plan."""
+    run = swarm_run(way, new, **options)
+    if way == "join":
+        return engine_messages(run)
+    if way == "site":
+        plan = planned_restarts(run)
+        return plan["problems"], plan["warnings"]
+    plan = restarts.engine(run) if way == "engine" else plan_batches(run, way)
+    return plan["problems"], plan["summary"]
+
+
+@pytest.mark.parametrize("way", [*WAYS, "join"])
+def test_a_taken_port_stops_the_change_to_29_8(way):
+    (problem,), _lines = judged(way, "29.10.0", loopback=["53/udp"])
+    assert problem.startswith("w1: the node would run Docker 29.10.0, and a program at a loopback address uses 53/udp, which service dns")
+    assert not judged(way, "29.7.3", loopback=["53/udp"])[0]
+    assert not judged(way, "29.10.0", loopback=["53/tcp", "9100/tcp"])[0]
+    problems, lines = judged(way, "29.10.0", loopback=["53/udp"], engine_allow_incompatible=True)
+    assert not problems and any("53/udp" in line for line in lines)
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_a_port_that_is_already_closed_stops_no_upgrade(way):
+    assert not judged(way, "29.10.0", old="29.8.1", loopback=["53/udp"])[0]
+
+
+def test_site_also_checks_the_ports_that_it_adds():
+    services = [{"name": "mail", "image": "mail:1", "publish": ["25:25"]}]
+    assert "25/tcp" in judged("site", "latest", loopback=["25/tcp"], swarm_services=services)[0][0]
+
+
+@pytest.mark.parametrize(
+    ("entry", "user"),
+    [
+        ({"state": "absent"}, ""),
+        ({"publish": ["26:25"]}, ""),
+        ({"publish": ["127.0.0.1:25:25"]}, "container relay"),
+        ({}, "container relay"),
+    ],
+)
+def test_a_service_can_take_the_port_of_a_container_in_one_run(entry, user):
+    info = {**report(1, "manager"), "_listeners": {"loopback": ["25/tcp"], "containers": {"25/tcp": "relay"}}}
+    host = {"live_manager_info": info, "swarm_containers": [{"name": "relay", "image": "mail:1", **entry}]}
+    assert listeners_of(run_of({"m1": host}, planning=True), "m1").foreign_user("25/tcp") == user
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_an_unlisted_local_registry_stops_the_change_to_29_10(way):
+    (problem,), _lines = judged(way, "29.10.0", insecure=["registry.test"])
+    assert "Add 127.0.0.1:5000 to insecure-registries" in problem
+    assert not judged(way, "29.10.0", insecure=["registry.test", "127.0.0.1:5000"])[0]
+    assert not judged(way, "29.9.3", insecure=["registry.test"])[0]
+
+
+@pytest.mark.parametrize("way", ["site", "join"])
+def test_an_engine_that_already_refuses_the_registry_gets_a_warning(way):
+    problems, (warning,) = judged(way, "29.10.0", old="29.10.0", insecure=[])
+    assert not problems and "insecure-registries" in warning
+
+
+@pytest.mark.parametrize(
+    ("settings", "arguments", "allows"),
+    [
+        ({}, (), True),
+        ({"insecure-registries": []}, (), False),
+        ({"insecure-registries": ["127.0.0.0/8"]}, (), True),
+        ({"insecure-registries": ["http://localhost:5000"]}, (), True),
+        ({"insecure-registries": ["10.0.0.0/8", "localhost:5001"]}, (), False),
+        ({}, ("--insecure-registry=registry.test",), False),
+        ({}, ("--insecure-registry", "localhost:5000"), True),
+    ],
+)
+def test_which_settings_allow_a_local_registry(settings, arguments, allows):
+    trust = RegistryTrust(insecure_registries(settings, arguments))
+    assert trust.allows("localhost:5000") == allows
+    assert replace(trust, certified=["localhost:5000"]).allows("localhost:5000")
+
+
+@pytest.mark.parametrize("way", [*WAYS, "join"])
+@pytest.mark.parametrize(("version", "count"), [("29.8.0", 1), ("29.9.3", 1), ("29.10.0", 0)])
+def test_the_port_of_the_own_node_is_a_warning(way, version, count):
+    problems, lines = judged(way, version)
+    assert not problems and sum("its own node" in line for line in lines) == count
+
+
+@pytest.mark.parametrize(("version", "count"), [("29.7.9", 0), ("29.8.0", 1), ("29.10.0", 1), ("30.0.0", 1)])
+def test_an_untested_engine_has_one_line(version, count):
+    installation = planned(bare("rocky"), version=version)
+    for problems, lines in (judged("upgrade", version), (installation.problems, installation.warnings)):
+        assert not problems and sum("tested up to Docker 29.7" in line for line in lines) == count
+
+
+def test_the_latest_engine_of_a_new_repository_is_untested():
+    assert planned(bare("rocky")).warnings[0].startswith("The run installs the latest Docker.")
+
+
+@pytest.mark.parametrize(
+    ("version", "installs", "is_refused"), [((29, 8), (), True), ((29, 9), (), True), ((29, 10), (), False), ((29, 9), (29, 10), False)]
+)
+def test_nftables_needs_29_10(version, installs, is_refused):
+    requested = RequestedDaemon("daemon.json", {"firewall-backend": "nftables"}, next_version=installs)
+    assert bool(plan_daemon(requested, Daemon({}, version=version, member=True, running=True)).problems) == is_refused
+
+
+def test_the_guard_is_updated_before_another_engine_starts():
+    assert plan_batches(swarm_run("upgrade", "29.10.0"), "upgrade")["guards"] == ["w1"]
+    assert restarts.engine(swarm_run("engine", "29.10.0"))["guards"] == ["w1"]
+    assert plan_batches(swarm_run("reboot", "29.7.2"), "reboot")["guards"] == []
+    old = Guard(installed=True, enabled=True, running=True, outdated={"apply_guard.py": "new"})
+    work = GuardUpdate(None)
+    assert work.plan(old).steps[0].description.startswith("update meshwork-swarm-guard")
+    assert not work.plan(work.plan(old).after).steps
+    assert not work.plan(replace(old, enabled=False)).steps
