@@ -14,6 +14,7 @@ from typing import Any
 from .....module_utils._base.core.table import Json, Unfit
 from .....module_utils._services.spec.listeners import OF_DOCKER, Listeners
 from .....module_utils._services.spec.ports import Port, parse_ports
+from ...._runtime.records import effects_of
 from ...model.run import Run
 from ...model.variables import Variables
 from .networks import present
@@ -68,8 +69,9 @@ def listening_ports(info: Mapping[str, Any]) -> Collection[str]:
 
 def planned_ports(plans: Iterable[Json], side: str) -> dict[str, Port]:
     """Return the fixed ports of the services and containers that these plans change, "before" or "after" the run."""
-    diffs = [diff for plan in plans if plan.get("phase") in PUBLISHING for diff in plan.get("diff", ())]
-    return container_ports([entry for diff in diffs for entry in diff.get(side, {}).values()])
+    effects = effects_of(plan for plan in plans if plan.get("phase") in PUBLISHING)
+    changed = effects.before if side == "before" else effects.after
+    return container_ports([dict(entry) for entry in (*changed.services, *changed.containers)])
 
 
 def new_ports(own: Variables, info: Mapping[str, Any]) -> list[Port]:
