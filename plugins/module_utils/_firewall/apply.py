@@ -23,9 +23,11 @@ from .backends.apply_firewalld_nftables import FirewalldOnNftables, uses_nftable
 from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
+from .blocked import Blocked, ClosedPort
 from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, removal_warning, without
 from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
+from .read_blocked import read_blocked
 from .read_docker_losses import loss_message, read_losses
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .rules import guard
@@ -84,6 +86,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._lost: list[str] = []
         self._removed_limits: list[Published] = []
         self._kept_limits: list[tuple[Published, str]] = []
+        self._closed_ports: list[ClosedPort] = []
         self._reloads = False
         self._pending = False
         self._options = options
@@ -140,6 +143,10 @@ class FirewallWork(Reconciliation[Observed]):
             found = replace(found, remaining=read_remaining(self._host, found))
         if is_edge and found.in_use and last_options(found).get("data_path_port"):
             return replace(found, problems=(EDGE_ON_NODE,))
+        # a firewalld that this run starts has no rules to read yet
+        if self._desired.present and not (found.problems or self._starts):
+            desired = parse_firewall(with_current(self._options, found))
+            found = replace(found, blocked=read_blocked(self._host, found, desired, self._docker))
         return found
 
     def plan(self, found: Observed) -> Plan[Observed]:
@@ -164,7 +171,10 @@ class FirewallWork(Reconciliation[Observed]):
         published = docker.published | docker.published_in_ipv6
         opened = [] if complete.problems else [removal_warning(limit, published) for limit in self._removed_limits]
         kept = [warning for _limit, warning in self._kept_limits]
-        complete = replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *self._warnings(found)))
+        blocked: Blocked = found.blocked or Blocked()
+        self._closed_ports = list(blocked.unused)
+        left_blocked = [] if complete.problems else blocked.warnings(has_steps=bool(own.steps))
+        complete = replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *left_blocked, *self._warnings(found)))
         if self._desired.present or self._options.get("_without_swarm"):
             return complete
         from .removal.plan import with_consequences
@@ -174,6 +184,8 @@ class FirewallWork(Reconciliation[Observed]):
     def _complete_options(self, found: Observed) -> None:
         """Add what must stay to the requested rules, and note the limits that do not."""
         options = with_current(self._options, found)
+        if found.blocked and found.blocked.needs_outgoing_rules:
+            options["opens_output"] = True
         unlisted = without(parse_published(current_published(found)), parse_published(options["published"]))
         self._kept_limits = kept_limits(unlisted, options.get("_leaving") or ())
         self._removed_limits = without(unlisted, [limit for limit, _warning in self._kept_limits])
@@ -267,6 +279,8 @@ class FirewallWork(Reconciliation[Observed]):
         }
         if self._removed_limits:
             results["_removed_limits"] = [limit.shown() for limit in self._removed_limits]
+        if self._closed_ports:
+            results["_closed_ports"] = self._closed_ports
         if docker.user_rules:
             results["_user_rules"] = docker.user_rules
         return results

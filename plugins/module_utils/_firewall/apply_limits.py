@@ -17,6 +17,7 @@ from .._base.system.port_limits import read_limits
 from .apply import FirewallWork
 from .apply_guard_setup import pause_guard
 from .backends.apply_firewalld import RELOAD
+from .blocked import Blocked
 from .guard_service.read_lost_rules import read_backends, stored_limits
 from .limits import is_enforced, without
 from .read_published_ports import GWBRIDGE
@@ -33,12 +34,14 @@ class LimitsWork(FirewallWork):
         super().__init__(options, host)
         self._limits = parse_published(options["published"])
         self._lacks: list[str] = []
+        self._blocked = Blocked()
 
     def plan(self, found: Observed) -> Plan[Observed]:
         """Plan the limits that are not in force."""
         current = parse_published(current_published(replace(found, permanent={})))
         lacking = [limit for limit in self._limits if not is_enforced(limit, current)]
         self._lacks = [limit.subject for limit in lacking]
+        self._blocked = found.blocked or Blocked()
         if not lacking:
             return Plan(before=found, after=found)
         last = last_options(found)
@@ -47,7 +50,7 @@ class LimitsWork(FirewallWork):
             return _refused(found, "its rules differ from those of the last run of the role firewall")
         limits = [*without(current, lacking), *lacking]
         self._options = {**unchanged, "published": [limit.shown() for limit in limits]}
-        planned = super().plan(replace(found, corrections=(), in_use={}))
+        planned = super().plan(replace(found, corrections=(), in_use={}, blocked=None))
         if self._missing:
             return _refused(found, f"it lacks the package {' and '.join(self._missing)}, which the role firewall installs")
         if any(step.action == RELOAD for step in planned.steps):
@@ -55,8 +58,11 @@ class LimitsWork(FirewallWork):
         return replace(planned, warnings=())
 
     def results(self, state: Observed) -> Mapping[str, Any]:
-        """Return the limits that the host lacked."""
-        return {"_lacks": self._lacks, "confirmation_pending": self._pending}
+        """Return the limits that the host lacked, and the ports that its other rules close."""
+        results: dict[str, Any] = {"_lacks": self._lacks, "confirmation_pending": self._pending}
+        if closed := [*self._blocked.in_use, *self._blocked.unused]:
+            results["_closed_ports"] = closed
+        return results
 
 
 def _refused(found: Observed, reason: str) -> Plan[Observed]:

@@ -293,8 +293,8 @@ def site_messages(results: Sequence[Result]) -> tuple[list[str], list[str]]:
         if result.ignored:
             continue
         texts = [f"{result.name}: {problem.text}. {problem.fix}." for problem in result.problems]
-        if result.name in STOP_THE_SITE:
+        if result.name in STOP_THE_SITE and result.state == "error":
             problems += [f"{text} To continue anyway, add {result.name} to preflight_ignore." for text in texts]
-        elif result.name in WARN_THE_SITE:
+        elif result.name in (*STOP_THE_SITE, *WARN_THE_SITE):
             warnings += texts
     return problems, warnings

@@ -17,7 +17,9 @@ REGISTERED = ("preflight_host", "preflight_job")
 """The variables with the result of the module `preflight_host`: the second one if it ran in the background."""
 
 
-def check_hosts(options: Mapping[str, Any], hosts: Mapping[str, Mapping[str, Any]], chosen: Collection[str] = ()) -> tuple[Result, ...]:
+def check_hosts(
+    options: Mapping[str, Any], hosts: Mapping[str, Mapping[str, Any]], chosen: Collection[str] = (), opened: Collection[str] = ()
+) -> tuple[Result, ...]:
     """Return the results of all checks.
 
     `options` are those of the module `preflight`, `hosts` the variables of each host. Raises SwarmError.
@@ -35,6 +37,7 @@ def check_hosts(options: Mapping[str, Any], hosts: Mapping[str, Mapping[str, Any
         pools=tuple(options.get("default_addr_pool") or ()),
         swarm_encrypts=bool(options.get("encrypted")),
         chosen=chosen,
+        opened=opened,
     )
     return run_checks(preflight, options.get("ignore") or ())
 

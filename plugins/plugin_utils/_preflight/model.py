@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from itertools import permutations
 
 from ...module_utils._base.core.table import Document
-from ...module_utils._diagnosis.preflight.peers import ESP, NO_PORTS, Peer, expected
+from ...module_utils._diagnosis.preflight.peers import DENIED, ESP, GOSSIP_UDP, NO_PORTS, Peer, expected
 from ...module_utils._networks.definitions.model import is_encrypted
 
 SHOWN = 4
@@ -52,7 +52,8 @@ class Preflight:
 
     `facts` has the requirements, the sent and the arrived packets of each host by name. `networks` are the entries of swarm_networks and
     swarm_ingress, `pools` the default address pools. `swarm_encrypts` is true if a network of the swarm is or will be encrypted.
-    `chosen` are the hosts whose address the run has chosen, since the inventory has none.
+    `chosen` are the hosts whose address the run has chosen, since the inventory has none. The run will configure the firewalls
+    of the `opened` hosts.
     """
 
     peers: tuple[Peer, ...]
@@ -62,6 +63,7 @@ class Preflight:
     pools: Sequence[str] = ()
     swarm_encrypts: bool = False
     chosen: Collection[str] = ()
+    opened: Collection[str] = ()
 
     @property
     def encrypted(self) -> bool:
@@ -72,8 +74,17 @@ class Preflight:
         """Return each sender with each receiver."""
         return list(permutations([peer for peer in self.peers if peer.name in self.facts], 2))
 
+    def is_held_back(self, sender: Peer, receiver: Peer) -> bool:
+        """Return whether the sender filters its output, which this run will open. TCP gets no error for that."""
+        if sender.name not in self.opened:
+            return False
+        sent = self.facts[sender.name]["sent"].get(receiver.name, {})
+        return DENIED in (sent.get(GOSSIP_UDP), sent.get(ESP))
+
     def needed(self, sender: Peer, receiver: Peer) -> dict[str, tuple[str, str]]:
         """Return the packets that must arrive. A run that only begins to need ESP does not depend on the other ports."""
+        if self.is_held_back(sender, receiver):
+            return {}
         members = self.facts[sender.name].get("members", NO_PORTS)
         ports = expected(sender, receiver, self.data_path_port, self.encrypted, members)
         if members == ESP and sender.member and receiver.member:

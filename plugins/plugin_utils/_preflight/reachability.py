@@ -63,6 +63,14 @@ def port_reachable(preflight: Preflight) -> Iterator[PreflightProblem]:
     yield from misrouted.values()
     yield from _lost_packets(preflight, lost)
     yield from _dropped_esp(preflight)
+    yield from _held_back(preflight)
+
+
+def _held_back(preflight: Preflight) -> Iterator[PreflightProblem]:
+    senders = sorted({sender.name for sender, receiver in preflight.pairs if preflight.is_held_back(sender, receiver)})
+    if senders:
+        text = f"the firewall on {name_hosts(senders, len(preflight.facts))} blocks outgoing packets until this run opens it"
+        yield PreflightProblem(f"{text}, so the path is not tested", "Run the playbook verify afterwards", warning=True)
 
 
 def _lost_packets(preflight: Preflight, lost: dict[tuple[str, str], list[str]]) -> Iterator[PreflightProblem]:

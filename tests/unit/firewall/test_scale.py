@@ -43,9 +43,9 @@ SET_UP: dict[str, Callable[[Any], None]] = {
     "firewalld": lambda host: host.start_firewalld(),
     "nftables": nftables,
 }
-PROGRAMS = {"iptables": 5, "ufw": 5, "firewalld": 6, "nftables": 3}
+PROGRAMS = {"iptables": 5, "ufw": 5, "firewalld": 8, "nftables": 5}
 """The programs for the current rules (iptables-save and ipset for each address family, firewall-cmd four times, or nft twice), for the
-active firewall, and for Docker's published ports."""
+active firewall, and for Docker's published ports. firewalld and nftables also need the filter tables of iptables, which can block peers."""
 
 
 def hold(host: Any, hosts: int) -> None:

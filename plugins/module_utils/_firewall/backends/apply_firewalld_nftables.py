@@ -147,7 +147,7 @@ def _combined(parts: Parts) -> Observed:
     """Return the rules of both parts as one state."""
     runtime = _combined_layers(parts.firewalld.runtime, parts.table.runtime)
     permanent = _combined_layers(parts.firewalld.permanent, parts.table.permanent)
-    return Observed("firewalld", runtime, permanent, reading=parts)
+    return Observed("firewalld", runtime, permanent, reading=parts, all_nftables=parts.table.all_nftables)
 
 
 def _combined_layers(firewalld: Mapping[int, Layer], table: Mapping[int, Layer]) -> dict[int, Layer]:

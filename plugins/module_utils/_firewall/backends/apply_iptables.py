@@ -91,7 +91,7 @@ class Iptables:
             runtime[family] = _layer(peers, saved[family])
         systemd = self._host.exists("/run/systemd/system")
         reading = Reading(saved, files, systemd, apply_iptables_boot.read_saved_files(self._host))
-        return Observed(self._name, runtime, permanent, missing, tuple(problems), reading)
+        return Observed(self._name, runtime, permanent, missing, tuple(problems), reading, all_iptables=tables)
 
     def problems(self, desired: Desired, found: Observed) -> tuple[Problem, ...]:
         """Return why the desired rules cannot be applied."""

@@ -65,7 +65,7 @@ class Nftables:
         permanent, files, enabled = apply_nftables_boot.read_layers(self._host, families, blocking)
         systemd, exists = self._host.exists("/run/systemd/system"), nftables_table.KEY in ruleset
         reading = Reading(blocking, others, jumps, exists, files, enabled, systemd, _closed(ruleset))
-        return Observed("nftables", runtime, permanent, missing, (), reading)
+        return Observed("nftables", runtime, permanent, missing, (), reading, all_nftables=ruleset)
 
     def problems(self, desired: Desired, found: Observed) -> tuple[Problem, ...]:
         """Return why the desired rules cannot be applied."""

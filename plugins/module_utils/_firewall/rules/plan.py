@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from ..._base.core.plan import Plan, Problem, Step
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..encryption.encryption_order import Correction
+from ..ruleset.nftables_parse import Ruleset
 from .guard import Guard
 from .model import ANY_SOURCE, ESP, FAMILIES, VRRP, Desired, Entry, Layer, in_order, is_address, range_text
 
@@ -38,6 +39,11 @@ class Observed:
     in_use: Mapping[str, Any] = field(default_factory=dict, compare=False)
     remaining: Any = field(default=None, compare=False)
     """For `state: absent`, the `Remaining` firewall of a node."""
+    blocked: Any = field(default=None, compare=False)
+    """For `state: present`, what the other rules of the host have `Blocked`."""
+    all_iptables: Mapping[int, str] = field(default_factory=dict, compare=False)
+    all_nftables: Ruleset = field(default_factory=dict, compare=False)
+    """All rules of the host, as far as the backend has read them."""
 
 
 @dataclass(frozen=True)

@@ -173,6 +173,15 @@ def test_a_port_that_the_sender_blocks_is_reported(facts: Facts) -> None:
     assert found.problems[0].text == f"esp between node2 and node1: packets are lost ({DENIED})"
 
 
+@pytest.mark.parametrize("opened", [(), ("node1",)])
+def test_a_closed_output_does_not_stop_the_run_that_opens_it(facts: Facts, opened: tuple[str, ...]) -> None:
+    del facts["node2"]["arrived"]["10.0.0.1"]
+    facts["node1"]["sent"]["node2"].update(dict.fromkeys(("7946/udp", "4789/udp", "esp"), DENIED))
+    problems, warnings = site_messages(run_checks(Preflight(PEERS, facts, networks=NETWORKS, opened=opened)))
+    assert bool(problems) != bool(opened)
+    assert ("node1 blocks outgoing packets" in str(warnings)) == bool(opened)
+
+
 def test_the_denied_data_path_is_not_the_reason_for_other_losses(facts: Facts) -> None:
     facts["node1"]["sent"]["node2"]["4789/udp"] = DENIED
     del facts["node2"]["arrived"]["10.0.0.1"], facts["node1"]["arrived"]["10.0.0.2"]

@@ -261,3 +261,20 @@ def test_a_role_reads_the_hosts_again_before_it_refuses_a_taken_port(programs: A
     run = run_with({"_listeners": {"ssh": [], "programs": programs}}, variables, **role("services"))
     assert compare_for_role(run)["read"] == reads
     assert not listeners_option(run)["_listeners"][0]["outdated"]
+
+
+@pytest.mark.parametrize(
+    ("service", "families"),
+    [
+        ({"publish": ["9000:80"]}, []),
+        ({"publish": [{"published_port": 9000, "target_port": 80, "mode": "host"}]}, [6]),
+        ({"networks": ["host"]}, [4, 6]),
+        ({"networks": ["back"]}, []),
+    ],
+)
+def test_a_new_service_on_a_port_that_the_host_closes_gets_a_warning(service: Any, families: list[int]) -> None:
+    result = {"_closed_ports": [{"port": 9000, "protocol": "tcp", "family": family, "warning": f"IPv{family}"} for family in (4, 6)]}
+    run = run_with({}, {"swarm_services": [{"name": "admin", "image": "admin:1", **service}]})
+    plans = {"services": {"phase": "services", "steps": [{"action": "create"}]}, "firewall": {"results": result}}
+    assert moved_ports.plan_limits(run, {"m1": plans})["warnings"] == [f"m1: IPv{family}" for family in families]
+    assert after_firewall(run, {**result, "changed": True})["notes"] == [f"IPv{family}" for family in families]

@@ -18,6 +18,7 @@ from ...._hosts.user_rules import Drop, find_drops
 from ...._preflight.checks import site_messages
 from ...._preflight.hosts import check_hosts
 from ...model.run import Run
+from ..networks.closed_ports import host_warnings
 from ..networks.encryption import member_options, unrelated_checks, untested_hosts
 from ..networks.limits import limits_for, requested_limits
 from ..networks.networks import preflight_networks
@@ -182,6 +183,8 @@ def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: boo
     notes += dict.fromkeys(f"In DOCKER-USER, {drop}." for drop in drops)
     if not run.in_site:
         notes += client_warnings(run, [run.host])
+    if result.get("changed") and not run.in_site:
+        notes += host_warnings(run, result)
     return notes
 
 
@@ -254,7 +257,9 @@ def preflight(run: Run) -> Json:
 
 def preflight_messages(run: Run) -> Json:
     """Return the problems and warnings of the test before a change. Raises SwarmError."""
-    results = check_hosts(preflight(run), {name: run.site[name].raw for name in run.active}, run.hosts.addresses)
+    runs_firewall = run.planning and not run.selection and run.selects("firewall")
+    opened = [name for name in run.active if runs_firewall and run.site[name].value("firewall_state") != "absent"]
+    results = check_hosts(preflight(run), {name: run.site[name].raw for name in run.active}, run.hosts.addresses, opened)
     problems, warnings = site_messages(results)
     return {"problems": problems, "warnings": [*warnings, *untested_hosts(run)]}
 

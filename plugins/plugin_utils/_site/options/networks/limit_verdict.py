@@ -16,6 +16,7 @@ from .....module_utils._firewall.limits import is_enforced
 from .....module_utils._firewall.rules.model import Published, parse_published
 from ...model.run import Run
 from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
+from .closed_ports import closed_port_warnings
 from .limits import CHECKED, RUN_THE_ROLE, WAY_AROUND, Request, deploys_services, inventory_problems, new_limits
 
 UNLISTED = "the node is not in the inventory"
@@ -46,12 +47,13 @@ def verdict(run: Run) -> Json:
             _judge_unread(found, answer, nodes, lacked if read else None)
     if nodes.unlisted and deploys_services(run) and run.changes_swarm:
         _judge_unlisted(found, run, nodes, lacked)
+    closed = closed_port_warnings(run, {answer["firewall_request"]["host"]: answer for answer in read})
     problems = _messages(found.problems, f"First run {RUN_THE_ROLE}. {WAY_AROUND}")
     return {
         "requests": found.requests,
         "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in found.steps.items()],
         "problems": [*inventory_problems(run), *problems, *found.of_absent_nodes],
-        "warnings": _messages(found.warnings, f"Run {RUN_THE_ROLE}."),
+        "warnings": [*_messages(found.warnings, f"Run {RUN_THE_ROLE}."), *closed],
     }
 
 

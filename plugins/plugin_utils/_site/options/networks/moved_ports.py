@@ -21,6 +21,7 @@ from ...model.variables import Variables
 from ...model.without_effect import misplaced_entries, unknown_files
 from ..hosts.hosts import firewall
 from .absent_nodes import down_problems
+from .closed_ports import closed_port_warnings
 from .limit_verdict import verdict
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits
 from .ports import HOST_PLAN_RESULT
@@ -95,6 +96,12 @@ def _drop_warnings_of_moves(run: Run, plans: Mapping[str, dict[str, Json]]) -> N
             of_host["firewall"] = {**of_host["firewall"], "warnings": warnings}
 
 
+def _creates_services(plans: Mapping[str, Json]) -> bool:
+    """Return whether a plan has a new service, or gives one a new port."""
+    steps = [step for plan in plans.values() if plan.get("phase") in ("services", "stacks") for step in plan.get("steps", ())]
+    return any(step["action"] == "create" for step in steps) or any(move.opened for move in _moves(plans))
+
+
 def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     """Add the missing limits to the plans of the manager. Return the problems and warnings."""
     if not plans or "firewall" in run.skipped_tags:
@@ -105,6 +112,9 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     found = verdict(run)
     if found["steps"]:
         of_manager["limits"] = planned([("update", step) for step in found["steps"]])
+    if _creates_services(of_manager):
+        results = {host: of_host.get("firewall", {}).get("results", {}) for host, of_host in plans.items()}
+        found["warnings"] += closed_port_warnings(run, results)
     is_rollback = "action" in run.selection
     messages: list[str] = []
     for move in _moves(of_manager):
