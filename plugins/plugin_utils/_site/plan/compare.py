@@ -27,6 +27,7 @@ from ..options.data.volumes import mounting_services
 from ..options.data.waiting_data import waiting_services
 from ..options.hosts.floating import share
 from ..options.hosts.join_addresses import ADDRESSES, join_problems
+from ..options.hosts.joining_engines import joins_with_taken_port
 from ..options.networks.encryption import newly_encrypted
 from ..options.networks.limits import limit_requests
 from ..options.networks.moved_ports import leaving_ports
@@ -107,6 +108,8 @@ def compare_for_role(run: Run) -> Json:
     if role in ("services", "stacks") and needed and not read:
         # a task of the user can have stopped the program since an earlier role
         read = bool(run.own_play) and wants_taken_port(run)
+    elif role == "cluster" and not read:
+        read = bool(run.own_play) and joins_with_taken_port(run)
     checked = run.site[hosts.manager or run.host].problems_of(*CHECKED.get(role, ()))
     return {"hosts": asdict(hosts), "read": read, "problems": [*run.site.groups.problems, *checked]}
 

@@ -17,6 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.netwo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_option
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_for_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
+from fakes.effects import plan_with
 from fakes.site import report, run_of
 
 NODES = [{"id": f"n{number}", "address": f"10.0.0.{number}", "hostname": "", "role": "worker", "state": "ready"} for number in (1, 2)]
@@ -95,7 +96,7 @@ def test_a_mistake_in_a_limit_does_not_open_its_port(entry: Any) -> None:
 def plans_of_a_move() -> dict[str, Any]:
     sides = {"before": 9001, "after": 9000}
     diff = {side: {"admin": {"publish": [{"target_port": 80, "published_port": port}]}} for side, port in sides.items()}
-    return {"services": {"phase": "services", "diff": [diff]}, "firewall": {"results": {"_removed_limits": [OLD]}}}
+    return {"services": {"phase": "services", **plan_with("services", **diff)}, "firewall": {"results": {"_removed_limits": [OLD]}}}
 
 
 @pytest.mark.parametrize(

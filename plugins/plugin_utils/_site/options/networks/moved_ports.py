@@ -15,6 +15,7 @@ from .....module_utils._base.core.table import Document, Json, Unfit
 from .....module_utils._firewall.limits import OPENS_PORT, is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import parse_published
 from .....module_utils._services.spec.ports import Port, parse_ports
+from ...._runtime.records import effects_of
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
@@ -42,14 +43,14 @@ def _ports(service: Document) -> dict[tuple[int, str], Port]:
 
 
 def _moves(plans: Mapping[str, Json]) -> Iterator[Move]:
-    diffs = [diff for plan in plans.values() if plan.get("phase") in ("services", "stacks") for diff in plan.get("diff", ())]
-    for diff in diffs:
-        for name, service in diff.get("before", {}).items():
-            before = _ports(service)
-            after = _ports(diff["after"].get(name, {}))
-            closed = [port for key, port in before.items() if key not in after]
-            opened = [port for key, port in after.items() if key not in before]
-            yield Move(name, closed, opened)
+    effects = effects_of(plan for plan in plans.values() if plan.get("phase") in ("services", "stacks"))
+    later = {service["name"]: _ports(service) for service in effects.after.services}
+    for service in effects.before.services:
+        before = _ports(service)
+        after = later.get(service["name"], {})
+        closed = [port for key, port in before.items() if key not in after]
+        opened = [port for key, port in after.items() if key not in before]
+        yield Move(service["name"], closed, opened)
 
 
 def _unlimited(run: Run, move: Move, is_rollback: bool) -> Iterator[str]:
