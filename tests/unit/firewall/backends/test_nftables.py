@@ -96,7 +96,8 @@ def test_the_first_run_is_one_transaction_and_the_files(nft: Any, requested: dic
 def test_the_second_run_has_no_steps(applied: Any, requested: dict[str, Any]) -> None:
     applied.commands.clear()
     assert planned(applied, requested) == []
-    assert applied.commands == ["nft -j list chains", "iptables-save", "nft -j list ruleset"]
+    of_other_firewall = ["iptables-save -t filter", "ip6tables-save -t filter"]
+    assert applied.commands == ["nft -j list chains", "iptables-save", "nft -j list ruleset", *of_other_firewall]
 
 
 def test_existing_rules_stay_if_published_is_not_set(applied: Any, requested: dict[str, Any]) -> None:
