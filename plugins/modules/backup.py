@@ -175,7 +175,9 @@ class BackupWork(Reconciliation[Source]):
             apply_service.control(apply_service.START, self.deadline)
             if self._unlock_key:
                 self.engine = client.connect(self._params)
-                self._unlock()
+                # after a refused stop, the manager is still unlocked
+                if own_membership(self.engine).state == "locked":
+                    self._unlock()
             raise
 
     def pending(self, found: Source) -> Sequence[str]:

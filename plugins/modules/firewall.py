@@ -15,6 +15,8 @@ description:
   - Opens the ports of Docker Swarm on this host for the hosts of the cluster, and blocks them for all other hosts.
   - These are 2377/tcp on managers, 7946/tcp, 7946/udp and the data path port over UDP (VXLAN). Encrypted overlay networks also need ESP (IP
     protocol 50).
+  - If the rules of this host block its packets to the peers, the module also opens these ports in that direction, in the chain
+    C(MESHWORK-SWARM-OUT) or C(meshwork_swarm_out), or in the policy C(meshwork-swarm-to) (firewalld 1.0 or newer).
   - Limits the clients of published ports (O(published)). These rules apply before Docker's address translation, to the routing mesh and to
     ports in host mode.
   - The module reads the rules themselves. So it restores its rules if a user or a program has changed them. Other rules stay as they are,

@@ -69,6 +69,7 @@ options:
       - V(never) refuses the replacement.
       - V(drained) replaces the bridge and restarts Docker, if no container runs on the host and the swarm keeps a majority of its managers.
         In check mode, the plan assumes that the node is drained.
+      - V(drained) also recreates a bridge that Docker lists, but that has no interface.
     type: str
     choices: [never, drained]
     default: never

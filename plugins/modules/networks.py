@@ -133,6 +133,7 @@ options:
           - The MTU of the containers on the network.
           - On an overlay network, the packets between the nodes are 50 bytes larger, or 76 bytes with encryption. So with an MTU of 1500
             between the nodes, use at most 1450 or 1424. If the nodes use IPv6 between each other, use at most 1430 or 1404.
+          - With IPv6 between the nodes, Engine 29.10 gives the containers 20 bytes less than this value.
           - If it is not set and Docker's default is too large for O(underlay), a new overlay network gets the largest MTU that fits.
         type: int
       vnis:

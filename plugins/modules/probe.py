@@ -15,7 +15,8 @@ description:
   - Sends test traffic from the network namespaces of this node's tasks, and from the node itself. At the same time, it captures the packets
     between the nodes.
   - The README of the role P(meshwork.swarm.verify#role) lists the tests. With IPVS, the connection table shows which task got a connection.
-  - Before Engine 29.8, the routing mesh does not serve IPv6 clients, so a node with an IPv6 address tests its own ports at 127.0.0.1.
+  - Before Engine 29.8, the routing mesh does not serve IPv6 clients, so a node with an IPv6 address tests its own ports at the IPv4
+    address of C(docker_gwbridge).
   - The module changes nothing and starts no container. The images of your services need no tools for the tests.
   - If a test fails, the module does not fail. It returns a result with RV(results[].ok=false), so that one run shows all problems. The role
     P(meshwork.swarm.verify#role) fails and lists them.
