@@ -39,6 +39,7 @@ from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, c
 from ...module_utils._base.core.table import Json, dig
 from .ansible_internals import has_ciphertext, loaded_variables, modules_run_by, origin, warning_text, without_log
 from .records import logs_results, without_effects
+from .template_parts import literal_parts
 from .vault import is_vault_file
 
 NEVER_SHOWN = ("env", "content", "content_base64", "password")
@@ -75,6 +76,12 @@ def learn(secrets: Iterable[str]) -> None:
                 KNOWN.add(words)
 
 
+def _learn_unrendered(values: Iterable[str]) -> None:
+    """Add values as a file has them. Ansible renders those with a template before a module gets them."""
+    for value in values:
+        learn([value, *literal_parts(value)])
+
+
 def _inside_of_base64(data: bytes) -> Iterator[str]:
     """Yield the characters that only `data` decides in the Base64 of a longer text, such as USER:PASSWORD."""
     for offset in range(3):
@@ -101,11 +108,11 @@ def learn_definitions(entries: Iterable[Any]) -> None:
         for option in (*FREE_TEXTS, *PRIVATE, *NEVER_SHOWN, "entrypoint"):
             value = dig(entry, option.split("."))
             if isinstance(value, Mapping):
-                learn(texts_in([text for name, text in value.items() if not str(name).startswith(READ_LABELS)]))
+                _learn_unrendered(texts_in([text for name, text in value.items() if not str(name).startswith(READ_LABELS)]))
             elif option.endswith("labels") or option in PRIVATE:
-                learn(text.partition("=")[2] for text in texts_in(value))
+                _learn_unrendered(text.partition("=")[2] for text in texts_in(value))
             else:
-                learn([" ".join(texts_in(value))])
+                _learn_unrendered([" ".join(texts_in(value))])
 
 
 def learn_variables(variables: Mapping[str, Any]) -> None:
@@ -130,7 +137,7 @@ def learn_variables(variables: Mapping[str, Any]) -> None:
         elif _is_from_vault(value):
             # without its password, no template can have used the value
             with suppress(AnsibleError):
-                learn([str(value)])
+                _learn_unrendered([str(value)])
 
 
 def _is_from_vault(value: Any) -> bool:

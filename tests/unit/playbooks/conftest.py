@@ -177,7 +177,7 @@ def with_effects(plans: Mapping[str, Any]) -> dict[str, Any]:
     for name, plan in plans.items():
         if isinstance(plan, Mapping) and plan.get("diff"):
             (diff,) = plan["diff"]
-            found[name] = {**plan, **returned_effects(name.removeprefix("stack_"), diff["before"], diff["after"])}
+            found[name] = {**returned_effects(name.removeprefix("stack_"), diff["before"], diff["after"]), **plan}
     return found
 
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from .effects import EFFECTS
+from .effects import EFFECTS, ROUTE_LABELS
 from .private import HIDDEN, hide
 from .sensitive import (
     FREE_TEXTS,
@@ -74,7 +74,8 @@ def _part(name: str, value: Any, is_shown: bool, is_report: bool) -> Any:
     if name == "invocation":
         return logged_options(value)
     if name in WORKLOADS and isinstance(value, list):
-        return [_entry(entry, is_shown) for entry in value]
+        entries = [_entry(entry, is_shown) for entry in value]
+        return entries if is_report else [_with_hidden_routes(entry) for entry in entries]
     if name in WITH_LABELS and isinstance(value, list):
         return [_with_hidden_labels(entry) for entry in value] if is_shown else value
     if name == "outcomes":
@@ -133,6 +134,14 @@ def _entry(entry: Any, in_all_options: bool) -> Any:
     if not in_all_options or not isinstance(entry, Mapping):
         return shown
     return _with_placeholders(_without_secret_hostnames(shown))
+
+
+def _with_hidden_routes(entry: Any) -> Any:
+    """Hide the labels for the edge that have a secret. The edge takes them only from the report of a manager."""
+    if not isinstance(entry, Mapping) or not entry.get("labels"):
+        return entry
+    routes = {name: _with_placeholders(text) for name, text in entry["labels"].items() if name.startswith(ROUTE_LABELS)}
+    return {**entry, "labels": {**entry["labels"], **routes}}
 
 
 def _without_secret_hostnames(entry: Document) -> Document:

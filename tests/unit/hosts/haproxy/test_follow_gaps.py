@@ -31,7 +31,8 @@ def test_a_module_names_a_moved_route_whose_domain_is_in_the_vault(run_module, s
         result = without_effects(run_module("services", engine, {"services": [entry], "_returns_effects": True}))
     (warning,) = module_warnings([result])
     assert warning.endswith("wiki.example.org.")
-    assert secret not in str(result["diff"])
+    assert secret not in str(result)
+    assert run_module("services", engine, {"services": result["services"]})["steps"] == []
 
 
 @pytest.mark.parametrize("constraints", [(), ("node.hostname != node1",)], ids=["any node", "node excluded"])
