@@ -43,6 +43,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_in
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import UNCHECKED, UNREAD_HEALTH, readable, take
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import (
     begin_operation,
     describe_run,
@@ -207,8 +208,7 @@ class ActionModule(ActionBase):
                 remote_checks.append({"host": host, "caller": self._run.caller, **asdict(remote_check)})
             else:
                 answers += rules.unsent(remote_check, f"the inventory has no host for the node {remote_check.hostname}")
-        for warning in results.warnings:
-            Display().warning(warning)
+        warn_once(results.warnings)
         if request.before is None:
             return {"errands": remote_checks, **self._keep(request, replace(results, answers=(), remote_checks=(), warnings=()), answers)}
         if remote_checks:
@@ -247,15 +247,13 @@ class ActionModule(ActionBase):
             failing = describe(answer for answer in results if answer.state in (FAILED, BLOCKED))
             return {"found": show_answers(results), "failing": failing}
         tolerated = set(rules.demanding_note(self._run, self._baseline()).answers)
-        for warning in rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed):
-            Display().warning(warning)
+        warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed))
         return {}
 
     def _judge(self, request: Request, answers: list[Answer], verified: bool) -> Json:
         """Return the failure of the task if an answer is worse than in the baseline. Otherwise, the release is verified."""
         before = request.before or CheckResults()
-        for warning in rules.warnings_after(before, answers):
-            Display().warning(warning)
+        warn_once(rules.warnings_after(before, answers))
         failed = rules.worse_answers(before, answers)
         urls = rules.url_checks(self._run)
         now = before

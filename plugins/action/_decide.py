@@ -9,9 +9,9 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import inventory_warnings
@@ -45,8 +45,7 @@ class ActionModule(ActionBase):
             problems = [*run.site.problems, *problems]
         if what == "role":
             warnings += inventory_warnings(run)
-        for warning in warnings:
-            Display().warning(warning)
+        warn_once(warnings)
         if problems:
             return refusal(self, problems)
         return {**result, "_ansible_verbose_override": True}

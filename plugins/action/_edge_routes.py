@@ -17,6 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FOLLOWING, readable, remember, take
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
@@ -41,8 +42,7 @@ class ActionModule(ActionBase):
             problems = hosts.problems()
         if problems:
             return refusal(self, problems)
-        for warning in warnings:
-            Display().warning(censored_message(warning))
+        warn_once(warnings)
         steps: dict[str, Callable[[], dict[str, Any]]] = {
             "limits": dict,
             "idle": lambda: {"hosts": hosts.idle_endpoints()},
@@ -57,8 +57,7 @@ def _report(hosts: EdgeHosts) -> dict[str, Any]:
     report = hosts.report()
     for line in report.lines:
         Display().display(line)
-    for warning in report.warnings:
-        Display().warning(censored_message(warning))
+    warn_once(report.warnings)
     # only the last report of a run counts
     take(FOLLOWING)
     remember(FOLLOWING, map(censored_message, report.following))

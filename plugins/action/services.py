@@ -14,8 +14,10 @@ from functools import reduce
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import RECEIPT
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED
@@ -28,7 +30,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_rele
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, warn_of_routes, with_phase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, with_phase
 
 
 class ActionModule(ActionBase):
@@ -55,7 +57,7 @@ class ActionModule(ActionBase):
         if not self._task.async_val and not is_ours(task_vars or {}):
             first["_returns_effects"] = True
         results = modules.run_all([*_runs_of(before), ("services", first), *_runs_of(shared.get("after", {}))])
-        warn_of_routes(results)
+        warn_once(module_warnings(results))
         # only the module services has a release, so no other failure rolls one back
         if results[-1].get("failed") and "_release" in results[-1]:
             results[-1] = _end_failed_release(results[-1], options, modules)

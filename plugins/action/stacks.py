@@ -19,15 +19,17 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import Template
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.messages import without_positions
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import COMMON, ModuleRun, apply_stacks, load_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, warn_of_routes, with_phase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, with_phase
 
 COLLECTION = "meshwork.swarm."
 SHOWN = ("action", "item", "description", "call", "impact")
@@ -81,7 +83,7 @@ class ActionModule(ActionBase):
         if problems:
             return {"failed": True, "changed": False, "msg": "\n".join(map(without_positions, problems)), "warnings": result["warnings"]}
         if not is_ours(task_vars or {}):
-            warn_of_routes(plans.values())
+            warn_once(module_warnings(plans.values()))
         if self._task.check_mode or not any(plan["steps"] or plan["pending"] for plan in plans.values()):
             return result
         common = {name: arguments[name] for name in COMMON}

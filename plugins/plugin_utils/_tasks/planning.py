@@ -21,6 +21,7 @@ from ...module_utils._site.model import PLANNED, DeployReport, DeployRequest
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
 from .._runtime.records import logs_results
+from .._runtime.repeated_warnings import warn_once
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .._site.deploy.assumed_report import assumed_results, blanks_of
 from .._site.deploy.selection import SELECTION
@@ -56,8 +57,7 @@ class FirstPlan:
 def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], Json]) -> Json:
     """Make a decision before the plan, and show its warnings. Raises SwarmError with its problems."""
     result = decision(current_run(action, variables))
-    for warning in result.pop("warnings", ()):
-        Display().warning(warning)
+    warn_once(result.pop("warnings", ()))
     problems = result.pop("problems", ())
     if problems:
         raise SwarmError("\n".join(dict.fromkeys(problems)))
@@ -103,7 +103,7 @@ def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, Firs
     assumed[HOSTS_RESULT] = {"hosts": {"identities": identities(run)}}
     end_with_ansible()
     try:
-        with without_log(action, hides_output=False):
+        with without_log(action):
             report: Json = action._execute_module(DEPLOY, options, task_vars=assumed)
     except AnsibleError as error:
         return _unread(action, {"msg": str(error)}), FirstPlan()

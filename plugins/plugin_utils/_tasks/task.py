@@ -16,13 +16,12 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._edge.deploys import module_warnings
 from .._inventory.module_options import long_forms
-from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, without_origin
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, warning_text, without_origin
 from .._runtime.interpreter import execute_module
-from .._runtime.known_secrets import censored_message
 from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
+from .._runtime.repeated_warnings import is_printed, warn_once
 from .._site.deploy.selection import limited
 from .._site.model.call_variables import with_own_entries, with_those_of_play
 from .._site.model.run import SWARM_ROLES, Run
@@ -161,12 +160,6 @@ def variable_warnings(run: Run) -> list[str]:
     return [] if run.in_site else run.site.warnings
 
 
-def warn_of_routes(plans: Iterable[Json]) -> None:
-    """Name the routes that a user's own task moves, since only the roles update the edge."""
-    for warning in module_warnings(plans):
-        Display().warning(censored_message(warning))
-
-
 def _with_long_forms(action: Any, run_module: Callable[[], Json]) -> Json:
     """Run the module of a user's task, whose options can have the short forms of the inventory."""
     given = action._task.args
@@ -213,8 +206,7 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
     result = gate.judge(execute())
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)
-    for warning in missing_timers(result):
-        Display().warning(warning)
+    warn_once(missing_timers(result))
     return result
 
 
@@ -230,8 +222,7 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
         run = replace(run, check_mode=True)
     options, problems = _phase_options(task, run)
     if not task.reads:
-        for warning in filter(None, [gate.warning, *play_warnings(action._task, run, given[PHASE])]):
-            Display().warning(warning)
+        warn_once(filter(None, [gate.warning, *play_warnings(action._task, run, given[PHASE])]))
     if problems:
         return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
     # module_defaults can add options, such as docker_host
@@ -246,8 +237,7 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
         Display().display(f"{run.host}: {note}")
     if not task.reads:
-        for warning in variable_warnings(run):
-            Display().warning(warning)
+        warn_once(variable_warnings(run))
     return result
 
 
@@ -264,8 +254,14 @@ def _phase_options(task: Task, run: Run) -> tuple[Json | None, list[str]]:
     return options, problems
 
 
+def _is_in_plan(run: Run, warning: Any) -> bool:
+    return is_printed(with_variables(warning_text(warning), run.own.source))
+
+
 def _for_output(action: Any, run: Run, result: Json) -> Json:
     """Return the result of a task without the parts that Ansible must not print."""
+    if run.in_site and result.get("warnings"):
+        result["warnings"] = [warning for warning in result["warnings"] if not _is_in_plan(run, warning)]
     if not result.get("failed"):
         # `after` has accepted a failure, which Ansible would still print
         result.pop("exception", None)

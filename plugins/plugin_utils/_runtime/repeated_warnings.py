@@ -1,0 +1,27 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Ansible prints each of its warnings once, but does not know those in the table of a plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from ansible.utils.display import Display
+
+from .known_secrets import censored_message
+from .output import WARNINGS, recall
+
+
+def is_printed(warning: str) -> bool:
+    """Return whether this playbook has shown a warning. A plan puts the hosts before it."""
+    text = censored_message(warning)
+    return any(line == text or line.endswith(f": {text}") for line in recall(WARNINGS))
+
+
+def warn_once(warnings: Iterable[str]) -> None:
+    """Add the warnings that are new to the current task, without their secrets."""
+    for warning in warnings:
+        if not is_printed(warning):
+            Display().warning(censored_message(warning))
