@@ -22,6 +22,10 @@ NICS ?= 2
 LABS ?= 2
 # TESTED_CORES of plugins/plugin_utils/_runtime/ansible_internals/changes.py, without the one in .venv
 CORES ?= 2.20 2.21 2.22
+# The ansible-core of molecule: "newest", or one such as 2.20. Without it, that of .venv.
+MOLECULE_CORE ?=
+# The processes of the unit tests: one for each core, up to 8. With 0, pytest runs the tests itself.
+WORKERS ?= auto
 SCENARIO ?= default
 SCENARIOS := $(patsubst molecule/%/molecule.yml,%,$(wildcard molecule/*/molecule.yml))
 LAB := $(PYTHON) tests/lab/lab --name $(LAB_NAME)
@@ -38,6 +42,8 @@ DOCS_TOOLS := $(DOCS)/installed-$(call fingerprint,requirements/docs.txt)
 RELEASE := .build/release/venv
 RELEASE_TOOLS := $(RELEASE)/installed-$(call fingerprint,requirements/release.txt)
 MOLECULE_STATE = $(CURDIR)/.build/molecule/$(LAB_NAME)
+MOLECULE_BIN := $(if $(MOLECULE_CORE),.build/core-$(MOLECULE_CORE),.venv)/bin
+IN_PARALLEL := --numprocesses $(WORKERS) --maxprocesses 8
 
 export LAB_NAME
 # Some containers and CI runners set it. Then each start of Ansible compiles Ansible, which takes a third of its time.
@@ -131,12 +137,14 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
-	@pytest tests/unit tests/integration/contract -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
+	@# The tests of such a file share one Engine, so each file stays in one process.
+	@pytest $(IN_PARALLEL) --dist loadfile tests/unit tests/integration/contract \
+	    -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
 
 .PHONY: unit-playbooks
 unit-playbooks: venv ## run the other tests of playbooks and roles, the complete sweeps, and the tests with real restic and databases
 	@hash restic haproxy psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic haproxy postgresql mariadb-server-core mariadb-client
-	@pytest tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
+	@pytest $(IN_PARALLEL) --dist worksteal tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
 
 .PHONY: unit-newest
 unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
@@ -244,13 +252,19 @@ migrate-proof: venv lab-up ## recreate networks while services send requests; en
 # The integration tests use the cluster of the scenario default. The others need a new lab of their size.
 KEEPS_LAB = $(filter default,$(SCENARIO))
 
+install_molecule = tests/bin/core-venv.sh $(NEWEST_PYTHON) $(1) molecule pytest-testinfra
+
+.build/core-%/bin/molecule: | $(CONTROLLER)
+	@$(call install_molecule,$*)
+
 .PHONY: molecule
-molecule: venv system $(if $(KEEPS_LAB),lab-up) ## run molecule/SCENARIO (default) on the lab LAB_NAME; the other scenarios replace this lab, and remove it
+molecule: venv system $(if $(MOLECULE_CORE),$(MOLECULE_BIN)/molecule) $(if $(KEEPS_LAB),lab-up) ## run molecule/SCENARIO (default) on the lab LAB_NAME; the other scenarios replace this lab, and remove it
 	@test -f molecule/$(SCENARIO)/molecule.yml || { echo "There is no scenario $(SCENARIO). Use one of: $(SCENARIOS)" >&2; exit 2; }
 	@$(if $(KEEPS_LAB),,$(LAB) down)
 	@# The state of an earlier run of Molecule can differ from the current state of the lab.
 	@rm -rf $(MOLECULE_STATE)/$(SCENARIO)
 	@MOLECULE_EPHEMERAL_DIRECTORY=$(MOLECULE_STATE)/$(SCENARIO) PYTEST_ADDOPTS=--junitxml=$(CURDIR)/$(RESULTS)/molecule-$(SCENARIO).xml \
+	    PATH="$(CURDIR)/$(MOLECULE_BIN):$$PATH" \
 	    molecule --base-config .config/molecule/config.yml test --scenario-name $(SCENARIO) $(if $(KEEPS_LAB),--destroy never)
 
 .PHONY: test
@@ -261,8 +275,9 @@ test: venv system ## run the tests of CI: lint-quick, unit, molecule and the sto
 
 .PHONY: test-release
 test-release: venv system lab-kernel ## run the stories of a release on two new labs: in one run, on a clean commit, without a skip or a retry
+	@$(call install_molecule,newest)
 	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
-	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-release
+	@LAB_NAME=$(TEST_LAB) MOLECULE_CORE=newest .venv/bin/python tests/bin/suite.py test-release
 	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
 
 .PHONY: test-all

@@ -9,21 +9,11 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 python=$1 version=$2 folder=.build/core-$2
 shift 2
-core=ansible-core
-if [ "$version" != newest ]; then
-    core+="~=$version.0"
-fi
+without_python=3
 
-if ! "$python" -c 'import sys; sys.exit(sys.version_info < (3, 12))'; then
-    echo "Skipped: ansible-core ($version) needs Python 3.12 or newer. Set NEWEST_PYTHON to one."
+tests/bin/core-venv.sh "$python" "$version" || {
+    [ $? = $without_python ] || exit 1
+    echo "Skipped."
     exit 0
-fi
-if [ ! -x "$folder/bin/python" ]; then
-    "$python" -m venv --without-pip "$folder"
-fi
-# on purpose without pinned versions
-packages=(--upgrade "$core" cryptography docker hypothesis jsonschema pyroute2 pytest)
-.venv/bin/uv pip install --quiet --python "$folder/bin/python" "${packages[@]}" ||
-    .venv/bin/python -m pip --python "$folder/bin/python" install -qq --disable-pip-version-check "${packages[@]}"
-"$folder/bin/python" -c 'from ansible.release import __version__; print("ansible-core", __version__)'
+}
 PATH=$PWD/$folder/bin:$PATH exec "$folder/bin/python" -m pytest -m "not hypothesis" "$@"

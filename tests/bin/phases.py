@@ -8,7 +8,9 @@ A terminal shows the progress. Otherwise, such as in CI, there is one line at th
 
 from __future__ import annotations
 
+import math
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -22,6 +24,7 @@ from typing import IO
 CHECKOUT = Path(__file__).resolve().parents[2]
 TIME_TO_END = 10.0
 LOG_TAIL = 30
+PYTEST_PROGRESS = re.compile(r"\[ *(\d+%)\]$", re.MULTILINE)
 
 
 class PhaseFailed(Exception):
@@ -30,11 +33,12 @@ class PhaseFailed(Exception):
 
 @dataclass
 class Phase:
-    """One command, its title and its log."""
+    """One command, its title and its log. With a ``niceness``, it leaves the CPU to the others when they need it."""
 
     title: str
     command: Sequence[str]
     log: Path
+    niceness: int = field(default=0, kw_only=True)
     started: float = 0.0
     seconds: float = 0.0
     process: subprocess.Popen[bytes] | None = field(default=None, repr=False)
@@ -52,6 +56,8 @@ class Phase:
                 stderr=subprocess.STDOUT,
                 start_new_session=True,
             )
+        if self.niceness:
+            lower_priority(self.process.pid, self.niceness)
 
     def interrupt(self) -> None:
         """Send SIGINT to the command and its child processes, as Ctrl-C does. If they ignore it, send SIGKILL."""
@@ -81,10 +87,15 @@ class Phase:
         return self.process is None or self.process.returncode != 0
 
     def latest(self) -> str:
-        """The last task of a playbook, or otherwise the last line of the log."""
-        lines = [line for line in self.log.read_text(errors="replace").splitlines() if line.strip()]
+        """The last task of a playbook, the progress of pytest, or otherwise the last line of the log."""
+        text = self.log.read_text(errors="replace")
+        lines = [line for line in text.splitlines() if line.strip()]
         tasks = [line for line in lines if line.startswith(("TASK [", "PLAY ["))]
-        return (tasks or lines or [""])[-1].rstrip("* ")
+        shares = [f"{share} of the tests" for share in PYTEST_PROGRESS.findall(text)]
+        return (tasks or shares or lines or [""])[-1].rstrip("* ")
+
+    def progress(self) -> str:
+        return f"{time.monotonic() - self.started:7.1f} s  {self.title}: {self.latest()}"
 
     def failure(self, reason: str) -> PhaseFailed:
         """The error of this phase, with the end of its log."""
@@ -92,6 +103,14 @@ class Phase:
         shown = "\n".join(f"  | {line}" for line in tail)
         name = self.log.relative_to(CHECKOUT) if self.log.is_relative_to(CHECKOUT) else self.log
         return PhaseFailed(f"{self.title}: {reason}. The end of {name}:\n{shown}")
+
+
+def lower_priority(session: int, niceness: int) -> None:
+    """Set the niceness of a new session. A kernel with autogroups compares sessions, and any other one processes: see sched(7)."""
+    with suppress(OSError):
+        os.setpriority(os.PRIO_PGRP, session, niceness)
+    with suppress(OSError):
+        Path(f"/proc/{session}/autogroup").write_text(str(niceness))
 
 
 @dataclass
@@ -118,11 +137,13 @@ class Track:
         return done
 
 
-def run(out: IO[str], *tracks: Track, keep_going: bool = False) -> Iterator[Phase]:
+def run(out: IO[str], *tracks: Track, keep_going: bool = False, progress_every: float = math.inf) -> Iterator[Phase]:
     """Run the tracks in parallel, and yield each phase after its end.
 
     At the first failure, stops the other phases and raises PhaseFailed, unless ``keep_going`` is set.
+    Prints a line for each running phase at intervals of ``progress_every`` seconds, also without a terminal.
     """
+    reported = time.monotonic()
     try:
         while True:
             for done in [phase for track in tracks if (phase := track.proceed(out))]:
@@ -135,9 +156,14 @@ def run(out: IO[str], *tracks: Track, keep_going: bool = False) -> Iterator[Phas
             running = [track.current for track in tracks if track.current]
             if not running:
                 return
-            oldest = running[0]
-            show(out, f"{time.monotonic() - oldest.started:7.1f} s  {oldest.title}: {oldest.latest()}")
-            oldest.wait(0.2)
+            if time.monotonic() - reported >= progress_every:
+                reported = time.monotonic()
+                show(out, "")
+                out.writelines(f"{phase.progress()} ...\n" for phase in running)
+                out.flush()
+            if out.isatty():
+                show(out, running[0].progress())
+            running[0].wait(0.2)
     finally:
         for track in tracks:
             if track.current:

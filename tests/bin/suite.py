@@ -31,6 +31,9 @@ REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building
 STARTS_A_LAB = re.compile(r'"up",|\brent\(|OWN_LAB')
 """What the file of a story has if it starts a lab of its own."""
 SLOWEST = 10
+PROGRESS_SECONDS = 30.0
+BESIDE_A_LAB = 5
+"""The niceness of the phases without a lab. They can use all cores later, but the lab takes one step after the other."""
 WITHOUT_LAB = (
     "sanity-all",
     "unit",
@@ -110,9 +113,9 @@ LONGEST_STORIES = (
 )
 
 
-def make(target: str, title: str = "") -> Phase:
+def make(target: str, title: str = "", niceness: int = 0) -> Phase:
     """A phase that runs a target of the Makefile."""
-    return Phase(title or target, ["make", "--no-print-directory", target], RESULTS / f"{target}.log")
+    return Phase(title or target, ["make", "--no-print-directory", target], RESULTS / f"{target}.log", niceness=niceness)
 
 
 def topologies() -> list[Phase]:
@@ -139,7 +142,7 @@ def contract() -> Phase:
 def daily() -> list[list[Phase]]:
     """The phases of ``test``, in two lists that run at the same time."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("test_life", "tests/integration/test_life.py")]
-    return [on_the_lab, [make("lint-quick"), make("unit")]]
+    return [on_the_lab, [make(target, niceness=BESIDE_A_LAB) for target in ("lint-quick", "unit")]]
 
 
 def slow() -> list[list[Phase]]:
@@ -164,7 +167,7 @@ def everything() -> list[Phase]:
         contract(),
         stories("test_nftables", "tests/integration/firewall/test_nftables.py"),
         make("molecule"),
-        *(make(target) for target in WITHOUT_LAB),
+        *(make(target, niceness=BESIDE_A_LAB) for target in WITHOUT_LAB),
     ]
 
 
@@ -258,7 +261,7 @@ def run_lists(lists: Sequence[Iterable[Phase]], own_labs: bool = False, record: 
     for number, phases in enumerate(lists, start=1):
         tracks.append(Track(phases, {**os.environ, "LAB_NAME": f"{LAB_NAME}-{number}" if own_labs else LAB_NAME}))
     ended = []
-    for phase in run(sys.stdout, *tracks, keep_going=True):
+    for phase in run(sys.stdout, *tracks, keep_going=True, progress_every=PROGRESS_SECONDS):
         ended.append(phase)
         if record:
             record(phase)
