@@ -203,7 +203,7 @@ galaxy-import: build $(RELEASE_TOOLS) ## test the archive with the importer of A
 	    python -m galaxy_importer.main ../meshwork-swarm-$$(sed -n 's/^version: //p' ../../galaxy.yml).tar.gz
 
 .PHONY: mutants
-mutants: venv $(RELEASE_TOOLS) ## plant bugs in the code for data, rollbacks, locks and checks for MINUTES (60), and list those that no test finds
+mutants: venv $(RELEASE_TOOLS) ## plant bugs in the planners and in the code for data, rollbacks, locks and checks for MINUTES (60), and list those that no test finds
 	@$(RELEASE)/bin/python tests/bin/mutants.py --minutes $(or $(MINUTES),60) $(AREAS)
 
 .PHONY: docs
