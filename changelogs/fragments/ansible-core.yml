@@ -2,6 +2,8 @@
 bugfixes:
   - The caches of packed modules and of their bytecode work with ansible-core 2.22.
   - The cache of packed modules no longer fails each module if the file system of ``~/.ansible`` refuses its lock.
+security_fixes:
+  - With ``-vvv``, the connection plugin ssh no longer prints the raw results of plans, stacks and checks.
 minor_changes:
   - >-
     Each run first probes the private interfaces of ansible-core that its safeguards need, such as the masking of vault values.

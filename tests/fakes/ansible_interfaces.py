@@ -51,7 +51,7 @@ PROBED = {
         "module_utils.basic:AnsibleModule._log_invocation",
         "playbook.play_context:PlayContext",
         "playbook.play_context:PlayContext.no_log",
-        "plugins.action:ActionBase._play_context",
+        "plugins.connection:ConnectionBase._play_context",
         "plugins.action:ActionBase._update_module_args",
         "plugins.action.normal:ActionModule",
         "plugins.loader:connection_loader",

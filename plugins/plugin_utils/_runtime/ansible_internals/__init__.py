@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from .changes import UnsupportedAnsible
 from .inventory import hosts_in_limit, inventory_behind, inventory_of, loader_of, parsed_sources, running_inventory
-from .module_runs import discard_output, modules_run_by, without_log
+from .module_runs import discard_output, modules_run_by, without_connection_output, without_log
 from .packed_modules import keep_packed_modules
 from .playbooks import imported_folder, included_blocks, kind_of, load_plays, playbook_path, reads_playbooks, role_blocks, role_of
 from .probes import require_safeguards
@@ -64,6 +64,7 @@ __all__ = [
     "warning_text",
     "with_gathered_facts",
     "with_replacements",
+    "without_connection_output",
     "without_log",
     "without_origin",
     "words_of",

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from types import SimpleNamespace
 from typing import Any
 
+from ansible import constants
 from ansible.module_utils import basic
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
@@ -30,6 +31,8 @@ ACTION_METHODS = (
 """ActionBase has them for its subclasses, so any file can call them."""
 MODULE_HOOKS = ("_load_params", "_log_invocation")
 """Our subclass of AnsibleModule overrides them. The hosts get that class from the controller, so one probe serves all."""
+SSH_PRINTS_RESULTS = 3
+"""From this verbosity on, on the screen or in the log file."""
 keeps_lock = needed_to("keep the lock of the swarm")
 
 
@@ -45,20 +48,27 @@ def modules_run_by(action: Any, replacement: Callable[..., Any]) -> Iterator[Non
 
 
 @contextmanager
-def without_log(action: Any, hides_output: bool = True) -> Iterator[None]:
-    """Keep the options of a module, which contain secrets, out of each log at any verbosity.
+def without_log(action: Any) -> Iterator[None]:
+    """Keep the options of a module, which contain secrets, out of each log at any verbosity. The keyword would also hide the result."""
+    with _no_log(action._task), without_connection_output(action):
+        yield
 
-    The keyword no_log would also hide the result. The connection reads it from the play context. Unless this `hides_output`,
-    the connection still shows its errors, and from -vvv on the result.
-    """
-    task, context = action._task, action._play_context
-    before = (task.no_log, context.no_log)
-    task.no_log = True
-    context.no_log = context.no_log or hides_output
+
+def without_connection_output(action: Any) -> AbstractContextManager[None]:
+    """Keep what a module returns out of the log of ssh. That also hides its errors, so it applies only where ssh would print the result."""
+    if max(Display().verbosity, constants.LOG_VERBOSITY or 0) < SSH_PRINTS_RESULTS:
+        return nullcontext()
+    # the connection has its own copy of the play context
+    return _no_log(action._connection._play_context)
+
+
+@contextmanager
+def _no_log(owner: Any) -> Iterator[None]:
+    before, owner.no_log = owner.no_log, True
     try:
         yield
     finally:
-        task.no_log, context.no_log = before
+        owner.no_log = before
 
 
 @keeps_lock
@@ -95,7 +105,7 @@ def probe_logs() -> None:
     options: dict[str, Any] = {}
     with without_log(action):
         action._update_module_args("probe", options, {})
-        expect(action._connection._play_context.no_log, "the connection does not get no_log")
+    expect_members(action._connection._play_context, "no_log")
     expect(options.get("_ansible_no_log"), "a module does not get no_log")
 
 
