@@ -20,8 +20,8 @@ from .packet import Packet
 
 MAX_DEPTH = 64
 """nftables allows 16 nested jumps, and iptables-legacy any number."""
-MAX_VARIANTS = 32
-"""Each unknown rule that sets a bit of a mark doubles the variants of a packet. In further ones, what rules change is unknown."""
+MAX_VARIANTS = 16
+"""Each unknown rule that sets a bit of a mark doubles the variants of a packet. Beyond this number, they merge into one."""
 
 
 class Way(NamedTuple):
@@ -61,14 +61,13 @@ class _Walk:
         self._ruleset = ruleset
         self._base = base
         self._ends: list[Way] = []
-        self._variants: set[Packet] = set()
-        self._calls: dict[tuple[Chain, Packet, bool], tuple[Way, list[Way]]] = {}
+        self._calls: dict[Chain, dict[tuple[Packet, bool], tuple[Way, list[Way]]]] = {}
         self._returning: list[list[Way]] = []
         """For each call in progress, the ways that have left its chain early."""
         self._in_base: Place | None = None
 
     def ends(self, ways: Iterable[Way]) -> list[Way]:
-        remaining = self._pass(self._base, merged(map(self._bounded, ways)))
+        remaining = self._pass(self._base, _bounded(ways))
         self._in_base = None
         self._return(remaining)
         return self._ends
@@ -85,7 +84,7 @@ class _Walk:
             place = Place(chain, position, rule)
             if not self._returning:
                 self._in_base = place
-            ways = merged(after for way in ways for after in self._first_of([rule], place, way))
+            ways = _bounded(after for way in ways for after in self._first_of([rule], place, way))
         return ways
 
     def _first_of(self, rules: Sequence[Rule], place: Place, way: Way) -> Iterator[Way]:
@@ -100,7 +99,7 @@ class _Walk:
         yield way
 
     def _apply(self, rule: Rule, place: Place, way: Way) -> Iterable[Way]:
-        way = self._bounded(_changed(way, rule, place))
+        way = _changed(way, rule, place)
         if not rule.target:
             return self._first_of(rule.branches, place, way)
         called = self._ruleset.called(place.chain, rule) if len(self._returning) < MAX_DEPTH else None
@@ -127,12 +126,15 @@ class _Walk:
 
     def _call(self, chain: Chain, way: Way) -> list[Way]:
         """Return the ways that come back from a chain. Those that end in it are noted on the first call."""
-        key = (chain, way.packet, bool(way.assumed))
-        if key not in self._calls:
+        calls = self._calls.setdefault(chain, {})
+        if len(calls) > MAX_VARIANTS:
+            way = _blurred(way)
+        key = (way.packet, bool(way.assumed))
+        if key not in calls:
             self._returning.append([])
             remaining = self._pass(chain, [way])
-            self._calls[key] = way, merged([*self._returning.pop(), *remaining])
-        first, returned = self._calls[key]
+            calls[key] = way, _bounded([*self._returning.pop(), *remaining])
+        first, returned = calls[key]
         return [_continued(way, first, after) for after in returned]
 
     def _return(self, ways: list[Way]) -> None:
@@ -145,22 +147,26 @@ class _Walk:
     def _end(self, way: Way, verdict: str, place: Place) -> None:
         self._ends.append(way._replace(verdict=verdict, decided_by=place, left_at=self._in_base))
 
-    def _bounded(self, way: Way) -> Way:
-        if not way.assumed or way.packet in self._variants:
-            return way
-        if len(self._variants) < MAX_VARIANTS:
-            self._variants.add(way.packet)
-            return way
-        packet = replace(way.packet, mark=None, connmark=None)
-        if packet.original:
-            packet = replace(packet, destination="", port=None)
-        if packet.masqueraded:
-            packet = replace(packet, source="", source_port=None)
-        return way._replace(packet=packet)
+
+def _bounded(ways: Iterable[Way]) -> list[Way]:
+    found = merged(ways)
+    return found if len(found) <= MAX_VARIANTS else merged(map(_blurred, found))
+
+
+def _blurred(way: Way) -> Way:
+    """Return a way on which all that rules can change is unknown. The way without assumptions stays exact."""
+    if not way.assumed:
+        return way
+    packet = replace(way.packet, mark=None, connmark=None)
+    if packet.original and way.translated_by:
+        packet = replace(packet, destination="", port=None)
+    if packet.masqueraded:
+        packet = replace(packet, source="", source_port=None)
+    return way._replace(packet=packet)
 
 
 def _assuming(way: Way, place: Place) -> Way:
-    return way if place in way.assumed else way._replace(assumed=(*way.assumed, place))
+    return way if way.assumed[-1:] == (place,) else way._replace(assumed=(*way.assumed, place))
 
 
 def _changed(way: Way, rule: Rule, place: Place) -> Way:

@@ -24,6 +24,15 @@ _IPV6 = 1 << 128
 """Keeps the numbers of IPv6 addresses apart from those of IPv4."""
 _ADDRESS_TYPES = {True: "LOCAL", False: "UNICAST", None: None}
 
+
+@lru_cache(maxsize=1024)
+def _address(text: str) -> int | None:
+    try:
+        return _number(text)
+    except ValueError:
+        return None
+
+
 NUMBERS: Mapping[str, Callable[[Packet], int | None]] = {
     "source": lambda packet: _address(packet.source),
     "destination": lambda packet: _address(packet.destination),
@@ -173,14 +182,6 @@ def inside(address: str, subnet: str) -> bool | None:
     """Return whether an address is in a subnet. None if one of them is not known."""
     number = _address(address)
     return None if number is None else Values([subnet]).has_range(number, number)
-
-
-@lru_cache(maxsize=1024)
-def _address(text: str) -> int | None:
-    try:
-        return _number(text)
-    except ValueError:
-        return None
 
 
 def _number(text: str) -> int:

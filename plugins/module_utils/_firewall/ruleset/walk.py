@@ -10,7 +10,7 @@ of expected rules would be correct, and all checks follow a packet through the c
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Union
 
@@ -20,7 +20,7 @@ from .packet import INVALID, NEW, Packet
 
 FIRST, LAST = float("-inf"), float("inf")
 ENTRANCES = ("PREROUTING", "OUTPUT")
-Stage = Union[Chain, Callable[[Packet], Packet]]
+Stage = Union[Chain, "Callable[[Packet], Packet]"]
 
 
 @dataclass(frozen=True)
@@ -50,11 +50,12 @@ class Outcome:
         return self.ways[-1].decided_by if self.denied else None
 
 
-def walk(ruleset: Ruleset, packet: Packet, hooks: Sequence[str]) -> Outcome:
+def walk(ruleset: Ruleset, packet: Packet, hooks: Sequence[str], own_addresses: Collection[str] = ()) -> Outcome:
     """Follow a packet through some hooks of the kernel.
 
     The walk knows no routes. To follow DNAT, walk PREROUTING, and continue with the packet of each way and its
     route. A packet that has its `original` already keeps this translation, and earlier chains see it without.
+    Without the `own_addresses` of the host, it is unknown whether a translated packet is still for the host.
     """
     denied: list[Way] = []
     ways = [Way(packet)]
@@ -66,7 +67,7 @@ def walk(ruleset: Ruleset, packet: Packet, hooks: Sequence[str]) -> Outcome:
             ends = [way for way in ways if not _enters(stage, way.packet)]
             ends += walk_chain(ruleset, stage, [way for way in ways if _enters(stage, way.packet)])
             denied += [way for way in ends if way.denied]
-            ways = merged(way for way in ends if not way.denied)
+            ways = merged(_located(way, own_addresses) for way in ends if not way.denied)
     return Outcome([*denied, *ways])
 
 
@@ -74,6 +75,13 @@ def translate(ruleset: Ruleset, packet: Packet, hook: str) -> Outcome:
     """Follow a packet only through the chains for NAT, even if another chain drops it."""
     chains = tuple(chain for chain in ruleset.chains if chain.nat or not chain.hook)
     return walk(replace(ruleset, chains=chains), packet, [hook])
+
+
+def _located(way: Way, own_addresses: Collection[str]) -> Way:
+    packet = way.packet
+    if packet.to_host is None and packet.destination and own_addresses:
+        return way._replace(packet=replace(packet, to_host=packet.destination in own_addresses))
+    return way
 
 
 def _stages(ruleset: Ruleset, packet: Packet, hook: str) -> list[Stage]:

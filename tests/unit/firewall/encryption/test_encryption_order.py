@@ -174,3 +174,10 @@ def test_a_healthy_host_has_no_correction_and_no_finding(host: Any, rules: list[
     host.programs.discard("ipset")
     swarm = Swarm("10.9.0.11", "eth0", ["10.9.0.12"], 4789, manager=True, encrypted=[4099])
     assert read_firewall(host, swarm, uses_iptables=True)["encryption"]["4099"]["marked"]
+
+
+def test_the_marking_rule_moves_behind_any_number_of_possible_marks(host: Any) -> None:
+    classes = [f"-m set --match-set class{mark} dst -j MARK --set-xmark {mark:#x}/0xffffffff" for mark in range(1, 100)]
+    host.tables[4].mangle["OUTPUT"] = [*classes, DOCKER, UNKNOWN]
+    corrected(host)
+    assert host.tables[4].mangle["OUTPUT"] == [*classes, UNKNOWN, DOCKER]

@@ -153,13 +153,13 @@ def ways_of(ruleset: Ruleset, packet: Packet) -> Iterator[Way]:
     if packet.outgoing:
         yield from walk(ruleset, packet, OUTGOING if packet.from_host else FORWARDED).ways
         return
-    for way in walk(ruleset, packet, ["PREROUTING"]).ways:
+    for way in walk(ruleset, packet, ["PREROUTING"], [HOST]).ways:
         if way.denied:
             yield way
-        elif way.packet.destination == HOST:
+        elif way.packet.to_host:
             yield from walk(ruleset, way.packet, ["INPUT"]).ways
         else:
-            yield from walk(ruleset, replace(way.packet, outgoing="lan", to_host=False), FORWARDED[1:]).ways
+            yield from walk(ruleset, replace(way.packet, outgoing="lan"), FORWARDED[1:]).ways
 
 
 def agrees(way: Way, seen: dict[str, Any]) -> bool:
