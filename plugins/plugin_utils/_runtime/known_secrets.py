@@ -37,8 +37,8 @@ from ...module_utils._base.core.sensitive import (
 )
 from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, censored, with_censored_messages
 from ...module_utils._base.core.table import Json, dig
-from .ansible_internals import has_ciphertext, loaded_variables, modules_run_by, origin, warning_text, without_log
-from .records import logs_results, without_effects
+from .ansible_internals import has_ciphertext, loaded_variables, modules_run_by, origin, warning_text, without_connection_output
+from .records import without_effects
 from .template_parts import literal_parts
 from .vault import is_vault_file
 
@@ -210,9 +210,10 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         # a host gets no secret that it does not get anyway
         if used := secrets_in(given, NEVER_SHOWN):
             given = {**given, OPTION: sorted(used)}
+        has_record = "plans" in given or context_of(given).returns_effects
         with ExitStack() as stack:
-            if context_of(given).returns_effects and logs_results():
-                stack.enter_context(without_log(action))
+            if has_record:
+                stack.enter_context(without_connection_output(action))
             result = without_effects(execute(module_name, packed(given), **options))
         return _with_censored_events(censored(result, is_for_user))
 

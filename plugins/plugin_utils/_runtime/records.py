@@ -17,7 +17,6 @@ from dataclasses import fields
 from pathlib import Path
 
 from ansible import constants
-from ansible.utils.display import Display
 from cryptography.fernet import Fernet
 
 from ...module_utils._base.core.effects import EFFECTS, Effects, Side
@@ -25,12 +24,6 @@ from ...module_utils._base.core.table import Document, Json
 from ...module_utils._site.model import PLANNED
 
 RECEIPT = "_receipt"
-RESULTS_IN_LOG = 3
-
-
-def logs_results() -> bool:
-    """Return whether a connection prints all that a module returns."""
-    return bool(max(Display().verbosity, constants.LOG_VERBOSITY or 0) >= RESULTS_IN_LOG)
 
 
 def without_effects(result: Document) -> Json:

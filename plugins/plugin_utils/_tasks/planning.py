@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
@@ -20,7 +21,6 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import PLANNED, DeployReport, DeployRequest
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
-from .._runtime.records import logs_results
 from .._runtime.repeated_warnings import warn_once
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .._site.deploy.assumed_report import assumed_results, blanks_of
@@ -39,6 +39,8 @@ OF_DEPLOY = ("images", "volumes", "networks", "secrets", "configs", "services", 
 """The module `_deploy` can plan these, with much less source than `host_plan`."""
 CRASHED = "The plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a secret."""
+RESULTS_IN_LOG = 3
+"""From this verbosity on, a plan hides all output of the connection. A separate read still shows its errors."""
 
 
 @dataclass(frozen=True)
@@ -89,7 +91,8 @@ def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, Firs
     assumed = {**variables, **assumed_results(variables["inventory_hostname"], variables[SELECTION])}
     run = current_run(action, assumed, planning=True)
     blanks = blanks_of(run)
-    if not blanks or logs_results():
+    is_logged = max(Display().verbosity, constants.LOG_VERBOSITY or 0) >= RESULTS_IN_LOG
+    if not blanks or is_logged:
         return read_host(action, variables), FirstPlan()
     requested = requested_plans(run)
     if requested.problems or not requested.entries or not _is_small(requested.entries):

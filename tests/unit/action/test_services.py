@@ -34,9 +34,9 @@ class Runs:
             **task,
         }
         shell = SimpleNamespace(tmpdir=None)
-        connection = SimpleNamespace(has_native_async=False, _shell=shell)
+        connection = SimpleNamespace(has_native_async=False, _shell=shell, _play_context=SimpleNamespace(no_log=False))
         templar = SimpleNamespace(template=lambda value: value)
-        self.action = services.ActionModule(SimpleNamespace(**values), connection, SimpleNamespace(no_log=False), None, templar, None)
+        self.action = services.ActionModule(SimpleNamespace(**values), connection, None, None, templar, None)
         self.options: list[tuple[dict[str, Any], bool]] = []
         self.shown: list[str] = []
         self._results = [dict(each) for each in results]
