@@ -5,12 +5,14 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import sensitive
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import local_addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import mounted_namespaces
 from fakes.module import Runner
 from fakes.playing import Ansible
 
@@ -19,6 +21,12 @@ from fakes.playing import Ansible
 def without_own_routes(monkeypatch: pytest.MonkeyPatch) -> None:
     """The routes and the SSH client of this machine are not those of a simulated host."""
     monkeypatch.setattr(local_addresses, "read_kernel", LocalAddresses)
+
+
+@pytest.fixture(autouse=True)
+def without_own_namespaces(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The namespaces of this machine are not those of a simulated host."""
+    monkeypatch.setattr(mounted_namespaces, "MOUNTS", os.devnull)
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -24,6 +24,7 @@ from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .blocked import Blocked, ClosedPort
+from .guard_service.read_networks import read_unprotected
 from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, removal_warning, without
 from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
@@ -89,6 +90,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._closed_ports: list[ClosedPort] = []
         self._reloads = False
         self._pending = False
+        self._guard_started = False
         self._options = options
         self._desired: Desired = parse_firewall(options)
         self._active = read_active(host)
@@ -132,6 +134,8 @@ class FirewallWork(Reconciliation[Observed]):
         previous = self._previous_backends(read_active(self._host)) if self._previous else ()
         others = {name: BACKENDS[name](self._host).read() for name in previous}
         installed = read_guard(self._host, bool(self._guard))
+        if self._guard and self._docker.runs:
+            installed = replace(installed, unprotected=read_unprotected(self._host))
         found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
         is_edge = self._options.get("role") == "edge" and not self._options.get("_only_limits")
         has_unset = None in (self._options["encrypted"], self._options["data_path_port"])
@@ -212,7 +216,11 @@ class FirewallWork(Reconciliation[Observed]):
             return planned
         packages = [step for step in planned.steps if isinstance(step.call, Requires)]
         rules = [step for step in planned.steps if step not in packages]
-        steps = (*packages, *guard.guard_steps(self._guard, planned.before.guard, rules), *rules)
+        found = planned.before.guard
+        if self._guard_started:
+            # a second start would add no further table
+            found = replace(found, unprotected=())
+        steps = (*packages, *guard.guard_steps(self._guard, found, rules), *rules)
         after = guard.Guard(installed=self._guard, enabled=self._guard, running=self._guard)
         return replace(planned, steps=steps, after=replace(planned.after, guard=after))
 
@@ -220,6 +228,8 @@ class FirewallWork(Reconciliation[Observed]):
         if self._options.get("keep_rules") and self._desired.present and not self._systemd:
             return (guard.NO_SYSTEMD_WARNING,)
         warnings = []
+        if found.guard.unprotected and (self._guard_started or not found.guard.can_mark):
+            warnings.append(guard.unprotected_message(found.guard.unprotected, guard.JOURNAL_FIX))
         if self._guard and any(rule.subject == ESP for rule in self._desired.rules):
             if not found.guard.can_mark:
                 warnings.append(guard.NO_MARKS_WARNING)
@@ -252,6 +262,7 @@ class FirewallWork(Reconciliation[Observed]):
         if isinstance(step.call, Requires):
             package = step.call.package
             raise SwarmError(f"Package {package} is not installed on this host. Install it, or use the role meshwork.swarm.firewall.")
+        self._guard_started |= step.action == "guard"
         if step.action == RELOAD:
             reload_firewalld(self._host, step.call)
         else:

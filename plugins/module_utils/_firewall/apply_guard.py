@@ -18,7 +18,6 @@ from pathlib import Path
 
 from .._base.core.commands import RemoveFile, WriteFile
 from .._base.core.errors import SwarmError
-from .._base.kernel.namespaces import DOCKER_NAMESPACES
 from .._base.kernel.netfilter import RulesWatch
 from .._base.kernel.nf_tables import is_supported
 from .._base.system.host import Host
@@ -184,17 +183,19 @@ def main() -> None:
     encryption.remember(StoredRules(host).saved)
     _report_ready()
     while not signal.sigtimedwait([signal.SIGTERM], schedule.tick):
-        encryption.networks.learn(encryption.overlays)
+        encryption.networks.learn()
         # also for the fingerprint: a run cannot swap an ipset while it is read
         if not try_lock(lock, fcntl.LOCK_EX):
             continue
-        fingerprint = (watch.fingerprint(), _modified(DOCKER_NAMESPACES), _modified(guard.LOCK), encryption.networks.known, read_ends())
+        changes = [_modified(path) for path in (guard.LOCK, *encryption.watch.folders)]
+        fingerprint = (watch.fingerprint(), changes, encryption.networks.answer, read_ends())
         if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
             blocked = block()
             complete = _logged(WARNING, repair(host, encryption), HINT)
             _logged(ERROR, encryption.check_tunnels())
-            is_clean = marked and blocked and complete and not encryption.lost_tunnels
+            _logged(ERROR, encryption.check_namespaces())
+            is_clean = marked and blocked and complete and not encryption.needs_check
             schedule.checked(is_clean, time.monotonic())
         elif schedule.is_settling:
             # This rule disturbs no script, so it does not wait for one.

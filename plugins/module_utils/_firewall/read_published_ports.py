@@ -12,27 +12,28 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from .._base.core.commands import Command
+from .._base.core.docker_names import INGRESS_SANDBOX, PID_FILE
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
+from .._base.engine.balancers import find_balancer
 from .._base.kernel import netlink
+from .._base.kernel.namespaces import namespace_path
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
 from .backends.nftables_parse import Rule, read_ruleset
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
-from .guard_service.read_overlays import read_encrypted_vnis, read_lost_tunnels, read_overlays, read_tunnels
+from .guard_service.read_networks import read_encrypted_vnis
+from .guard_service.read_overlays import read_lost_tunnels, read_overlays, read_tunnels
 from .read_stale_targets import read_misdirected
 from .rules import guard
 from .rules.model import Desired
 from .rules.user_chain import user_rules
 
-SANDBOX = "/run/docker/netns/ingress_sbox"
-"""The network namespace of the routing mesh. The firewall of the host does not apply in it."""
 DOCKER_TABLE = "docker-bridges"
 """The table, for each address family, with the published ports of Engines with `firewall-backend: nftables` (29.0.0 and newer)."""
 GWBRIDGE = "/sys/class/net/docker_gwbridge"
 DAEMON_FILE = "/etc/docker/daemon.json"
-PID_FILE = "/run/docker.pid"
 ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
 IPSEC = "IPsec"
 TUNNEL_SECONDS = 3.0
@@ -58,7 +59,7 @@ class DockerRules:
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
     ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports.
     `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
-    the chains of Docker.
+    the chains of Docker. `runs` is true if Docker runs on a node of a swarm.
     """
 
     published: Ports = frozenset()
@@ -68,6 +69,7 @@ class DockerRules:
     corrections: tuple[Correction, ...] = ()
     user_rules: str = ""
     forwards: bool = False
+    runs: bool = False
 
     @property
     def names(self) -> list[str]:
@@ -85,7 +87,8 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
     if host.has("iptables-save"):
         found, saved = _read_ipv4(host, firewalld, bool(nftables)), _read_ipv6(host)
         found = replace(found, published_in_ipv6=parse_published(saved), corrections=found.corrections + _corrections(saved, 6))
-    if _has_lost_ipsec(host):
+    found = replace(found, runs=_docker_arguments(host) is not None)
+    if found.runs and _has_lost_ipsec(host):
         found = replace(found, missing=(*found.missing, IPSEC))
     ipv4, ipv6 = (_read_nftables(host, family) if family in nftables else frozenset() for family in ("ip", "ip6"))
     return replace(found, published=found.published | ipv4, published_in_ipv6=found.published_in_ipv6 | ipv6)
@@ -161,12 +164,10 @@ def _docker_arguments(host: Host) -> str | None:
 
 def _has_lost_ipsec(host: Host) -> bool:
     """Return whether an encrypted network lacks the tunnel to a node, as after `ip xfrm policy flush`."""
-    if _docker_arguments(host) is None:
-        return False
     overlays = read_overlays()
     # A guard that runs has marked the encrypted networks. That saves a request to the Engine.
     encrypted = [overlay for overlay in overlays if overlay.marked]
-    if not host.exists(guard.RUNNING) or host.exists(guard.NO_MARKS):
+    if overlays and (not host.exists(guard.RUNNING) or host.exists(guard.NO_MARKS)):
         with suppress(SwarmError):
             vnis = read_encrypted_vnis()
             encrypted = [overlay for overlay in overlays if overlay.vnis & vnis]
@@ -174,9 +175,12 @@ def _has_lost_ipsec(host: Host) -> bool:
 
 
 def _read_mesh(host: Host) -> str | None:
-    if not host.exists(SANDBOX):
+    """Return the rules in the namespace of the routing mesh. The firewall of the host does not apply there."""
+    is_running = _docker_arguments(host) is not None
+    sandbox = namespace_path(find_balancer(INGRESS_SANDBOX) if is_running else INGRESS_SANDBOX)
+    if not host.exists(sandbox):
         return None
-    done = host.run(Command(("nsenter", f"--net={SANDBOX}", "iptables-save", "-t", "mangle")))
+    done = host.run(Command(("nsenter", f"--net={sandbox}", "iptables-save", "-t", "mangle")))
     # Without access to its namespace, the host has no routing mesh.
     return done.output if done.status == 0 else ""
 

@@ -22,6 +22,7 @@ from .findings.observations import hints
 from .hosts.checks_nameservers import nameserver_hints
 from .hosts.checks_user_rules import user_rule_hints
 from .networks.checks_networks import ipv6_hints
+from .networks.checks_overlay import hidden_namespaces
 from .networks.checks_published import untested_ports
 from .services.checks_applications import untested_checks
 from .services.checks_jobs import job_notes
@@ -34,6 +35,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
     sources = (
         _nodes,
         _unread,
+        hidden_namespaces,
         untested_ports,
         backup_notes,
         job_notes,

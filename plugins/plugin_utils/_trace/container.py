@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...module_utils._base.core.overlay_links import bridge_of
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import HostState, addresses_of
 from .._doctor.findings.cases import INTERFACE
 from .._doctor.findings.repairs import RESTART_FIX
-from .._doctor.networks.checks_overlay import BRIDGE
-from .model import Hop, Steps, ends
+from .model import Hop, Steps, ends, ends_without
 from .names import Container
 
 LOOPBACK = frozenset(("127.0.0.1", "::1"))
@@ -46,19 +46,22 @@ def _replace(container: Container) -> str:
 def _bridge_port(host: HostState, name: str, index: int) -> Steps[None]:
     found = host.network_namespace(host.networks[name])
     if found is None:
-        yield ends(host.name, "bridge", f"the namespace of network {name} is missing", INTERFACE, RESTART_FIX, network=name)
+        yield ends_without(host, "bridge", f"the namespace of network {name}", INTERFACE, name)
         return
     namespace, state = found
-    bridge: Document = state["links"].get(BRIDGE) or {"up": False, "index": 0}
-    port, link = next(((port, interface) for port, interface in state["links"].items() if interface["index"] == index), ("", bridge))
+    links = state["links"]
+    port = next((port for port, interface in links.items() if interface["index"] == index), "")
+    bridge_name = bridge_of(links, port) or "the bridge"
+    bridge: Document = links.get(bridge_name) or {"up": False, "index": 0}
+    link = links.get(port, bridge)
     if not bridge["up"]:
-        problem = f"{BRIDGE} is missing or down"
+        problem = f"{bridge_name} is missing or down"
     elif not link["up"]:
         problem = f"{port} is down"
     else:
         problem = ""
     if not problem and port and link["master"] != bridge["index"]:
-        problem = f"{port} is not in {BRIDGE}"
+        problem = f"{port} is not in {bridge_name}"
     if problem:
         yield ends(host.name, "bridge", f"{problem} in {namespace}", INTERFACE, RESTART_FIX, network=name)
 

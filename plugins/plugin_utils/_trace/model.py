@@ -10,8 +10,13 @@ from collections.abc import Generator, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar
 
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._diagnosis.evidence.cluster import HostState
+from ...module_utils._diagnosis.evidence.namespaces import is_hidden
 from .._doctor.findings.cases import Case
 from .._doctor.findings.model import Finding
+from .._doctor.findings.repairs import RESTART_FIX
+from .._doctor.networks.checks_overlay import HIDDEN, HIDDEN_FIX
 
 Value = TypeVar("Value")
 DEFAULT_FIX = "Run the playbook doctor"
@@ -112,6 +117,13 @@ def ends(
     """
     finding = Finding("", host, subject, found, "", "", "", fix)
     return Hop(host, lookup, found, Case(finding, kind, frozenset((host, other)) - {""}, frozenset((network,)) - {""}))
+
+
+def ends_without(host: HostState, lookup: str, what: str, kind: str, network: str) -> Hop:
+    """Return the end of a path at a missing namespace. Raises SwarmError if it only was not found, which says nothing about the packet."""
+    if network in host.networks and is_hidden(host.networks[network], host.namespaces):
+        raise SwarmError(f"{host.name}: cannot trace network {network}: {HIDDEN}. {HIDDEN_FIX}.")
+    return ends(host.name, lookup, f"{what} is missing", kind, RESTART_FIX, network=network)
 
 
 def _explains(case: Case, end: Case) -> bool:

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from ...module_utils._base.core.overlay_links import bridge_of, bridges_of, vxlan_of
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from .._doctor.findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TUNNEL
 from .._doctor.findings.repairs import RESTART_FIX
 from .._doctor.hosts.checks_hosts import arrives
-from .._doctor.networks.checks_overlay import BRIDGE
-from .model import Hop, Steps, ends, follow
+from .model import Hop, Steps, ends, ends_without, follow
 
 SHOWN = 4
 
@@ -33,7 +33,7 @@ def balance(host: HostState, name: str, service: Document, to: str, mark: int | 
     found = host.balancer(host.networks[name])
     if found is None:
         what = "the ingress sandbox" if host.networks[name]["ingress"] else f"the load balancer of network {name}"
-        yield ends(host.name, "balancer", f"{what} is missing", BALANCER, RESTART_FIX, network=name)
+        yield ends_without(host, "balancer", what, BALANCER, name)
         return []
     namespace, state = found
     for problem in _balancer_problems(state):
@@ -73,7 +73,7 @@ def deliver(cluster: Cluster, host: HostState, name: str, address: str, origin: 
     endpoint = overlay.by_address.get(address) if overlay else None
     owner = endpoint.host if endpoint else ""
     if owner == host.name:
-        yield Hop(host.name, "bridge", f"{address} is on this host, on bridge {BRIDGE} of network {name}")
+        yield Hop(host.name, "bridge", f"{address} is on this host, on {_bridge(host, name)} of network {name}")
         return owner
     if not owner and not any(address in service["tasks"] for service in host.networks[name]["services"].values()):
         yield ends(host.name, "IPVS", f"no running task has the address {address}", BALANCER, RESTART_FIX, network=name)
@@ -87,7 +87,9 @@ def deliver(cluster: Cluster, host: HostState, name: str, address: str, origin: 
         seen = f"no container on this host has the address {address}"
         yield ends(other.name, "VXLAN", seen, FORWARDING, RESTART_FIX, other=host.name, network=name)
     namespace, vxlan = _vxlan(other, name)
-    yield Hop(other.name, "VXLAN", f"the packet arrives on bridge {BRIDGE} of network {name}", counter=f"{namespace}/{vxlan}/received")
+    yield Hop(
+        other.name, "VXLAN", f"the packet arrives on {_bridge(other, name)} of network {name}", counter=f"{namespace}/{vxlan}/received"
+    )
     back, _vtep = follow(_reply(cluster, other, host, name, origin))
     # the hops of a reply are those of the packet in the other direction, so only their end is shown
     yield back[-1] if back[-1].symptom else Hop(other.name, "reply", f"{origin} is behind VTEP {host.vtep}")
@@ -105,18 +107,24 @@ def _vxlan(host: HostState, name: str) -> tuple[str, str]:
     found = host.network_namespace(host.networks[name]) if name in host.networks else None
     if found is None:
         return "", ""
-    return found[0], next((link for link, interface in found[1]["links"].items() if interface["kind"] == "vxlan"), "")
+    return found[0], vxlan_of(found[1]["links"])
+
+
+def _bridge(host: HostState, name: str) -> str:
+    namespace, vxlan = _vxlan(host, name)
+    bridge = bridge_of(host.namespaces[namespace]["links"], vxlan) if namespace else ""
+    return f"bridge {bridge}" if bridge else "the bridge"
 
 
 def _forward(host: HostState, owner: str, name: str, address: str) -> Steps[str]:
     """Trace the neighbor and the forwarding entry (FDB) of an address on another host. Return its VTEP."""
     namespace, vxlan = _vxlan(host, name)
     if not namespace:
-        yield ends(host.name, "bridge", f"the namespace of network {name} is missing", INTERFACE, RESTART_FIX, network=name)
+        yield ends_without(host, "bridge", f"the namespace of network {name}", INTERFACE, name)
     state = host.namespaces[namespace]
     links = state["links"]
-    if not vxlan or BRIDGE not in links or not links[vxlan]["up"] or links[vxlan]["master"] != links[BRIDGE]["index"]:
-        seen = f"{vxlan or 'the VXLAN interface'} in {namespace} is missing, down or not in {BRIDGE}"
+    if not vxlan or not links[vxlan]["up"] or links[vxlan]["master"] not in bridges_of(links):
+        seen = f"{vxlan or 'the VXLAN interface'} in {namespace} is missing, down or not in {bridge_of(links, vxlan) or 'a bridge'}"
         yield ends(host.name, "bridge", seen, INTERFACE, RESTART_FIX, network=name)
         return ""
     mac = state["neighbors"].get(address, "")

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from ...module_utils._base.core.docker_names import balancer_name
 from ...module_utils._base.core.table import Document
 from ...module_utils._networks.connectivity.model import Cluster
 from ...module_utils._networks.definitions.model import SHORT_ID
@@ -129,7 +130,7 @@ class Members:
 
     def _addresses(self, host: str, container: Document, names: list[str], networks: Mapping[str, Document]) -> Iterator[Address]:
         found = [(name, container["addresses"][name]) for name in names if container["addresses"][name]]
-        yield from (Address(name, address, f"lb_{self._overlays[name].id[:9]}") for name, address in found if name in self._overlays)
+        yield from (Address(name, address, balancer_name(self._overlays[name].id)) for name, address in found if name in self._overlays)
         bridges = {name for name, network in networks.items() if network["driver"] == "bridge" and not network["routed"]}
         yield from (Address(_local(name, host), address) for name, address in found if name in bridges)
         if container["gateway_address"]:

@@ -16,7 +16,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_published_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import (
-    SANDBOX,
     open_to_all,
     parse_published,
     parse_rules,
@@ -24,6 +23,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_publ
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import Desired, Published
 
+SANDBOX = "/var/run/docker/netns/ingress_sbox"
 SAVED = """*nat
 :PREROUTING ACCEPT [0:0]
 :DOCKER - [0:0]

@@ -18,10 +18,14 @@ from urllib.parse import quote, urlencode
 from ..core.errors import EngineUnreachable, MissingLibrary
 from ..core.lock_holder import LockCall
 from ..core.plan import Call
-from .client import MINIMUM_API, SERVICES_API, TESTED_API, Engine, _message, _refused, _unreachable, _version, connect
+from .client import MINIMUM_API, SERVICES_API, SOCKET, TESTED_API, Engine, _message, _refused, _unreachable, _version, connect
 from .socket_client import UNIX, SocketClient, unix_socket
 
-__all__ = ["UNIX", "PlainEngine", "Question", "reading_engine", "unix_socket"]
+__all__ = ["UNIX", "PlainEngine", "Question", "local_engine", "reading_engine", "unix_socket"]
+
+
+LOCAL_SECONDS = 30.0
+"""A manager without a majority needs 20 s to list its networks."""
 
 
 class Question(Call):
@@ -63,6 +67,11 @@ class PlainEngine(Engine):
         if status >= 400:
             raise _refused(str(call), status, _message(text))
         return SimpleNamespace(text=text, content=content)
+
+
+def local_engine() -> closing[PlainEngine]:
+    """Return the Engine that belongs to the kernel of this host, for a `with` block. This starts a Docker that is stopped."""
+    return closing(PlainEngine(SOCKET, lambda: unix_socket(SOCKET, LOCAL_SECONDS)))
 
 
 def reading_engine(params: Mapping[str, Any]) -> Engine:

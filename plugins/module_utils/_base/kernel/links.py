@@ -6,11 +6,10 @@
 
 from __future__ import annotations
 
-import glob
 from collections.abc import Iterable
 
 from . import netlink, routes
-from .namespaces import DOCKER_NAMESPACES, Namespace, in_namespace
+from .namespaces import Namespace, in_namespace
 
 
 def mtu_by_address(namespace: Namespace) -> dict[str, int]:
@@ -27,21 +26,12 @@ def egress_interfaces(addresses: Iterable[str]) -> dict[str, str]:
     return {address: path.interface for address, path in routes.paths(addresses).items()}
 
 
-def vteps(network_id: str) -> dict[str, str]:
-    """Return the VTEP of each remote endpoint of an overlay, by its address. Empty if this node has no task on the network.
+def vteps(namespace: str) -> dict[str, str]:
+    """Return the VTEP of each remote endpoint of an overlay network, by its address. Raises SwarmError.
 
     For each remote endpoint, dockerd writes a permanent neighbor (address to MAC) and a permanent FDB entry (MAC to VTEP) into the
-    namespace `<epoch>-<first 10 characters of the network ID>` (moby, libnetwork/drivers/overlay: ov_network.go, peerdb.go).
+    namespace of the network (moby, libnetwork/drivers/overlay/peerdb.go).
     """
-    paths = glob.glob(f"{DOCKER_NAMESPACES}/*-{network_id[:10]}")
-    if not paths:
-        return {}
-    # dockerd increases the epoch each time it recreates the namespace
-    with in_namespace(max(paths, key=_epoch)):
+    with in_namespace(namespace):
         macs, vtep_of = netlink.neighbors(), netlink.forwarding()
     return {address: vtep_of[mac] for address, mac in macs.items() if mac in vtep_of}
-
-
-def _epoch(path: str) -> int:
-    epoch = path.rpartition("/")[2].partition("-")[0]
-    return int(epoch) if epoch.isdigit() else -1

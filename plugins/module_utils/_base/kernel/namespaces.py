@@ -16,10 +16,9 @@ import socket
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 
+from ..core.docker_names import NAMESPACE_FOLDER
 from ..core.errors import SwarmError
 
-DOCKER_NAMESPACES = "/var/run/docker/netns"
-"""Where dockerd mounts the namespaces of networks, load balancers and containers (moby, libnetwork/osl)."""
 OWN = "/proc/thread-self/ns/net"
 CLONE_NEWNET = 0x40000000
 
@@ -71,25 +70,31 @@ class Namespace:
         return opened
 
 
+def namespace_path(name: str) -> str:
+    """Return the file of a namespace of dockerd, given by name or path."""
+    return os.path.join(NAMESPACE_FOLDER, name)
+
+
 def docker_namespace(name: str) -> Namespace:
     """Return a namespace of dockerd. Raises SwarmError if it does not exist."""
-    return Namespace(f"{DOCKER_NAMESPACES}/{name}")
+    return Namespace(namespace_path(name))
 
 
 @contextmanager
 def in_namespace(name: str) -> Iterator[None]:
     """Run the block in a namespace of dockerd, given by name or path. Raises SwarmError."""
-    with closing(Namespace(os.path.join(DOCKER_NAMESPACES, name))) as namespace, namespace.entered():
+    with closing(docker_namespace(name)) as namespace, namespace.entered():
         yield
 
 
-def has_namespace(name: str, folder: str = DOCKER_NAMESPACES) -> bool:
+def has_namespace(name: str) -> bool:
     """Return whether dockerd has this network namespace, and this user can see it.
 
     dockerd keeps the file for a while after it has removed the namespace. Nothing is mounted on the file then, so it is on the same
     device as its folder.
     """
+    path = namespace_path(name)
     try:
-        return os.stat(f"{folder}/{name}").st_dev != os.stat(folder).st_dev
+        return os.stat(path).st_dev != os.stat(os.path.dirname(path)).st_dev
     except OSError:
         return False

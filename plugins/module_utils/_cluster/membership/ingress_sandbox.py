@@ -8,8 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-INGRESS_SANDBOX = "ingress_sbox"
-"""The name of its namespace (moby, libnetwork/sandbox.go)."""
+from ..._base.core.docker_names import INGRESS_SANDBOX, NAMESPACE_FOLDER
 
 
 @dataclass(frozen=True)
@@ -24,10 +23,10 @@ class Sandbox:
     forwards: bool = True
     host_forwards: bool = True
     services: int | None = None
+    path: str = f"{NAMESPACE_FOLDER}/{INGRESS_SANDBOX}"
 
 
 RESTART = "restart Docker on this node"
-ENTER = f"nsenter --net=/var/run/docker/netns/{INGRESS_SANDBOX}"
 
 
 def sandbox_problem(found: Sandbox, uses_ipvs: bool) -> str:
@@ -35,12 +34,13 @@ def sandbox_problem(found: Sandbox, uses_ipvs: bool) -> str:
 
     `uses_ipvs` says that Docker must have IPVS services, since ports are published through them.
     """
+    enter = f"nsenter --net={found.path}"
     if not found.exists:
         return f"The ingress sandbox is missing. Run the playbook site, or {RESTART}."
     if not found.host_forwards:
         return "net.ipv4.ip_forward is 0 on the host. Run the role host, or `sysctl -w net.ipv4.ip_forward=1`."
     if not found.forwards:
-        return f"net.ipv4.ip_forward is 0 in the ingress sandbox. Run `{ENTER} sysctl -w net.ipv4.ip_forward=1`."
+        return f"net.ipv4.ip_forward is 0 in the ingress sandbox. Run `{enter} sysctl -w net.ipv4.ip_forward=1`."
     if uses_ipvs and found.services == 0:
-        return f"IPVS has no services in the ingress sandbox (`{ENTER} ipvsadm -Ln`). To create them again, {RESTART}."
+        return f"IPVS has no services in the ingress sandbox (`{enter} ipvsadm -Ln`). To create them again, {RESTART}."
     return ""

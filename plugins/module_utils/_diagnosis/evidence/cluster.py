@@ -15,6 +15,7 @@ from ..._base.core.clocks import clock_skews
 from ..._base.core.table import Document
 from ..._cluster.membership.ports import DATA_PATH_PORT
 from .activity import Activity, read_activity
+from .namespaces import balancer_of, overlay_of, sandbox_of
 
 GWBRIDGE = "docker_gwbridge"
 DEFAULT_ROUTE = "0.0.0.0/0"
@@ -100,18 +101,19 @@ class HostState:
         return ((name, network) for name, network in self.networks.items() if network["driver"] == "overlay" and network["endpoints"])
 
     def network_namespace(self, network: Document) -> tuple[str, Document] | None:
-        """Return the newest namespace of an overlay network.
-
-        dockerd increases the number in its name when it creates the namespace again.
-        """
-        found = [name for name in self.namespaces if name.endswith(f"-{network['id'][:10]}")]
-        name = max(found, key=lambda namespace: int(namespace.partition("-")[0]), default="")
+        """Return the namespace of an overlay network."""
+        name = overlay_of(network, self.namespaces)
         return (name, self.namespaces[name]) if name else None
 
     def balancer(self, network: Document) -> tuple[str, Document] | None:
         """Return the namespace of the load balancer of a network."""
-        name = "ingress_sbox" if network["ingress"] else f"lb_{network['id'][:9]}"
+        name = balancer_of(network)
         return (name, self.namespaces[name]) if name in self.namespaces else None
+
+    @property
+    def sandbox(self) -> Document | None:
+        """Return the ingress sandbox."""
+        return sandbox_of(self.networks, self.namespaces)
 
     def container_namespace(self, container: Document) -> tuple[str, Document] | None:
         """Return the namespace with most addresses of the container. None if it has none, as for containers without an overlay network."""

@@ -15,6 +15,7 @@ from typing import Any
 from ..._base.core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import host_network, netlink
+from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import has_namespace
 from ..._base.kernel.ports import listening
 from ..._base.system.distribution import lacks_apparmor_parser
@@ -31,6 +32,7 @@ from ..._networks.definitions.read_host_addresses import host_addresses
 from ..._operations.job_timers.read_timers import running_schedules
 from ..._operations.swarm.read import read_cluster
 from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
+from .namespaces import CONTAINER, overlay_of
 from .read_activity import Watch
 from .read_attempts import read_udp_flows
 from .read_backups import read_backups
@@ -39,7 +41,7 @@ from .read_engine import Answers, read_containers, read_engine, read_networks
 from .read_firewall import Swarm, published_ports, read_firewall
 from .read_host import read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
 from .read_mounts import FileSystems
-from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, read_namespaces
+from .read_namespaces import kinds_of, read_denied, read_namespaces
 from .read_own_rules import read_own_rules
 from .read_swarm import read_swarm
 from .read_tasks import read_ended, read_troubled, read_volumes
@@ -61,13 +63,13 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     clock, began, dropped = time.time(), time.monotonic(), reverse_path_drops()
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
-    names, systems = namespace_names(), FileSystems()
+    mounted, systems = read_links(namespace_names()), FileSystems()
     watch = Watch(params.get("_watch") or 0, evidence["unread"])
     try:
         if evidence["units"].get("docker", {}).get("stopped"):
             raise EngineUnreachable("The process dockerd is stopped (SIGSTOP).")
         engine = Answers(reading_engine(params))
-        evidence.update(_from_engine(engine, params, names, systems, clock, evidence["unread"]))
+        evidence.update(_from_engine(engine, params, overlay_namespaces(mounted), systems, clock, evidence["unread"]))
         watch.begin(engine)
     except (EngineUnreachable, EngineError, MissingLibrary) as error:
         evidence.update(_without_engine(error))
@@ -81,7 +83,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["settings"]["lacks_apparmor"] = lacks_apparmor_parser(host)
     evidence["listening"] = [*listening()]
     evidence["floating"] = read_floating(host)
-    evidence.update(_from_kernel(host, evidence, names, params["peers"]))
+    evidence.update(_from_kernel(host, evidence, kinds_of(mounted, evidence["networks"]), params["peers"]))
     evidence.update(_from_requests(evidence))
     evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped
     if params.get("_details"):
@@ -96,12 +98,12 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
 
 
 def _from_engine(
-    engine: Any, params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, unread: dict[str, str]
+    engine: Any, params: Mapping[str, Any], vnis: Collection[int], systems: FileSystems, clock: float, unread: dict[str, str]
 ) -> Shown:
     found = read_cluster(engine, (), params.get("reference_clock"), settled=False)
     found["engine"] = {**read_engine(engine), "error": ""}
-    found["networks"] = read_networks(engine, names)
     found["containers"] = read_containers(engine, systems)
+    found["networks"] = read_networks(engine, vnis, found["containers"])
     found["ended"] = read_ended(engine, systems, clock)
     found["troubled"] = read_troubled(engine, clock)
     found["addresses"] = host_addresses(engine)
@@ -123,7 +125,7 @@ def _without_engine(error: SwarmError) -> Shown:
     return {**read_cluster_files(error), "engine": {"error": str(error)}, "addresses": None}
 
 
-def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_peers: Sequence[str]) -> Shown:
+def _from_kernel(host: Host, evidence: Shown, kinds: Mapping[str, str], inventory_peers: Sequence[str]) -> Shown:
     """Return the state of the kernel, and the answers of the other nodes."""
     membership, networks = evidence["membership"], evidence["networks"]
     own = str(membership.get("data_path_addr") or membership.get("node_addr") or "")
@@ -137,7 +139,7 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
     sent = send_esp(peers) if own else None
     overlay_addresses = {address for network in networks.values() if network["driver"] == "overlay" for address in network["endpoints"]}
     uses_iptables = not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
-    namespaces = read_namespaces(host, names, overlay_addresses, uses_iptables)
+    namespaces = read_namespaces(host, kinds, overlay_addresses, uses_iptables)
     kernel = {**read_kernel(peers), "rules": read_rules(evidence["unread"])}
     overlays = {name: network for name, network in networks.items() if network["driver"] == "overlay"}
     records = resolve_services(overlays, namespaces, evidence["swarm"])
@@ -146,17 +148,16 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
         # Docker has no rules there, so they are read only if packets are lost
         lossy = dict.fromkeys(ping["network"] for ping in pings if not ping["full"])
         for network_name in lossy:
-            network = networks[network_name]
-            for name in names:
-                if name.endswith(f"-{network['id'][:10]}") and name in namespaces:
-                    namespaces[name]["denied"] = read_denied(host, name)
+            name = overlay_of(networks[network_name], namespaces)
+            if name:
+                namespaces[name]["denied"] = read_denied(host, name)
     reached = reach(peers, managers) if own else {}
     return {
         "namespaces": namespaces,
-        "unread_namespaces": [name for name in names if name not in namespaces and kind_of(name) != CONTAINER and has_namespace(name)],
+        "unread_namespaces": [name for name in kinds if name not in namespaces and kinds[name] != CONTAINER and has_namespace(name)],
         "kernel": kernel,
         "firewall": read_firewall(host, _swarm(evidence, kernel, namespaces, own, peers), uses_iptables, netlink.nftables_chains()),
-        "own_rules": read_own_rules(host),
+        "own_rules": read_own_rules(host, any(network["encrypted"] for network in overlays.values())),
         "reach": reached,
         "pings": pings,
         "dns": records,
@@ -208,7 +209,8 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
     node = str(evidence["membership"].get("node_addr") or own)
     # the rules for IPv6 are in ip6tables, which is not read
     encrypted = [network for network in networks if ":" not in own and network["encrypted"] and _is_here(network, namespaces)]
-    ports = [link["port"] for state in namespaces.values() for link in state["links"].values() if link["kind"] == "vxlan"]
+    overlays = [namespaces.get(overlay_of(network, namespaces)) for network in networks]
+    ports = [link["port"] for state in overlays if state for link in state["links"].values() if link["kind"] == "vxlan"]
     gateway = next(iter(addresses_of(links.get(GWBRIDGE, {}))), "")
     vnis = {vni for network in encrypted for vni in network["vnis"]}
     bridges = {address: name for name, link in links.items() if link["kind"] == "bridge" for address in link["addresses"]}
@@ -232,4 +234,4 @@ def _interface_with(address: str, links: Shown) -> str:
 
 
 def _is_here(network: Mapping[str, Any], namespaces: Mapping[str, Any]) -> bool:
-    return any(name.endswith(f"-{network['id'][:10]}") for name in namespaces)
+    return bool(network["endpoints"] or overlay_of(network, namespaces))

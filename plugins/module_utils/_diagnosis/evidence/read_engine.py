@@ -8,13 +8,15 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
+from ..._base.core.docker_names import balancer_name, endpoint_vtep, is_balancer, network_vnis
 from ..._base.core.item import STACK_LABEL
 from ..._base.core.table import Document
+from ..._base.engine.balancers import find_balancers
 from ..._base.engine.client import Engine
 from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.model import read_network, subnets_of
@@ -63,22 +65,26 @@ def read_engine(engine: Any) -> Shown:
     }
 
 
-def read_networks(engine: Any, namespaces: Sequence[str]) -> dict[str, Shown]:
+def read_networks(engine: Any, vnis: Collection[int], containers: Sequence[Shown]) -> dict[str, Shown]:
     """Return the networks of this host by name.
 
-    `namespaces` are those of dockerd, which show on which overlay networks the host has endpoints.
+    The `vnis` in its namespaces and its `containers` show on which overlay networks the host has endpoints.
     """
     found: dict[str, Shown] = {}
+    attached = {name for container in containers for name in container["networks"]}
     # names are not unique, and those of the swarm come first
-    for listed in sorted(engine.get("/networks") or (), key=lambda network: network.get("Scope") != "swarm"):
-        network_id = str(listed["Id"])
+    networks = sorted(engine.get("/networks") or (), key=lambda network: network.get("Scope") != "swarm")
+    overlays = {each["Id"]: balancer_name(each["Id"], bool(each.get("Ingress"))) for each in networks if each.get("Driver") == "overlay"}
+    balancers = find_balancers(overlays.values())
+    for listed in networks:
+        network_id, name = str(listed["Id"]), str(listed["Name"])
+        balancer = balancers.get(overlays.get(network_id, ""), "")
         # the load balancer stays if Docker removes the namespace of the network too early
-        here = any(name.endswith((f"-{network_id[:10]}", f"lb_{network_id[:9]}")) for name in namespaces)
+        here = balancer or name in attached or any(vni in vnis for vni in network_vnis(listed))
         document = listed
-        if listed.get("Driver") == "overlay" and (here or listed.get("Ingress")):
+        if network_id in overlays and (here or listed.get("Ingress")):
             document = read_endpoints(engine, network_id) or listed
-        name = str(listed["Name"])
-        found[f"{name} ({network_id[:12]})" if name in found else name] = _network(document)
+        found[f"{name} ({network_id[:12]})" if name in found else name] = {**_network(document), "balancer": balancer}
     return found
 
 
@@ -117,17 +123,14 @@ def _network(document: Document) -> Shown:
 
 
 def _endpoint_name(key: str, endpoint: Document) -> str:
-    """Return the name of the container; "" for the load balancer that dockerd creates for each network (lb-NETWORK, or ingress-sbox)."""
-    return "" if key.startswith("lb-") or key.endswith("-sbox") else str(endpoint.get("Name") or "")
+    """Return the name of the container; "" for the load balancer that dockerd creates for each network."""
+    return "" if is_balancer(key) else str(endpoint.get("Name") or "")
 
 
 def _service_on_network(service: Document) -> Shown:
     """Return the virtual IP of a service, its firewall mark for IPVS on this host, and the VTEP of each task by the task's address."""
     vip = str(service.get("VIP") or "")
-    vteps = {}
-    for task in service.get("Tasks") or ():
-        info = task.get("Info") or {}
-        vteps[str(task["EndpointIP"])] = str(info.get("Host IP") or "")
+    vteps = {str(task["EndpointIP"]): endpoint_vtep(task) for task in service.get("Tasks") or ()}
     return {
         "vip": vip if re.fullmatch(r"[\d.]+", vip) else "",
         "mark": int(service.get("LocalLBIndex") or 0),

@@ -6,27 +6,23 @@
 
 from __future__ import annotations
 
-import os
-import re
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
 from ..._base.core.commands import Command
+from ..._base.core.docker_names import INGRESS_SANDBOX
 from ..._base.core.errors import CommandFailed, SwarmError
+from ..._base.core.overlay_links import Links, is_overlay
 from ..._base.kernel import host_network, ipvs, netlink
-from ..._base.kernel.namespaces import DOCKER_NAMESPACES, has_namespace, in_namespace
+from ..._base.kernel.namespaces import in_namespace
 from ..._base.kernel.ports import listening
 from ..._base.system.host import Host
-from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
 from ..._firewall.encryption.packet_path import INCOMING, OUTGOING, Packet, Ruleset, parse
 from ..._hosts.settings.read import read_parameter
+from .namespaces import BALANCER, CONTAINER, NETWORK, balancer_of
 
 Shown = dict[str, Any]
-NETWORK, BALANCER, CONTAINER = "network", "balancer", "container"
-HOST = "default"
-"""The namespace of the host, which dockerd lists for containers with the network of the host."""
-_NETWORK_NAME = re.compile(r"\d+-[0-9a-z]{10}")
 BALANCER_PARAMETERS = ("ip_forward", "vs/conntrack", "vs/conn_reuse_mode", "vs/expire_nodest_conn", "vs/expire_quiescent_template")
 """Kernel parameters of the load balancers, below net/ipv4 (moby, libnetwork/osl and service_linux.go)."""
 EMBEDDED_DNS = "127.0.0.11"
@@ -34,30 +30,22 @@ SHAPING = ("netem", "tbf", "ingress", "clsact")
 """Queues that delay or drop packets, and those for filters of tc."""
 
 
-def namespace_names() -> list[str]:
-    """Return the namespaces that exist, without the one of the host."""
-    try:
-        return sorted(name for name in os.listdir(DOCKER_NAMESPACES) if name != HOST and has_namespace(name))
-    except OSError:
-        return []
+def kinds_of(namespaces: Mapping[str, Links], networks: Mapping[str, Shown]) -> dict[str, str]:
+    """Return what each namespace is for."""
+    balancers = {INGRESS_SANDBOX, *map(balancer_of, networks.values())}
+    kinds = {name: NETWORK if is_overlay(links) else CONTAINER for name, links in namespaces.items()}
+    return kinds | dict.fromkeys(balancers & namespaces.keys(), BALANCER)
 
 
-def kind_of(name: str) -> str:
-    """Return what a namespace is for."""
-    if _NETWORK_NAME.fullmatch(name):
-        return NETWORK
-    return BALANCER if name.startswith("lb_") or name == INGRESS_SANDBOX else CONTAINER
-
-
-def read_namespaces(host: Host, names: Collection[str], overlay_addresses: Collection[str], iptables: bool) -> dict[str, Shown]:
+def read_namespaces(host: Host, kinds: Mapping[str, str], overlay_addresses: Collection[str], iptables: bool) -> dict[str, Shown]:
     """Return the state of each namespace. Containers without one of the `overlay_addresses` are left out.
 
     Without `iptables`, the rules are not read: Docker uses nftables, or the host does not have the program.
     """
     found = {}
-    for name in names:
+    for name, kind in kinds.items():
         try:
-            state = _read_namespace(host, name, overlay_addresses, iptables)
+            state = _read_namespace(host, name, kind, overlay_addresses, iptables)
         except (SwarmError, OSError):
             # usually the container has stopped in the meantime
             continue
@@ -66,8 +54,7 @@ def read_namespaces(host: Host, names: Collection[str], overlay_addresses: Colle
     return found
 
 
-def _read_namespace(host: Host, name: str, overlay_addresses: Collection[str], iptables: bool) -> Shown | None:
-    kind = kind_of(name)
+def _read_namespace(host: Host, name: str, kind: str, overlay_addresses: Collection[str], iptables: bool) -> Shown | None:
     with in_namespace(name):
         state = {**_interfaces(), "neighbors": netlink.neighbors()}
         if kind == NETWORK:

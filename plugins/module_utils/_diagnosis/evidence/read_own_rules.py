@@ -12,6 +12,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
 from ..._firewall.guard_service.read_guard_tables import drops_cleartext
 from ..._firewall.guard_service.read_lost_rules import FALLBACK, StoredRules, stored_limits
+from ..._firewall.guard_service.read_networks import read_unprotected
 from ..._firewall.guard_service.read_overlays import read_overlays
 from ..._firewall.rules import guard
 
@@ -29,11 +30,14 @@ class OwnRules(TypedDict, total=False):
     guard_stopped: bool
     marked_vnis: list[int]
     """The networks that the guard keeps encrypted."""
+    unprotected: list[str]
+    """The encrypted networks in use for which the guard has no table."""
+    can_mark: bool
     drops_cleartext: bool
     """The guard sets the last mark of these networks, and drops what lacks IPsec."""
 
 
-def read_own_rules(host: Host) -> OwnRules:
+def read_own_rules(host: Host, has_encrypted: bool = False) -> OwnRules:
     """Read the state of this collection's firewall rules, and change nothing."""
     try:
         stored = StoredRules(host)
@@ -51,6 +55,8 @@ def read_own_rules(host: Host) -> OwnRules:
             fallback=uses_fallback,
             guard_stopped=host.exists(guard.UNIT_FILE) and not host.exists(guard.RUNNING),
             marked_vnis=sorted(vni for overlay in read_overlays() if overlay.marked for vni in overlay.vnis),
+            unprotected=read_unprotected(host) if has_encrypted else [],
+            can_mark=not host.exists(guard.NO_MARKS),
             drops_cleartext=drops_cleartext(),
         )
     except (SwarmError, OSError) as error:

@@ -18,7 +18,6 @@ from typing import Any
 from ..._base.core.errors import SwarmError
 from ..._base.kernel import host_network, netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
-from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..._networks.connectivity.dns import MAX_SIGNATURES
 from ..._networks.connectivity.packets import UNUSED_SPI
@@ -28,6 +27,7 @@ from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
 from ..._networks.connectivity.send_requests import Datagram, DnsQuery, Ping
 from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
 from .cluster import addresses_of
+from .namespaces import balancer_of, overlay_of
 
 Shown = dict[str, Any]
 MAX_PEERS = 64
@@ -112,7 +112,7 @@ def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
     pings = []
     with ExitStack() as opened:
         for name, network in networks.items():
-            balancer = INGRESS_SANDBOX if network["ingress"] else f"lb_{network['id'][:9]}"
+            balancer = balancer_of(network)
             state = namespaces.get(balancer)
             targets = _targets(network, namespaces) if state else []
             if not state or not targets:
@@ -160,11 +160,12 @@ def _targets(network: Mapping[str, Any], namespaces: Mapping[str, Mapping[str, A
 
 
 def _remote_endpoints(network: Mapping[str, Any], namespaces: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, str]]:
-    for name, state in namespaces.items():
-        if name.endswith(f"-{network['id'][:10]}"):
-            for address, mac in state["neighbors"].items():
-                if mac in state["forwarding"]:
-                    yield address, state["forwarding"][mac]
+    state = namespaces.get(overlay_of(network, namespaces))
+    if state is None:
+        return
+    for address, mac in state["neighbors"].items():
+        if mac in state["forwarding"]:
+            yield address, state["forwarding"][mac]
 
 
 def resolve_services(

@@ -15,13 +15,13 @@ from typing import Any
 
 from ..._base.core.table import Document
 from ..._base.kernel.namespaces import Namespace
-from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
 from ..._cluster.nodes.windows import WINDOWS
 from ..._networks.connectivity import dns
 from ..._networks.connectivity.results import ANSWERED
 from ..._networks.connectivity.send_loop import Request
 from ..._networks.connectivity.send_requests import RESEND_SECONDS
 from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
+from .namespaces import sandbox_of
 from .send_packets import CONNECT_SECONDS, run_requests
 
 Shown = dict[str, Any]
@@ -42,7 +42,7 @@ def ring(networks: Mapping[str, Document], own: str) -> list[str]:
 def targets(evidence: Document, namespaces: Mapping[str, Document], own: str) -> Iterator[tuple[str, int]]:
     """Yield the address and port of each connection. Only managers know the ports in host mode of other nodes."""
     networks = evidence["networks"]
-    marked = (namespaces.get(INGRESS_SANDBOX) or {}).get("ports") or {}
+    marked = (sandbox_of(networks, namespaces) or {}).get("ports") or {}
     services = [service for network in networks.values() if network["ingress"] for service in network["services"].values()]
     for service in services:
         for port in dict.fromkeys(description.rpartition(" ")[2] for description in service["ports"]):

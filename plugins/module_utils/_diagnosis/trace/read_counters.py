@@ -23,7 +23,7 @@ def read_counters(names: Iterable[str]) -> dict[str, int]:
     """Return the counters with these names (NAMESPACE/INTERFACE/received or sent, or ipsec/SPI). Those that do not exist are left out."""
     wanted = set(names)
     found: dict[str, int] = {}
-    for namespace in {name.partition("/")[0] for name in wanted}:
+    for namespace in {name.rsplit("/", 2)[0] for name in wanted}:
         found.update(_ipsec() if namespace == IPSEC else _interfaces(namespace))
     return {name: found[name] for name in sorted(wanted) if name in found}
 

@@ -13,12 +13,10 @@ has seen, because Docker removes them by their text, which differs between its v
 
 from __future__ import annotations
 
-import threading
-import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
-from ..._base.core.commands import Command, Commands, RemoveFile, WriteFile
+from ..._base.core.commands import Commands, RemoveFile, WriteFile
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Step
 from ..._base.kernel import nf_tables
@@ -27,44 +25,11 @@ from ..._base.system.host import Host
 from ..backends.apply_iptables_boot import restore_command
 from ..encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from ..encryption.encryption_order import plan_corrections
-from ..rules.guard import ENCRYPTION_TABLE, SEEN_RULES
+from ..rules.guard import ENCRYPTION_TABLE, SEEN_RULES, hidden_message
 from .read_guard_tables import OF_NETWORK
 from .read_lost_rules import StoredRules
-from .read_overlays import Network, Overlay, network_of, read_lost_tunnels, read_networks, read_overlays, read_tunnels
-
-RETRY_SECONDS, MAX_RETRY_SECONDS = 1.0, 60.0
-
-
-class Networks:
-    """The networks of the Engine. A thread asks for them, so that a slow Engine delays no repair."""
-
-    def __init__(self, host: Host) -> None:
-        self.known: list[Network] = []
-        self._host = host
-        self._unknown: set[str] = set()
-        self._asking = threading.Thread(target=self._ask)
-        self._retry_at = 0.0
-        self._pause = RETRY_SECONDS
-
-    def learn(self, overlays: list[Overlay]) -> None:
-        """Ask if a namespace belongs to no known network. The pause grows, since a crash of Docker leaves such namespaces."""
-        unknown = {overlay.network for overlay in overlays if not network_of(overlay, self.known)}
-        if unknown - self._unknown:
-            self._retry_at, self._pause = 0.0, RETRY_SECONDS
-        self._unknown = unknown
-        if unknown and not self._asking.is_alive() and time.monotonic() >= self._retry_at:
-            self._retry_at = time.monotonic() + self._pause
-            self._pause = min(2 * self._pause, MAX_RETRY_SECONDS)
-            self._asking = threading.Thread(target=self._ask, daemon=True)
-            self._asking.start()
-            self._asking.join(RETRY_SECONDS)
-
-    def _ask(self) -> None:
-        with suppress(SwarmError):
-            # A connection to docker.socket would start a Docker that a user has stopped.
-            state = self._host.run(Command(("systemctl", "is-active", "docker.service"))).output.strip()
-            if state in ("active", "activating", "reloading"):
-                self.known = read_networks()
+from .read_networks import Network, Networks
+from .read_overlays import Overlay, OverlayWatch, read_ends, read_lost_tunnels, read_tunnels
 
 
 class Encryption:
@@ -72,18 +37,35 @@ class Encryption:
 
     def __init__(self, host: Host, can_mark: bool) -> None:
         self.networks = Networks(host)
+        self.watch = OverlayWatch()
         self.overlays: list[Overlay] = []
         self._host = host
         self._can_mark = can_mark
         self._seen = _read_seen(host)
         self._restored: set[RuleKey] = set()
+        self._rule_vnis: set[int] = set()
+        self._hidden: set[str] = set()
+        self._reported: set[str] = set()
         self.lost_tunnels: set[str] = set()
+
+    @property
+    def needs_check(self) -> bool:
+        """Whether another check must confirm what the last one found."""
+        return bool(self.lost_tunnels or self._hidden - self._reported)
 
     @property
     def encrypted(self) -> list[Overlay]:
         """The namespaces of the encrypted networks."""
-        known = [network for network in self.networks.known if network.encrypted]
-        return [overlay for overlay in self.overlays if overlay.marked or network_of(overlay, known)]
+        pairs = zip(self.overlays, map(self.networks.of, self.overlays))
+        return [overlay for overlay, network in pairs if overlay.marked or (network and network.encrypted)]
+
+    def check_namespaces(self) -> Iterator[str]:
+        """Name each network once whose namespace was missing in two checks."""
+        before = self._hidden
+        self._hidden = {network.name for network in self.networks.hidden}
+        confirmed = before & self._hidden
+        yield from map(hidden_message, sorted(confirmed - self._reported))
+        self._reported = confirmed
 
     def check_tunnels(self) -> Iterator[str]:
         """Name the nodes whose tunnels were missing in two checks. Only Docker has their keys."""
@@ -98,8 +80,8 @@ class Encryption:
 
     def mark(self) -> Iterator[str]:
         """Read the namespaces, and add the table to those of encrypted networks. Raises SwarmError at the end, and OSError."""
-        self.overlays = read_overlays()
-        self.networks.learn(self.overlays)
+        self.overlays = self.watch.read()
+        self.networks.observe(self.overlays, self._rule_vnis, read_ends())
         errors = []
         for overlay, network in self._in_use():
             if not network.encrypted or not self._can_mark or overlay.tagged:
@@ -128,9 +110,12 @@ class Encryption:
     def repairs(self, stored: StoredRules) -> list[Step]:
         """Plan the return of Docker's rules to where they have their effect. `stored` was read after `mark`, and gets the errors."""
         current = self.remember(stored.saved)
+        self._rule_vnis = {key.vni for key in current}
+        self.networks.observe(self.overlays, self._rule_vnis, read_ends())
         missing = {key for key in self._seen if key not in current and (key.family, key.table) not in stored.unread}
         self._restored -= missing
         networks = {vni: network for overlay, network in self._in_use() for vni in overlay.vnis}
+        networks.update({vni: network for network in self.networks.hidden for vni in network.vnis})
         lost = {key for key in missing if key.vni in networks and networks[key.vni].encrypted}
         stale = {key for key in self._restored if key.vni in networks and not networks[key.vni].encrypted}
         self._restored |= lost
@@ -153,12 +138,12 @@ class Encryption:
     def release(self, saved: Mapping[int, str]) -> Iterator[str]:
         """Remove the tables, except where the network would then send cleartext, and forget the rules of Docker."""
         marked_by_docker = {key.vni for key in _current(saved) if key.table == MARKING}
-        for overlay in read_overlays():
+        for overlay in self.watch.read():
             if overlay.marked and overlay.vnis <= marked_by_docker:
                 with in_namespace(overlay.namespace):
                     nf_tables.delete_table(OF_NETWORK)
             elif overlay.marked:
-                yield f"network {overlay.network}: table {ENCRYPTION_TABLE} stays until Docker restarts, because its rule is missing"
+                yield f"namespace {overlay.namespace}: table {ENCRYPTION_TABLE} stays until Docker restarts, because its rule is missing"
         for path in SEEN_RULES.values():
             self._host.remove(RemoveFile(path))
 
@@ -168,7 +153,7 @@ class Encryption:
         Docker removes the namespace of a network before its rules. So the rules of an existing one were not removed by Docker.
         """
         for overlay in self.overlays:
-            network = network_of(overlay, self.networks.known)
+            network = self.networks.of(overlay)
             if network and has_namespace(overlay.namespace):
                 yield overlay, network
 

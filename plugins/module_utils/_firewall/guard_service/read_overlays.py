@@ -7,62 +7,70 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Sequence
-from contextlib import closing, suppress
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ..._base.core.errors import SwarmError
-from ..._base.engine.client import SOCKET
-from ..._base.engine.plain import PlainEngine, unix_socket
+from ..._base.core.overlay_links import Links, is_endpoint, vnis_of, vxlan_of
 from ..._base.kernel import netlink, nf_tables
-from ..._base.kernel.namespaces import DOCKER_NAMESPACES, in_namespace
+from ..._base.kernel.mounted_namespaces import namespace_names, read_links
+from ..._base.kernel.namespaces import in_namespace, namespace_path
 from ..._cluster.membership.ports import IPSEC_MARK
 from ..encryption.encryption_order import Tunnel
 from .read_guard_tables import OF_NETWORK
 
-ENGINE_SECONDS = 30.0
-"""A manager without a majority needs 20 s to list its networks."""
-_NAMESPACE = re.compile(r"\d+-(\w+)")
-
 
 class Overlay(NamedTuple):
-    """The namespace of a network. `network` is the start of its ID. `port` is the data path port.
+    """The namespace of a network. `port` is the data path port.
 
+    `identity` is its name with the MAC address of its VXLAN interface, since a later network can get the same VNI.
     It is `marked` if it has the table of the guard, and `tagged` if that is the table of this version.
     """
 
     namespace: str
-    network: str
+    identity: str
     vnis: frozenset[int]
     marked: bool
     tagged: bool = False
     port: int = 0
 
 
-class Network(NamedTuple):
-    """What the Engine knows about a network."""
+class OverlayWatch:
+    """Reads the overlay networks again and again, and enters the namespace of each container only once."""
 
-    id: str
-    name: str
-    encrypted: bool
+    def __init__(self) -> None:
+        self.folders: list[str] = []
+        """Where the namespaces are mounted."""
+        self._endpoints: set[str] = set()
+
+    def read(self) -> list[Overlay]:
+        """Read the namespaces. Leaves out those without a VXLAN interface, and those that Docker has just removed."""
+        names = set(namespace_names())
+        # the folder of the last namespace also gets the next one
+        self.folders = sorted({os.path.dirname(namespace_path(name)) for name in names}) or self.folders
+        self._endpoints &= names
+        found = []
+        for name, links in read_links(sorted(names - self._endpoints)).items():
+            if is_endpoint(links):
+                self._endpoints.add(name)
+            elif vnis_of(links):
+                with suppress(SwarmError):
+                    found.append(_read_overlay(name, links))
+        return found
+
+
+def _read_overlay(name: str, links: Links) -> Overlay:
+    vxlan = links[vxlan_of(links)]
+    with in_namespace(name):
+        marked = bool(nf_tables.read_rules(OF_NETWORK))
+        tagged = marked and nf_tables.is_complete(OF_NETWORK)
+    return Overlay(name, f"{name} {vxlan['mac']}", vnis_of(links), marked, tagged, vxlan["port"])
 
 
 def read_overlays() -> list[Overlay]:
-    """Read the namespaces. Leaves out those that Docker has not mounted yet, or has just removed."""
-    found = []
-    for name in os.listdir(DOCKER_NAMESPACES) if os.path.isdir(DOCKER_NAMESPACES) else ():
-        match = _NAMESPACE.fullmatch(name)
-        if not match:
-            continue
-        with suppress(SwarmError), in_namespace(name):
-            links = [link for link in netlink.links().values() if "vni" in link]
-            vnis = frozenset(link["vni"] for link in links)
-            port = next((link["port"] for link in links), 0)
-            marked = bool(nf_tables.read_rules(OF_NETWORK))
-            tagged = marked and nf_tables.is_complete(OF_NETWORK)
-            found.append(Overlay(name, match[1], vnis, marked, tagged, port))
-    return found
+    """Read the overlay networks once."""
+    return OverlayWatch().read()
 
 
 def read_ends(action: int = netlink.ALLOW) -> frozenset[tuple[str, str]]:
@@ -101,25 +109,6 @@ def read_lost_tunnels(overlays: Sequence[Overlay]) -> set[str]:
     except OSError:
         return set()
     return nodes - {policy["to"] for policy in policies if (policy["to"], policy["spi"]) in states}
-
-
-def read_networks() -> list[Network]:
-    """Ask the Engine. The option `encrypted` counts with any value, also "false". Raises SwarmError."""
-    with closing(PlainEngine(SOCKET, lambda: unix_socket(SOCKET, ENGINE_SECONDS))) as engine:
-        listed = engine.get("/networks", {"filters": {"driver": ["overlay"]}})
-    return [Network(network["Id"], network["Name"], "encrypted" in (network.get("Options") or {})) for network in listed or ()]
-
-
-def network_of(overlay: Overlay, networks: list[Network]) -> Network | None:
-    """Return the network to which a namespace belongs."""
-    return next((network for network in networks if network.id.startswith(overlay.network)), None)
-
-
-def read_encrypted_vnis() -> set[int]:
-    """Return the VNIs of the encrypted networks that this host uses now. Raises SwarmError."""
-    overlays = read_overlays()
-    encrypted = [network for network in read_networks() if network.encrypted] if overlays else []
-    return {vni for overlay in overlays if network_of(overlay, encrypted) for vni in overlay.vnis}
 
 
 def read_options_in_use() -> dict[str, Any]:

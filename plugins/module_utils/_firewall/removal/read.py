@@ -8,18 +8,16 @@ from __future__ import annotations
 
 import socket
 from collections.abc import Sequence
-from contextlib import closing
 
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.engine.client import SOCKET, Engine
-from ..._base.engine.plain import PlainEngine
-from ..._base.engine.socket_client import UNIX, unix_socket
+from ..._base.engine.plain import local_engine
+from ..._base.engine.socket_client import UNIX
 from ..._base.kernel import netlink
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import GOSSIP_PORT
 from ..backends.read_nftables_listing import JSON, list_ruleset
-from ..guard_service.read_overlays import ENGINE_SECONDS
 from ..rules.guard import ENCRYPTION_TABLE
 from ..rules.plan import Observed, last_options
 from ..ruleset.iptables import from_iptables
@@ -53,7 +51,7 @@ def read_member(host: Host) -> Member | None:
     if not host.has("dockerd") and not host.exists(SOCKET.removeprefix(UNIX)):
         return None
     try:
-        with closing(PlainEngine(SOCKET, lambda: unix_socket(SOCKET, ENGINE_SECONDS))) as engine:
+        with local_engine() as engine:
             return member_of(engine)
     except SwarmError:
         return Member()

@@ -45,6 +45,8 @@ DOCKER_NFTABLES_WARNING = (
     f"Docker uses nftables on this host, and {NAME} restores only its rules in iptables. After `nft flush ruleset`, encrypted networks "
     "accept cleartext until Docker restarts. Let your tools replace only their own tables."
 )
+JOURNAL_FIX = f"`journalctl -u {NAME}` on this host shows the cause"
+UNPROTECTED_FIX = f"Run the playbook site or the role firewall. If that does not help, {JOURNAL_FIX}"
 NO_SYSTEMD_WARNING = (
     f"This host does not run systemd, so it cannot run {NAME}. After a reload or flush of the firewall, run the role firewall. "
     "To hide this warning, set firewall_keep_rules: false."
@@ -53,7 +55,10 @@ NO_SYSTEMD_WARNING = (
 
 @dataclass(frozen=True)
 class Guard:
-    """The guard on a host. `outdated` has the new text of each file that differs."""
+    """The guard on a host. `outdated` has the new text of each file that differs.
+
+    `unprotected` are the encrypted networks in use that lack its table.
+    """
 
     installed: bool = False
     enabled: bool = False
@@ -61,6 +66,23 @@ class Guard:
     can_mark: bool = True
     outdated: Mapping[str, str] = field(default_factory=dict)
     old_copies: Sequence[Action] = ()
+    unprotected: Sequence[str] = ()
+
+
+def no_table(networks: Sequence[str]) -> str:
+    """Return what the guard lacks."""
+    return f"no table for the encrypted network{'s' * (len(networks) > 1)} {', '.join(networks)}"
+
+
+def unprotected_message(networks: Sequence[str], fix: str = UNPROTECTED_FIX) -> str:
+    """Return the message for encrypted networks that the guard does not protect."""
+    return f"{NAME} has {no_table(networks)}, so a flush of the firewall can cause cleartext. {fix}."
+
+
+def hidden_message(network: str) -> str:
+    """Return the line of the journal for a network whose namespace the guard does not find."""
+    fix = "A container runs on it, but no mounted namespace has its VXLAN interface. If this Engine is new, upgrade meshwork.swarm"
+    return unprotected_message([network], f"{fix}. Otherwise, drain this node, and set it active again")
 
 
 def unit_text(python: str) -> str:
@@ -102,7 +124,8 @@ def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[S
             Command(("systemctl", "daemon-reload")),
         ]
         return (Step("guard", UNIT, f"stop and remove {NAME}", Commands(tuple(actions))),)
-    if found.enabled and found.running and not found.outdated:
+    unprotected = found.unprotected if found.can_mark else ()
+    if found.enabled and found.running and not found.outdated and not unprotected:
         return ()
     # Without this file, the next run restarts a guard whose update was interrupted.
     actions = [RemoveFile(RUNNING)]
@@ -115,8 +138,11 @@ def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[S
     actions += found.old_copies
     verb = "install"
     if found.installed:
-        verb = "update" if found.outdated else "start"
+        verb = "restart" if found.running and unprotected else "start"
+        verb = "update" if found.outdated else verb
     description = f"{verb} {NAME}, which keeps networks encrypted and ports closed after a reload or flush of the firewall"
+    if unprotected:
+        description = f"{verb} {NAME}, which has {no_table(unprotected)}"
     return (Step("guard", UNIT, description, Commands(tuple(actions))),)
 
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from typing import TypeVar, Union
 
 from ..._base.core.bridge_subnets import GWBRIDGE
-from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
+from ..._base.core.docker_names import INGRESS_SANDBOX
 from ..._cluster.nodes.stale import removal_advice, stale_name
 from ..._cluster.nodes.windows import WINDOWS_REASON
 from .model import (

@@ -11,20 +11,27 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Callable
 
+from ..._base.core.docker_names import balancer_name
 from ..._base.core.errors import SwarmError, sentence
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
+from ..._base.engine.balancers import find_balancer
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interfaces
 from ..._base.kernel.ipvs import Endpoint, backends
 from ..._base.kernel.links import egress_interfaces, mtu_by_address, vteps
+from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import Namespace, docker_namespace
+from ..._base.system.host import Host
 from ..._cluster.membership.ingress_sandbox import sandbox_problem
 from ..._cluster.membership.model import read_membership
 from ..._cluster.nodes.stale import stale_nodes
+from ..._firewall.guard_service.read_networks import read_unprotected
+from ..._firewall.rules import guard
+from ..definitions.read_overlays import read_vteps
 from .attempts import parse_attempts
 from .encryption import CapturedPackets, Peer, encryption_results, loss
-from .model import INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
+from .model import ENCRYPTION, INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
 from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, mesh_address, plan_probes
 from .read_capture import Capture, decrypts_before_captures
 from .read_ingress_sandbox import read_ingress_sandbox
@@ -106,7 +113,7 @@ class ProbeRunner:
         for source in self._plan.sources:
             try:
                 if source.namespace:
-                    self._namespaces[source] = docker_namespace(source.namespace)
+                    self._namespaces[source] = docker_namespace(find_balancer(source.namespace))
                 else:
                     self._namespaces[source] = self._container_namespace(source.container_id)
             except SwarmError as error:
@@ -122,11 +129,15 @@ class ProbeRunner:
         return Namespace(container["NetworkSettings"]["SandboxKey"])
 
     def _read_vteps(self) -> None:
-        self._vteps = {check.network: vteps(check.network_id) for check in self._plan.encryption}
+        namespaces = overlay_namespaces(read_links(namespace_names()))
+        for check in self._plan.encryption:
+            name = next((namespaces[vni] for vni in check.vnis if vni in namespaces), "")
+            # Without the namespace, the packets show whether the network works.
+            self._vteps[check.network] = vteps(name) if name else read_vteps(self._engine, check.network_id)
 
     def _interfaces(self) -> list[str]:
         """Return the interfaces through which this node reaches the others."""
-        known = {vtep for by_address in self._vteps.values() for vtep in by_address.values()}
+        known = {vtep for by_address in self._vteps.values() for vtep in by_address.values() if vtep}
         found = egress_interfaces(sorted(known or set(self._plan.other_nodes)))
         return [interface for interface in found.values() if interface != "lo"]
 
@@ -167,7 +178,7 @@ class ProbeRunner:
         found: dict[str, Mapping[Endpoint, str]] = {}
         for network, network_id in {(probe.network, probe.network_id) for probe in self._plan.vips}:
             try:
-                load_balancer = docker_namespace(f"lb_{network_id[:9]}")
+                load_balancer = docker_namespace(find_balancer(balancer_name(network_id)))
             except SwarmError:
                 continue
             found[network] = backends(load_balancer)
@@ -211,7 +222,7 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
         engine, plan, cluster.data_path_port, params["retry_for"], params["deadline"] - (time.monotonic() - began), Timeouts()
     )
     firewall_backend = str((info.get("FirewallBackend") or {}).get("Driver") or "")
-    found = runner.run() + _ingress_sandbox(plan, cluster, firewall_backend)
+    found = runner.run() + _ingress_sandbox(engine, plan, cluster, firewall_backend) + _unprotected(plan.hostname)
     results = [result.shown() for result in found]
     return {"node": shown, "results": results, "_outcomes": outcomes}
 
@@ -232,11 +243,20 @@ def probe_from_outside(params: Mapping[str, Any]) -> dict[str, Any]:
     return {"results": [], "_outcomes": send_attempts(None, parse_attempts(params["_attempts"]), 0, params["deadline"])}
 
 
-def _ingress_sandbox(plan: ProbePlan, cluster: Cluster, firewall_backend: str) -> list[Result]:
+def _unprotected(hostname: str) -> list[Result]:
+    """Return a failure for each encrypted network that lacks the table of the guard. It is skipped if the kernel has no such tables."""
+    host = Host()
+    is_limit = host.exists(guard.NO_MARKS)
+    fix = guard.JOURNAL_FIX if is_limit else guard.UNPROTECTED_FIX
+    details = {name: f"{hostname}: {guard.unprotected_message([name], fix)}" for name in read_unprotected(host)}
+    return [Result(ENCRYPTION, name, hostname, hostname, is_limit, detail, skipped=is_limit) for name, detail in details.items()]
+
+
+def _ingress_sandbox(engine: Engine, plan: ProbePlan, cluster: Cluster, firewall_backend: str) -> list[Result]:
     """Return a failure if the ingress sandbox of this node does not work. With the firewall backend nftables, Docker does not use IPVS."""
     if not any(network.ingress for network in cluster.overlays):
         return []
     uses_ipvs = any(probe.test == ROUTING_MESH for probe in plan.ports) and not firewall_backend.startswith("nftables")
-    problem = sandbox_problem(read_ingress_sandbox(), uses_ipvs)
+    problem = sandbox_problem(read_ingress_sandbox(engine), uses_ipvs)
     detail = f"{plan.hostname}: published ports do not answer on this node. {problem}"
     return [Result(ROUTING_MESH, INGRESS, plan.hostname, plan.hostname, False, detail)] if problem else []

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any, Callable
 
 from ..._base.core.errors import SwarmError
+from ..._base.engine.balancers import find_balancer
 from ..._base.engine.client import Engine
 from ..._base.kernel import netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
@@ -89,7 +90,7 @@ class _Sender:
             container = self._engine.get(f"/containers/{attempt.container}/json")
             self._origins[key] = _Origin(Namespace(container["NetworkSettings"]["SandboxKey"]), container.get("ResolvConfPath") or "")
         elif key not in self._origins:
-            self._origins[key] = _Origin(docker_namespace(attempt.namespace))
+            self._origins[key] = _Origin(docker_namespace(find_balancer(attempt.namespace)))
         return self._origins[key]
 
     def start(self, attempt: Attempt) -> Started:

@@ -10,6 +10,7 @@ import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ..._base.core.docker_names import endpoint_vtep
 from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
@@ -73,11 +74,20 @@ def read_endpoints(engine: Engine, network: str) -> Mapping[str, Any]:
     return found
 
 
+def read_vteps(engine: Engine, network: str) -> dict[str, str]:
+    """Return the VTEP of each endpoint that the Engine knows on a network, by its address."""
+    return {str(endpoint["EndpointIP"]): endpoint_vtep(endpoint) for endpoint in _endpoints(read_endpoints(engine, network))}
+
+
+def _endpoints(network: Mapping[str, Any]) -> Iterator[Document]:
+    for service in (network.get("Services") or {}).values():
+        yield from service.get("Tasks") or ()
+
+
 def _addresses(network: Mapping[str, Any]) -> Iterator[str]:
     """Yield the addresses of the peers (for gossip) and of the endpoints on each node (for the traffic of containers)."""
     found = [peer.get("IP") for peer in network.get("Peers") or ()]
-    for service in (network.get("Services") or {}).values():
-        found += [(task.get("Info") or {}).get("Host IP") for task in service.get("Tasks") or ()]
+    found += map(endpoint_vtep, _endpoints(network))
     for address in found:
         try:
             yield str(ipaddress.ip_address(str(address)))

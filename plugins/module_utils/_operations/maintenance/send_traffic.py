@@ -11,17 +11,17 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from typing import Any
 
+from ..._base.core.docker_names import balancer_name
+from ..._base.engine.balancers import OVERLAYS, find_balancers, has_ingress_sandbox
 from ..._base.engine.client import Engine
-from ..._base.kernel.namespaces import docker_namespace, has_namespace
-from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
+from ..._base.kernel.namespaces import docker_namespace
 from ..._cluster.nodes.model import platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.connectivity.results import ANSWERED
 from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
 from ..._networks.connectivity.send_ports import ask_ports
 from ..._networks.connectivity.send_requests import Ping
-from ..._networks.definitions.read_overlays import read_endpoints
-from ..._services.http_checks.read import balancer_namespace
+from ..._networks.definitions.read_overlays import read_vteps
 
 SECONDS = 2.0
 MAX_PORTS = 256
@@ -32,7 +32,7 @@ def working(engine: Engine, ports: Sequence[int] = ()) -> dict[str, Any]:
     """Return what works on this manager. A port that does not answer on a node in service says nothing about the node that returns."""
     return {
         "ports": answering(engine, ports),
-        "ingress": has_namespace(INGRESS_SANDBOX),
+        "ingress": engine.on_this_host and bool(has_ingress_sandbox(engine)),
         "peers": [show_node(node)["address"] for node in list_nodes(engine) if ready(node) and platform(node) == "linux"],
     }
 
@@ -64,7 +64,7 @@ def has_peers(engine: Engine) -> bool:
 
 def mesh_problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
     """Return what does not answer on this node, of what `working` found on a manager."""
-    if expected["ingress"] and not has_namespace(INGRESS_SANDBOX):
+    if expected["ingress"] and not has_ingress_sandbox(engine):
         return ["it has no ingress sandbox"]
     closed = sorted(set(expected["ports"]) - set(answering(engine, expected["ports"])))
     silent = _silent_networks(engine, set(expected["peers"]) - {_own_address(engine)})
@@ -79,10 +79,12 @@ def _silent_networks(engine: Engine, peers: Collection[str]) -> list[str]:
     If only some fail, the fault is on those nodes.
     """
     pings: dict[str, list[Ping]] = {}
+    listed = engine.get("/networks", OVERLAYS) or ()
+    networks = {balancer_name(network["Id"], bool(network.get("Ingress"))): network for network in listed}
     with ExitStack() as opened:
-        for network in engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ():
-            balancer = INGRESS_SANDBOX if network.get("Ingress") else balancer_namespace(network["Id"])
-            addresses = _remote_addresses(engine, network["Id"], peers) if has_namespace(balancer) else []
+        for usual_name, balancer in find_balancers(networks).items():
+            network = networks[usual_name]
+            addresses = _remote_addresses(engine, network["Id"], peers)
             if addresses:
                 namespace = opened.enter_context(closing(docker_namespace(balancer)))
                 pings[network["Name"]] = [Ping(namespace, address, SECONDS) for address in addresses[:MAX_PINGS]]
@@ -91,6 +93,4 @@ def _silent_networks(engine: Engine, peers: Collection[str]) -> list[str]:
 
 
 def _remote_addresses(engine: Engine, network_id: str, peers: Collection[str]) -> list[str]:
-    services = read_endpoints(engine, network_id).get("Services") or {}
-    endpoints = [task for service in services.values() for task in service.get("Tasks") or ()]
-    return [str(endpoint["EndpointIP"]) for endpoint in endpoints if (endpoint.get("Info") or {}).get("Host IP") in peers]
+    return [address for address, vtep in read_vteps(engine, network_id).items() if vtep in peers]

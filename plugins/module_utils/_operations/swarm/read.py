@@ -11,12 +11,11 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
+from ..._base.engine.balancers import has_ingress_sandbox
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_of, is_here
-from ..._base.kernel.namespaces import has_namespace
 from ..._cluster.membership.addresses import host_part
 from ..._cluster.membership.certificate import show_certificate
-from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
 from ..._cluster.membership.model import Membership, show_membership
 from ..._cluster.membership.read import RESTORE_NOTE, own_membership, read_held
 from ..._cluster.nodes.model import platform
@@ -87,15 +86,8 @@ def routing_mesh(engine: Engine, membership: Membership) -> bool | None:
     manager = membership.role == "manager"
     if membership.state != "active" or not engine.on_this_host or (manager and not membership.live_manager):
         return None
-    if has_namespace(INGRESS_SANDBOX):
-        return True
-    # an Engine with its own mount namespace hides its network namespaces, so only its API can show that the sandbox is missing
-    overlays = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ()
-    ingress = next((network for network in overlays if network.get("Ingress")), None)
-    if ingress is None:
-        return None if manager else False
-    endpoints = (engine.get(f"/networks/{ingress['Id']}") or {}).get("Containers") or {}
-    return f"{ingress['Name']}-sbox" in endpoints
+    found = has_ingress_sandbox(engine)
+    return found if manager else bool(found)
 
 
 def _nodes(engine: Engine) -> list[Shown]:

@@ -8,18 +8,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..._base.core.docker_names import balancer_name
 from ..._base.core.table import Document
+from ..._base.engine.balancers import find_balancers
 from ..._base.engine.client import Engine
 from ..._base.kernel.namespaces import has_namespace
 from ..._cluster.nodes.model import node_name, platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._cluster.nodes.windows import WINDOWS
 from .targets import Node, Swarm, overlay_addresses
-
-
-def balancer_namespace(network_id: str) -> str:
-    """Return the name of the namespace in which a node has its own address on an overlay network."""
-    return f"lb_{network_id[:9]}"
 
 
 def read_swarm(engine: Engine, services: Sequence[Document]) -> Swarm:
@@ -29,10 +26,16 @@ def read_swarm(engine: Engine, services: Sequence[Document]) -> Swarm:
         address = show_node(node)["address"]
         nodes[node.id] = Node(node.id, node_name(node), address, ready(node), platform(node) != WINDOWS)
     tasks: dict[str, list[Document]] = {}
+    own_node = engine.get("/info")["Swarm"]["NodeID"]
     networks: set[str] = set()
+    own_networks: set[str] = set()
     # the successor of a failed task is "ready" during the restart delay
     for task in engine.get("/tasks", {"filters": {"desired-state": ["running", "ready"]}}) or ():
         tasks.setdefault(task.get("ServiceID", ""), []).append(task)
         networks.update(overlay_addresses(task))
-    local_networks = {network for network in networks if has_namespace(balancer_namespace(network))}
-    return Swarm(engine.get("/info")["Swarm"]["NodeID"], nodes, services, tasks, local_networks)
+        if task.get("NodeID") == own_node:
+            own_networks.update(overlay_addresses(task))
+    found = find_balancers([balancer_name(network) for network in own_networks])
+    names = {network: balancer_name(network) for network in networks}
+    local_networks = {network for network, name in names.items() if name in found or has_namespace(name)}
+    return Swarm(own_node, nodes, services, tasks, local_networks)

@@ -14,12 +14,13 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from typing import Any
 
+from ..._base.core.docker_names import balancer_name
 from ..._base.core.waiting import look_until
+from ..._base.engine.balancers import find_balancer
 from ..._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from ..._networks.connectivity.send_ports import PORT_SECONDS, ask_ports
 from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, Baseline
 from .model import MAX_TIMEOUT, Check
-from .read import balancer_namespace
 from .rounds import has_passed
 from .send_http import send_check
 from .targets import Target
@@ -73,7 +74,7 @@ class Sender:
 
     def _send_check(self, target: Target) -> Answer:
         started = time.monotonic()
-        namespace = balancer_namespace(target.network) if target.network else ""
+        namespace = find_balancer(balancer_name(target.network)) if target.network else ""
         connect_seconds = NOTE_SECONDS if self.takes_note and target.is_between_nodes else MAX_TIMEOUT
         certificate: dict[str, Any] = {}
         state, detail = send_check(self.checks[target.answer.name], target.address, target.port, namespace, connect_seconds, certificate)

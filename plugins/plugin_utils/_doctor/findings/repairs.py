@@ -6,15 +6,16 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 import shlex
 from collections.abc import Iterable, Mapping
 
+from ....module_utils._base.core.docker_names import NAMESPACE_FOLDER
 from ....module_utils._cluster.membership.ports import IPSEC_MARK
 from ....module_utils._diagnosis.repair.model import JOIN_GOSSIP
 from .model import Arguments, Repair
 
-NAMESPACES = "/var/run/docker/netns"
 VALUE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.:/=-]{0,127}")
 OPTIONS = frozenset(("-w", "-t", "-A", "-I", "-D", "-P", "-p", "-d", "-s", "-o", "-j", "-m", "-f", "-a", "-r", "-e"))
 """The short options of sysctl, iptables and ipvsadm that repairs use. So no value of a host can become another option."""
@@ -31,9 +32,9 @@ def repair(*commands: Arguments, namespace: str = "", undo: tuple[Arguments, ...
     words: list[str] = []
     for command in (*commands, *undo):
         words += command
-    if not all(VALUE.fullmatch(word) or word in OPTIONS or word in LONG_OPTIONS for word in [*words, namespace or "host"]):
+    if not all(VALUE.fullmatch(word) or word in OPTIONS or word in LONG_OPTIONS for word in [*words, namespace.lstrip("/") or "host"]):
         return None
-    prefix = ("nsenter", f"--net={NAMESPACES}/{namespace}") if namespace else ()
+    prefix = ("nsenter", f"--net={posixpath.join(NAMESPACE_FOLDER, namespace)}") if namespace else ()
     return Repair(_prefixed(prefix, commands), _prefixed(prefix, undo))
 
 

@@ -33,6 +33,8 @@ def check_firewall(cluster: Cluster, run: Run) -> Iterator[Case]:
         found = own_rules(host)
         if "backends" not in found:
             continue
+        if found.get("unprotected") and found["can_mark"]:
+            yield Case(_unprotected(host.name, found["unprotected"]), RULES, proven=True)
         options = run.site[host.name].options("firewall", "state", "persistent", "published", "block_others")
         if options.get("state") == "absent" or options.get("persistent") is False:
             continue
@@ -61,6 +63,8 @@ def firewall_notes(cluster: Cluster) -> Iterator[Note]:
         elif found.get("guard_stopped"):
             text = f"it does not run, so a reload of the firewall can end the encryption. Run `systemctl enable --now {guard.NAME}`"
             yield Note(HINT, host.name, guard.NAME, text)
+        elif found.get("unprotected") and not found["can_mark"]:
+            yield Note(HINT, host.name, guard.NAME, f"it has {guard.no_table(found['unprotected'])}. {guard.NO_MARKS_WARNING.rstrip('.')}")
 
 
 def _hidden_clients(cluster: Cluster) -> dict[HiddenClients, list[str]]:
@@ -122,4 +126,17 @@ def _open(host: str, ports: Sequence[str]) -> Finding:
         cause="the role firewall has not run on this host with the current inventory",
         impact="these clients can connect",
         fix=f"Run {RUN_THE_ROLE}",
+    )
+
+
+def _unprotected(host: str, networks: Sequence[str]) -> Finding:
+    return Finding(
+        id="F210",
+        host=host,
+        subject=guard.NAME,
+        seen=f"it has {guard.no_table(networks)}",
+        expected="a table in each encrypted network with a container on this host",
+        cause="the guard is stopped or older than this Engine, or it cannot reach the namespace",
+        impact="a reload or flush of the firewall can cause cleartext",
+        fix=guard.UNPROTECTED_FIX,
     )

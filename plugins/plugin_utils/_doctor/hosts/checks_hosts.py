@@ -238,7 +238,7 @@ def check_docker_rules(cluster: Cluster) -> Iterator[Case]:
         if "published" not in host.firewall:
             continue
         missing, rules = [], []
-        sandbox = host.namespaces.get("ingress_sbox")
+        sandbox = host.sandbox
         own = {address for link in sandbox["links"].values() for address in addresses_of(link)} if sandbox else set()
         for port, service in published:
             found = host.firewall["published"].get(port)

@@ -7,11 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
+from ....module_utils._base.core.docker_names import INGRESS_SANDBOX
 from ....module_utils._base.core.table import Document
 from ....module_utils._cluster.membership.addresses import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, WAITING_SECONDS, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.evidence.namespaces import is_balancer_hidden
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
 from ..findings.model import Arguments, Finding, Repair, observed
@@ -52,13 +55,12 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         if host.evidence.get("unread_namespaces"):
             continue
-        if not _has_sandbox(host) and (ingress or any(known["ingress"] for known in host.networks.values())):
+        if _lacks_sandbox(host, ingress):
             yield _without_sandbox(host)
         for name, network in host.overlay_networks:
             found = host.balancer(network)
             if found is None:
-                if not network["ingress"] and any(not endpoint["name"] for endpoint in network["endpoints"].values()):
-                    yield _case(host, name, "F114", "its network namespace is missing", "the namespace exists", RESTART)
+                yield from _without_namespace(host, name, network)
                 continue
             namespace, state = found
             yield from _parameters(host, name, namespace, state)
@@ -121,10 +123,29 @@ def _unbound(host: HostState, network: str) -> Iterator[Case]:
         yield _case(host, network, "F49", seen, "it has each service on the network", RESTART, cause=cause)
 
 
-def _has_sandbox(host: HostState) -> bool:
-    """Return whether the ingress sandbox exists and is connected to docker_gwbridge and to the ingress network."""
-    sandbox = host.namespaces.get("ingress_sbox")
-    return sandbox is not None and sum(bool(link["addresses"]) for link in sandbox["links"].values()) > 1
+def _lacks_sandbox(host: HostState, swarm_has_ingress: bool) -> bool:
+    """Return whether the ingress sandbox is missing, or not connected to both docker_gwbridge and the ingress network."""
+    ingress = [network for network in host.networks.values() if network["ingress"]]
+    if not (ingress or swarm_has_ingress):
+        return False
+    if host.sandbox is None:
+        return not any(is_balancer_hidden(network, host.namespaces) for network in ingress)
+    return sum(bool(link["addresses"]) for link in host.sandbox["links"].values()) < 2
+
+
+def _without_namespace(host: HostState, name: str, network: Document) -> Iterator[Case]:
+    """Report a load balancer that the API lists. If it is still connected, its traffic works, so mend restarts nothing."""
+    if all(endpoint["name"] for endpoint in network["endpoints"].values()):
+        return
+    case = _case(host, name, "F114", "its network namespace is missing", "the namespace exists", RESTART)
+    if not is_balancer_hidden(network, host.namespaces):
+        if not network["ingress"]:
+            yield case
+    elif any(map(host.balancer, host.networks.values())):
+        # this Engine mounts its other load balancers
+        seen = "its network namespace is not mounted"
+        impact = "it still forwards connections, but Docker cannot add new tasks to it"
+        yield replace(case, finding=replace(case.finding, seen=seen, impact=impact, repair=None))
 
 
 def _case(host: HostState, network: str, identity: str, seen: str, expected: str, found: Repair | None, **texts: str) -> Case:
@@ -147,7 +168,7 @@ def _without_sandbox(host: HostState) -> Case:
         id="F54",
         host=host.name,
         subject="ingress sandbox",
-        seen="the namespace ingress_sbox is missing",
+        seen=f"the namespace {INGRESS_SANDBOX} is missing",
         expected="each node has it, for the routing mesh",
         cause="dockerd creates it only when it starts or gets an ingress network, and does not try again",
         impact="ports that services publish do not answer on this node",

@@ -9,16 +9,20 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from ....module_utils._base.core.docker_names import NEW_VXLAN
+from ....module_utils._base.core.overlay_links import bridges_of, vxlan_of
 from ....module_utils._base.core.table import Document
 from ....module_utils._cluster.membership.addresses import overlap
 from ....module_utils._diagnosis.evidence.cluster import Cluster, Endpoint, HostState
+from ....module_utils._diagnosis.evidence.namespaces import is_hidden, is_overlay_hidden
 from ..findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
-from ..findings.model import Finding, observed
+from ..findings.model import NOT_CHECKED, Finding, Note, listed, observed
 from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, rule_removal, text
 from .overlay_mtu import expected_mtu
 
-BRIDGE, VXLAN = "br0", "vxlan0"
 SHOWN = 3
+HIDDEN = "the Engine has endpoints on it, but not all of its namespaces were found"
+HIDDEN_FIX = "Test its traffic with the playbook verify. If this Engine is new, upgrade meshwork.swarm"
 
 
 def check_stale_interfaces(cluster: Cluster) -> Iterator[Case]:
@@ -26,7 +30,7 @@ def check_stale_interfaces(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.hosts:
         in_use = {link["vni"] for state in host.namespaces.values() for link in state["links"].values() if link["kind"] == "vxlan"}
         for name, link in host.links.items():
-            if link["kind"] != "vxlan" or link["up"] or link["master"] or not name.startswith("vx-"):
+            if link["kind"] != "vxlan" or link["up"] or link["master"] or not name.startswith(NEW_VXLAN):
                 continue
             network = next((known["name"] for known in cluster.networks if link["vni"] in known["vnis"]), "")
             found = repair(("ip", "link", "delete", name))
@@ -52,15 +56,15 @@ def check_interfaces(cluster: Cluster) -> Iterator[Case]:
         for name, network in host.overlay_networks:
             found = host.network_namespace(network)
             if found is None:
-                if not host.evidence.get("unread_namespaces"):
+                if not host.evidence.get("unread_namespaces") and not is_overlay_hidden(network, host.namespaces):
                     yield _missing(host, name, "the network namespace of the network is missing")
                 continue
             namespace, state = found
             links = state["links"]
             vxlans = {link: interface for link, interface in links.items() if interface["kind"] == "vxlan"}
             missing = [vni for vni in _needed_vnis(network) if vni not in {interface["vni"] for interface in vxlans.values()}]
-            if missing or BRIDGE not in links:
-                what = f"the VXLAN interface with VNI {missing[0]}" if missing else f"the bridge {BRIDGE}"
+            if missing or not bridges_of(links):
+                what = f"the VXLAN interface with VNI {missing[0]}" if missing else "the bridge"
                 yield _missing(host, name, f"{what} is missing in namespace {namespace}")
                 continue
             wrong = next((link for link, interface in vxlans.items() if cluster.swarm and interface["port"] != cluster.data_path_port), "")
@@ -70,6 +74,14 @@ def check_interfaces(cluster: Cluster) -> Iterator[Case]:
             yield from _states(host, name, namespace, links)
             yield from _denied(host, name, namespace, state)
             yield from _sizes(host, name, network, namespace, links)
+
+
+def hidden_namespaces(cluster: Cluster) -> Iterator[Note]:
+    """Name the networks that the doctor could not look into."""
+    for host in cluster.active:
+        hidden = [name for name, network in host.overlay_networks if is_hidden(network, host.namespaces)]
+        if hidden:
+            yield Note(NOT_CHECKED, host.name, f"network {listed(hidden)}", f"{HIDDEN}. {HIDDEN_FIX}")
 
 
 def _needed_vnis(network: Document) -> set[int]:
@@ -104,8 +116,8 @@ def _missing(host: HostState, network: str, seen: str) -> Case:
 
 def _states(host: HostState, network: str, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
     """Report interfaces that are down or blocked, or not a port of the bridge."""
-    # dockerd creates a bridge for each subnet
-    bridges = {link["index"] for link in links.values() if link["kind"] == "bridge"}
+    bridges = bridges_of(links)
+    bridge = min(bridges.values())
     for name, link in links.items():
         down, detached = not link["up"], link["kind"] in ("vxlan", "veth") and link["master"] not in bridges
         blocked = not down and not detached and link["carrier"] and link.get("blocked", False)
@@ -118,15 +130,15 @@ def _states(host: HostState, network: str, namespace: str, links: Mapping[str, A
             state = "down"
             found = link_up(name, namespace)
         else:
-            state = f"not in the bridge {BRIDGE}"
-            attach = ("ip", "link", "set", "dev", name, "master", BRIDGE)
+            state = f"not in the bridge {bridge}"
+            attach = ("ip", "link", "set", "dev", name, "master", bridge)
             found = repair(attach, namespace=namespace) if len(bridges) == 1 else RESTART
         finding = Finding(
             id="F105",
             host=host.name,
             subject=f"network {network}",
             seen=f"interface {name} in namespace {namespace} is {state}",
-            expected=f"it is up and in the bridge {BRIDGE}",
+            expected=f"it is up and in the bridge {bridge}",
             cause=observed("the interface forwards no packets"),
             impact=_link_impact(network, link),
             fix=text(found, RESTART_FIX),
@@ -200,7 +212,7 @@ def check_forwarding(cluster: Cluster) -> Iterator[Case]:
 
 
 def _forwarding(host: HostState, network: str, namespace: str, state: Document, other: str, vtep: str, endpoints: list[Endpoint]) -> Case:
-    vxlan = next((name for name, link in state["links"].items() if link["kind"] == "vxlan"), VXLAN)
+    vxlan = vxlan_of(state["links"])
     commands = []
     for endpoint in endpoints:
         commands.append(("ip", "neighbor", "replace", endpoint.address, "lladdr", endpoint.mac, "dev", vxlan, "nud", "permanent"))

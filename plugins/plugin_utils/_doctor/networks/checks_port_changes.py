@@ -74,7 +74,7 @@ def _lost_everywhere(hosts: Sequence[HostState], service: Document) -> list[str]
 def _lost_ports(host: HostState, service: Document) -> set[str]:
     """Return the ports that an Engine has closed together with the virtual IP of a service, although it knows its tasks."""
     known = next((network["services"].get(service["name"]) for network in host.networks.values() if network["ingress"]), None)
-    sandbox = host.namespaces.get("ingress_sbox")
+    sandbox = host.sandbox
     if not known or not known["vip"] or not known["tasks"] or not sandbox or sandbox.get("ipvs") is None:
         return set()
     if any(known["vip"] in addresses_of(link) for link in sandbox["links"].values()):

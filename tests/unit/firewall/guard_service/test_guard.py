@@ -26,14 +26,16 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import Schedule, repair
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import program_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import WANTED_LINK
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import apply_guard_encryption
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_encryption import Encryption, Networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import apply_guard_encryption, read_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_encryption import Encryption
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_overlays import Network, Overlay
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_overlays import Overlay, OverlayWatch
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules import guard
 
 PUBLISHED = [{"port": "8080-8089", "protocol": "tcp", "sources": ["198.51.100.0/24", "peers"]}]
 OF_DOCKER = {4: (Path(__file__).parents[2] / "diagnosis/doctor/recorded/engine-29.7/node1.iptables").read_text()}
+NETWORKS = {"aaa": Network("back", True, frozenset({4099})), "bbb": Network("plain", False, frozenset({4099}))}
 BACK, PLAIN = (Overlay(f"1-{name}", name, frozenset({4099}), False) for name in ("aaa", "bbb"))
 
 
@@ -196,13 +198,13 @@ def test_a_check_waits_for_a_script_but_not_forever(fingerprints: str, checks: l
 @pytest.mark.parametrize("can_mark", [True, False], ids=["nf_tables", "no nf_tables"])
 def test_only_an_encrypted_network_in_use_gets_rules(host: Any, monkeypatch: pytest.MonkeyPatch, can_mark: bool) -> None:
     overlays, tables = [BACK], []
-    monkeypatch.setattr(apply_guard_encryption, "read_overlays", overlays.copy)
+    monkeypatch.setattr(OverlayWatch, "read", lambda _watch: overlays.copy())
     monkeypatch.setattr(apply_guard_encryption, "read_tunnels", lambda _family: [])
     monkeypatch.setattr(apply_guard_encryption, "has_namespace", lambda name: name == overlays[0].namespace)
     monkeypatch.setattr(apply_guard_encryption, "in_namespace", nullcontext)
     monkeypatch.setattr(nf_tables, "write_table", tables.append)
     encryption = Encryption(host, can_mark)
-    encryption.networks.known = [Network("aaa1", "back", True), Network("bbb1", "plain", False)]
+    encryption.networks.of = lambda overlay: NETWORKS[overlay.identity]
 
     def changes(saved: str) -> list[str]:
         stored: Any = SimpleNamespace(saved={4: saved}, unread=set(), errors=[])
@@ -228,7 +230,7 @@ def test_only_an_encrypted_network_in_use_gets_rules(host: Any, monkeypatch: pyt
 def test_the_rules_of_docker_return_after_a_flush_during_a_pause(
     host: Any, monkeypatch: pytest.MonkeyPatch, overlay: Overlay, is_turned_off: bool, restored: int
 ) -> None:
-    monkeypatch.setattr(apply_guard_encryption, "read_overlays", lambda: [overlay])
+    monkeypatch.setattr(OverlayWatch, "read", lambda _watch: [overlay])
     monkeypatch.setattr(apply_guard_encryption, "read_tunnels", lambda _family: [])
     monkeypatch.setattr(apply_guard_encryption, "has_namespace", lambda _name: True)
     before = Encryption(host, can_mark=False)
@@ -237,7 +239,7 @@ def test_the_rules_of_docker_return_after_a_flush_during_a_pause(
         list(before.release(OF_DOCKER))
 
     after = Encryption(host, can_mark=False)
-    after.networks.known = [Network("aaa1", "back", True), Network("bbb1", "plain", False)]
+    after.networks.of = lambda overlay: NETWORKS[overlay.identity]
     list(after.mark())
     flushed: Any = SimpleNamespace(saved={4: ""}, unread=set(), errors=[])
     assert len(after.repairs(flushed)) == restored
@@ -252,7 +254,7 @@ def test_a_stop_of_the_guard_causes_no_cleartext(
     host: Any, monkeypatch: pytest.MonkeyPatch, enabled: bool, saved: str, stays: bool
 ) -> None:
     tables = {"meshwork_encryption"}
-    monkeypatch.setattr(apply_guard_encryption, "read_overlays", lambda: [BACK._replace(marked=True)])
+    monkeypatch.setattr(OverlayWatch, "read", lambda _watch: [BACK._replace(marked=True)])
     monkeypatch.setattr(apply_guard_encryption, "in_namespace", nullcontext)
     monkeypatch.setattr(nf_tables, "delete_table", lambda table: tables.remove(table.name))
     host.nat[4] = saved
@@ -360,7 +362,7 @@ def test_the_guard_repairs_from_the_files_of_an_earlier_version(host: Any, sampl
 
 
 def test_the_guard_does_not_wake_a_stopped_docker(host: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(apply_guard_encryption, "read_networks", lambda: [Network("aaa1", "back", True)])
+    monkeypatch.setattr(read_networks, "read_networks", lambda: [NETWORKS["aaa"]])
     networks = Networks(host)
-    networks.learn([BACK])
-    assert (host.commands, networks.known) == (["systemctl is-active docker.service"], [])
+    networks.observe([BACK], (), ())
+    assert (host.commands, networks.of(BACK)) == (["systemctl is-active docker.service"], None)

@@ -50,6 +50,6 @@ def test_ipvs_services_are_counted_without_their_backends() -> None:
 def test_file_without_a_mount_is_not_a_namespace(tmp_path: Path) -> None:
     """Docker keeps the file for a while after it has removed the namespace."""
     (tmp_path / "ingress_sbox").write_text("")
-    assert not has_namespace("ingress_sbox", str(tmp_path))
-    assert not has_namespace("nothing", str(tmp_path))
-    assert has_namespace("self", "/proc") is False and has_namespace("proc", "/") is True
+    assert not has_namespace(str(tmp_path / "ingress_sbox"))
+    assert not has_namespace(str(tmp_path / "nothing"))
+    assert has_namespace("/proc/self") is False and has_namespace("/proc") is True
