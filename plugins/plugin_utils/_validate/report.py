@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from ...module_utils._services.secret_rotation.vault import STILL_ENCRYPTED
 from .._inventory.templates import UNKNOWN
 from .._runtime.vault import PASSWORD_OPTIONS
 
@@ -33,9 +34,9 @@ class Report:
         return text
 
     def refuse(self, messages: Iterable[str]) -> None:
-        """Add the messages with which `site` would stop. A missing vault password is no mistake."""
+        """Add the messages with which `site` would stop. A missing vault password or key is no mistake."""
         for message in messages:
-            if PASSWORD_OPTIONS in message:
+            if PASSWORD_OPTIONS in message or STILL_ENCRYPTED in message:
                 self.skip(message)
             else:
                 _add(self.problems, message)

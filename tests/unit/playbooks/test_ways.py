@@ -99,6 +99,12 @@ def keeps_ssh(trip: Trip) -> bool:
     return "is the SSH port of w1" in trip.apply(engine, ssh_of_worker="8080/tcp") and not engine.get("/services")
 
 
+def refuses_a_ciphertext(trip: Trip) -> bool:
+    options = json.dumps(trip.done.of("secrets")["m1"]).replace(PASSWORD, "ENC[AES256_GCM,data:a2V5,type:str]")
+    result = trip.run_module("secrets", SchedulingEngine.with_three_nodes(), json.loads(options))
+    return result["failed"] and not result["changed"] and "encrypted with SOPS" in result["msg"]
+
+
 def can_be_repeated(trip: Trip) -> bool:
     trip.swarm.done.clear()
     return not trip.apply(trip.swarm) and not trip.swarm.done
@@ -134,6 +140,7 @@ NO_VARIABLES = {"modules": "A module has only the options of its task."}
 TABLE = {
     "a service in short forms": (lambda trip: web(trip).get("Command") == ["/serve", "80"], NO_ENTRIES),
     "a secret": (lambda trip: bool(web(trip).get("Secrets")), NO_ENTRIES),
+    "a ciphertext is no secret": (refuses_a_ciphertext, NO_ENTRIES),
     "a config": (lambda trip: bool(web(trip).get("Configs")), NO_ENTRIES),
     "a volume": (sends("volumes", "data"), NO_ENTRIES),
     "a container": (sends("containers", "agent:1"), NO_ENTRIES | NOT_SELECTED),

@@ -46,7 +46,7 @@ from ..spec.model import is_job, update_parts
 from ..spec.schedule import has_running_run, schedule_of
 from .model import ENDED, UPDATED, Contents, Draft, Move, RequestedContents, services_text
 from .removals import plan_removals, remove_all
-from .vault import vault_warnings
+from .vault import ciphertext_problems, vault_warnings
 
 
 def plan_contents(family: Family, requested: RequestedContents, found: Contents) -> Plan[Contents]:
@@ -93,6 +93,7 @@ def _plan_present(draft: Draft, item: Item, objects: Sequence[Item], requested: 
     if newest is None or reasons:
         created = _new_object(draft, item, newest, requested)
         draft.names.add(created.name)
+        draft.problems += ciphertext_problems(item, requested.contents.get(item.name, b""))
         draft.warnings += vault_warnings(draft.family, item.name, newest, requested)
         if newest is not None and not _has_content(draft.family, item, newest, requested):
             reason = f"{' and '.join(reasons)} needs a new {draft.family.noun}, and the entry has no content"
