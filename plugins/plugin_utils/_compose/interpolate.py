@@ -38,6 +38,16 @@ def substitute(text: str, variables: Mapping[str, str], unset: Callable[[str], N
     return "".join(parts)
 
 
+def names_without_default(text: str) -> set[str]:
+    """Return the variables for which the text has nothing, or an error, if they are not set."""
+    names = bare_names(text)
+    for start, end in _pairs_of_braces(text).items():
+        found = _BRACED.match(text, start, end) if start else None
+        if found and (found[3] != "-" or found.end() == end):
+            names.add(found[1])
+    return names
+
+
 def bare_names(text: str) -> set[str]:
     """Return the names of the variables that the text uses without braces."""
     return {found[2] for found in _VARIABLE.finditer(text) if found[2]}

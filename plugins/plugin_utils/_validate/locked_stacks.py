@@ -15,6 +15,7 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from .._compose.interpolate import names_without_default
 from .._compose.limits import Tally
 from .._compose.model import SUFFIX, Content
 from .._compose.project import NAME
@@ -26,7 +27,7 @@ from .._stacks.request import Request, load_stacks
 from .compose_places import find_node, split_message
 
 MAX_ROUNDS = 10
-_WITHOUT_DEFAULT = re.compile(r"\$([A-Za-z_]\w*)|\$\{(\w+)(?:\}|:?\?|:?-\})|\benvironment: *[\"']?(\w+)")
+_CONTENT_VARIABLE = re.compile(r"\benvironment: *[\"']?(\w+)")
 _VAULT_VALUE = re.compile(r"!vault +\|-? *\n( +\$ANSIBLE_VAULT;.*(?:\n +[0-9a-f]+$)+)", re.MULTILINE)
 
 
@@ -49,7 +50,7 @@ class PartlyLocked(StackFiles):
             return ""
         if not _is_compose_file(path):
             return text
-        self.variables.update("".join(groups) for groups in _WITHOUT_DEFAULT.findall(text))
+        self.variables.update(names_without_default(text), _CONTENT_VARIABLE.findall(text))
         text = _VAULT_VALUE.sub(lambda found: self._vault_value(path, found), text)
         return _without_options(text, self.left_out) if self.left_out else text
 

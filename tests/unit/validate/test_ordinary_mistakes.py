@@ -194,6 +194,12 @@ def test_a_correct_inventory_needs_no_vault_password(content: str) -> None:
     assert_messages(report.not_checked, ("vault.yml", "password"), ("swarm.yml:1", ""), ("swarm.yml:2", "vault_env"))
 
 
+@pytest.mark.parametrize("tag", ["${TAG:+v1}", "${TAG+v1}", "${TAG:-}", "${NEW:-${TAG}}", "${TAG:?}", "$TAG"])
+def test_an_encrypted_dotenv_can_set_each_variable(tag: str) -> None:
+    report = project(STACK, files={"compose.yml": f"services:\n  web:\n    image: app:{tag}\n", ".env": encrypted("TAG=1")})
+    assert (report.problems, report.counts["service"]) == ([], 1)
+
+
 HIDDEN = f"""
     env_file: app.env
     secrets: [key]
