@@ -2,132 +2,165 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the parts of an inventory that Ansible could not read. It only warns about them, and continues with the rest."""
+"""Finds the sources of an inventory that Ansible could not read. It only warns about them, and continues with the rest.
+
+A source stops a run only if it is certainly a part of the swarm's inventory: the user has named it, or it has the form of an inventory
+and names a group or a host of the swarm. A file whose text cannot tell, such as a script, counts directly in an inventory folder.
+"""
 
 from __future__ import annotations
 
+import codecs
 import os
 import re
-from collections.abc import Collection
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import PurePath
-from typing import NamedTuple
+
+from ansible import constants
 
 from ...module_utils._base.core.errors import SwarmError, sentence
-from .._compose.read_files import read_text
+from ...module_utils._services.secret_rotation.vault import GIT_CRYPT_HEADER
+from .._compose.read_files import read_bytes, read_text
 from .._runtime.loaded_inventory import LoadedInventory, error_line
-from .._runtime.vault import PASSWORD_OPTIONS
-from .file_kinds import PLUGIN, SECTIONS, SUFFIXES, first_words, meant_parser, skipped_keys
+from .file_kinds import COPY, NOT_IN_USE, OUR_GROUPS, SECTIONS, SUFFIXES, content, keys, meant_parser, pairs, yaml_groups, yaml_root
+from .gaps import SETTING, Gap, is_ignored, pattern_for
+from .names import one_typo
 from .source import short_path
 
-OUR_GROUPS = ("all", "swarm", "swarm_managers", "swarm_workers")
-FIX = "Correct the file, or take it out of the inventory."
 PARSERS = {".yml": "yaml", ".yaml": "yaml", ".json": "yaml", ".toml": "toml"}
+FAILED_SCRIPT = "Ansible ran this file as an inventory script, and it failed. Correct it."
+_FOR_SWARM = re.compile(r"\bswarm_\w+|\ball\W+vars\b")
 
 
-class Unparsed(NamedTuple):
-    """A file that can have hosts or variables which the run lacks."""
-
-    path: str
-    message: str
-
-    @property
-    def is_locked(self) -> bool:
-        """Whether the file only needs its vault password."""
-        return PASSWORD_OPTIONS in self.message
-
-
-def unparsed_sources(inventory: LoadedInventory) -> list[Unparsed]:
-    """Return the inventory files that Ansible has not read, or only in part."""
-    groups = _real_groups(inventory)
-    found = []
+def unparsed_sources(inventory: LoadedInventory) -> list[Gap]:
+    """Return the sources that Ansible has not read, or only in part."""
+    swarm = _names_of_swarm(inventory)
+    gaps: list[Gap] = []
+    for path in inventory.sources:
+        if inventory.parsed and os.path.isdir(path) and not os.listdir(path):
+            gaps.append(Gap(path, "this inventory folder is empty. If it is a Git submodule, check it out.", stops=True))
     for path in dict.fromkeys(inventory.files()):
-        messages = []
         if path in inventory.parsed:
             with suppress(OSError, SwarmError):
-                messages = _misread(inventory, path, read_text(path), groups)
-        else:
-            messages = [_refused(inventory, path, groups)]
-        found += [Unparsed(short_path(path), message) for message in messages if message]
-    return found
+                gaps += _misread(inventory, path, read_text(path), swarm)
+        elif path in inventory.sources or not NOT_IN_USE.search(PurePath(path).name):
+            gaps += _refused(inventory, path, swarm)
+    return [gap for gap in gaps if not is_ignored(gap.path)]
 
 
-def _real_groups(inventory: LoadedInventory) -> set[str]:
-    """Return the names of the groups, without those that a parser has taken from a stray file."""
-    names = set(OUR_GROUPS)
-    for name, group in inventory.groups.items():
-        is_child = any(parent.name != "all" for parent in group.parent_groups)
-        if is_child or any(host.vars.get("inventory_file") in inventory.parsed for host in group.get_hosts()):
-            names.add(name)
-    return names
+def copy_warnings(inventory: LoadedInventory) -> Iterator[str]:
+    """Yield a warning for each copy in an inventory folder that Ansible has read, and that is about the swarm."""
+    for path in sorted(inventory.parsed.difference(inventory.sources)):
+        name = PurePath(path).name
+        with suppress(OSError, SwarmError):
+            if COPY.search(name) and not is_ignored(path) and _is_about(read_text(path), _names_of_swarm(inventory)):
+                fix = f"Move it, or add `^{pattern_for(name)}$` to {SETTING}."
+                yield f"{short_path(path)}: Ansible reads this copy, too, so its hosts and addresses apply. {fix}"
 
 
-def _refused(inventory: LoadedInventory, path: str, groups: Collection[str]) -> str:
-    """Return the message for a file that no plugin has accepted. Empty if it is no inventory."""
-    is_named = path in inventory.sources or PurePath(path).name in ("hosts", "hosts.ini", "hosts.yml", "hosts.yaml")
-    try:
-        text = read_text(path)
-    except (OSError, SwarmError) as error:
-        return _unreadable(inventory, path, error) if is_named or PurePath(path).suffix in SUFFIXES else ""
-    if not first_words(text):
-        return ""
+def _names_of_swarm(inventory: LoadedInventory) -> set[str]:
+    """Return the hosts of the swarm and their groups. Without our groups, variables choose the hosts, so any can be one."""
+    groups = [inventory.groups[name] for name in OUR_GROUPS if name in inventory.groups]
+    hosts = [host for group in groups for host in group.get_hosts()]
+    if not hosts:
+        # a parser keeps the hosts that it took from a stray file before it failed
+        hosts = [host for host in inventory.hosts.values() if host.vars.get("inventory_file") in inventory.parsed]
+    groups += [child for group in groups for child in group.child_groups]
+    groups += [group for host in hosts for group in host.get_groups()]
+    return {*OUR_GROUPS, *(member.name for member in (*groups, *hosts))} - {"all"}
+
+
+def _is_about(text: str, swarm: set[str]) -> bool:
+    text = content(text)
+    words = {*re.findall(r"[\w.-]+", text), *re.findall(r"\[([\w-]+)", text)}
+    return bool(swarm & words or _FOR_SWARM.search(text))
+
+
+def _refused(inventory: LoadedInventory, path: str, swarm: set[str]) -> Iterator[Gap]:
+    """Yield the gap for a file that no plugin has accepted, unless it is no inventory."""
+    file = PurePath(path)
+    is_direct = path in inventory.sources or str(file.parent) in inventory.sources
+    is_named = path in inventory.sources or (is_direct and file.stem == "hosts" and file.suffix in SUFFIXES)
+    if unreadable := _unreadable(path):
+        # a run without any inventory can add its hosts itself
+        is_expected = bool(inventory.parsed) or os.path.lexists(path)
+        if is_expected and (is_named or file.suffix in SUFFIXES):
+            yield unreadable._replace(stops=is_named or (is_direct and bool(file.suffix)))
+        return
+    text = read_text(path)
+    parser = meant_parser(path, text, swarm)
     # on some file systems, each file is executable
     if os.access(path, os.X_OK) and text.startswith(("#!", "\x7fELF")):
-        return _failed_script(path)
-    parser = meant_parser(path, text, groups)
-    if parser == "script":
-        return _failed_script(path)
-    if not parser and not is_named:
-        return ""
-    if PLUGIN.search(text):
-        return f"{short_path(path)}: the inventory plugin of this file failed. Ansible's warning above has the reason. {FIX}"
-    return _parser_problem(inventory, path, parser or PARSERS.get(PurePath(path).suffix, "ini"))
+        yield Gap(path, FAILED_SCRIPT, stops=is_direct or parser == "script")
+    elif parser == "script":
+        yield Gap(path, "this can be an inventory script, and Ansible did not run it. Check whether the swarm needs it.", is_named)
+    elif parser == "auto":
+        yield Gap(path, "the inventory plugin of this file failed. Correct what Ansible's warning above names.", stops=True)
+    elif content(text) and (parser or is_named):
+        stops = is_named or _is_about(text, swarm)
+        yield from _parser_problem(inventory, path, parser or PARSERS.get(file.suffix, "ini"), stops)
 
 
-def _unreadable(inventory: LoadedInventory, path: str, error: Exception) -> str:
-    if not isinstance(error, OSError):
-        return str(error).replace(path, short_path(path), 1)
-    # a run without any inventory can add its hosts itself
-    if not inventory.parsed and not os.path.lexists(path):
-        return ""
-    return f"{short_path(path)}: Ansible cannot read this inventory source: {error.strerror}. Check its path and its permissions."
+def _unreadable(path: str) -> Gap | None:
+    try:
+        if read_bytes(path).startswith(GIT_CRYPT_HEADER):
+            return Gap(path, "the file is encrypted. Run `git-crypt unlock`.", is_locked=True)
+        read_text(path)
+    except OSError as error:
+        return Gap(path, f"Ansible cannot read this inventory source: {error.strerror}. Check its path and its permissions.")
+    except SwarmError as error:
+        return Gap(path, str(error).removeprefix(f"{path}: "), is_locked=True)
+    return None
 
 
-def _misread(inventory: LoadedInventory, path: str, text: str, groups: Collection[str]) -> list[str]:
-    """Return the messages for a file that a plugin has accepted. After the right one fails, the INI parser accepts single words."""
+def _misread(inventory: LoadedInventory, path: str, text: str, swarm: set[str]) -> list[Gap]:
+    """Return the gaps of a file that a plugin has accepted. After the right one fails, the INI parser accepts single words."""
     if text.startswith("#!"):
-        words = first_words(text)
-        return [_failed_script(path)] if words and all(word in inventory.hosts for word in words) else []
-    if meant_parser(path, text, groups) != "yaml" or PLUGIN.search(text):
-        return []
+        words = [line.split()[0] for line in content(text).splitlines() if line.strip()]
+        is_read_as_hosts = all(word in inventory.hosts for word in words)
+        return list(_refused(inventory, path, swarm)) if is_read_as_hosts else []
     hosts = [name for name, host in inventory.hosts.items() if host.vars.get("inventory_file") == path]
-    if any("{" in name or name in SECTIONS for name in hosts):
-        return [_parser_problem(inventory, path, "yaml") or _section_as_host(path, hosts)]
-    fix = "A group has only hosts, vars and children. Correct the name or the indentation."
-    skipped = skipped_keys(text, groups)
-    return [f"{short_path(path)}:{key.line}: Ansible skips {key.name} in the group {key.group}. {fix}" for key in skipped]
+    wrong = [name for name in hosts if "{" in name or name in SECTIONS]
+    if wrong and meant_parser(path, text, swarm) == "yaml":
+        gap = Gap(path, f"Ansible reads {wrong[0]} as the name of a host. Correct the indentation.", _is_about(text, swarm))
+        return list(_parser_problem(inventory, path, "yaml", gap.stops)) or [gap]
+    return list(_skipped_keys(path, text, swarm))
 
 
-def _section_as_host(path: str, hosts: Collection[str]) -> str:
-    names = " and ".join(sorted(SECTIONS.intersection(hosts)))
-    return f"{short_path(path)}: Ansible reads {names} as the name of a host. Correct the indentation." if names else ""
+def _skipped_keys(path: str, text: str, swarm: set[str]) -> Iterator[Gap]:
+    """Yield the lists and mappings that Ansible skips in a group of the swarm, as after a wrong indentation."""
+    groups = list(yaml_groups(yaml_root(text)))
+    ours = {"all", *OUR_GROUPS}
+    if any(name in ours for name, _node in groups):
+        # a section without its indentation becomes a group
+        ours |= SECTIONS
+    for group, node in groups:
+        if group not in ours and group not in swarm:
+            continue
+        has_section = bool(SECTIONS & {group, *keys(node)})
+        for key, value in pairs(node):
+            # an alias can use the value elsewhere
+            has_anchor = text.startswith("&", value.start_mark.index)
+            if key.value in (*SECTIONS, "<<") or value.id == "scalar" or not value.value or has_anchor:
+                continue
+            has_variables = any(name.startswith(("ansible_", "swarm_")) for name in (key.value, *keys(value)))
+            is_meant = has_variables or any(one_typo(key.value, section) for section in SECTIONS)
+            # a list of plain words can be a note
+            has_entries = has_section if value.id == "mapping" else any(map(pairs, value.value))
+            if is_meant or has_section or group in ours:
+                reason = f"Ansible skips {key.value} in the group {group}. Move it below hosts, vars or children."
+                yield Gap(path, reason, is_meant or has_entries, key.start_mark.line + 1)
 
 
-def _failed_script(path: str) -> str:
-    shown = short_path(path)
-    if not os.access(path, os.X_OK):
-        return f"{shown}: this inventory script is not executable. Run `chmod +x` on it, or take it out of the inventory."
-    return f"{shown}: Ansible ran this file as an inventory script, and it failed. Run it with --list to see the reason. {FIX}"
-
-
-def _parser_problem(inventory: LoadedInventory, path: str, parser: str) -> str:
-    """Return the reason of the parser. A file without a mistake is one that an earlier task has written."""
-    error = inventory.parser_error(parser, path)
-    if error is None:
-        return ""
-    place = short_path(path)
-    if line := error_line(error):
-        place += f":{line}"
-    # the INI parser quotes the text, which can be a password
-    reason = re.sub(r",? got: .*|(?<=host definition) '.*'|, found \"<class.*", "", str(error).partition("\n")[0])
-    return f"{place}: Ansible cannot parse this inventory file. {sentence(reason.removeprefix('Failed to parse inventory: '))} {FIX}"
+def _parser_problem(inventory: LoadedInventory, path: str, parser: str, stops: bool) -> Iterator[Gap]:
+    """Yield the reason of the parser. A file without one was written by an earlier task."""
+    if parser not in [name.rpartition(".")[2] for name in constants.INVENTORY_ENABLED]:
+        yield Gap(path, f"the inventory plugin {parser} is not enabled. Add it to enable_plugins in ansible.cfg.", stops)
+    elif parser != "yaml" and read_bytes(path).startswith((codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        yield Gap(path, "the file begins with a byte order mark. Save it as UTF-8 without one.", stops)
+    elif error := inventory.parser_error(parser, path):
+        # the INI parser quotes the text, which can be a password
+        reason = re.sub(r",? got: .*|(?<=host definition) '.*'|, found \"<class.*", "", str(error).partition("\n")[0])
+        reason = sentence(reason.removeprefix("Failed to parse inventory: "))
+        yield Gap(path, f"Ansible cannot parse this inventory file. {reason} Correct the file.", stops, error_line(error))

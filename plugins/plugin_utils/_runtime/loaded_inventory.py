@@ -7,19 +7,23 @@
 from __future__ import annotations
 
 import os
+import re
 import traceback
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.inventory.data import InventoryData
-from ansible.inventory.manager import IGNORED, InventoryManager
+from ansible.inventory.manager import InventoryManager
 from ansible.plugins.loader import inventory_loader
 from ansible.utils.path import unfrackpath
 
 from .ansible_internals import parsed_sources
 
 DEFAULT_SOURCE = "/etc/ansible/hosts"
+NO_SOURCE = r"^\.|^(host_vars|group_vars|vars_plugins)$"
+"""The names that Ansible skips in an inventory folder, whatever its settings are."""
 
 
 class LoadedInventory:
@@ -85,5 +89,6 @@ def _files(path: str) -> Iterator[str]:
         yield path
         return
     for name in sorted(os.listdir(path)):
-        if not IGNORED.search(os.fsencode(name)):
+        is_ignored = any(re.search(pattern, name) for pattern in (NO_SOURCE, *constants.INVENTORY_IGNORE_PATTERNS))
+        if not is_ignored and not name.endswith(tuple(constants.INVENTORY_IGNORE_EXTS)):
             yield from _files(os.path.join(path, name))

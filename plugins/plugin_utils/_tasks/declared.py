@@ -17,9 +17,8 @@ from .._site.model.call_variables import with_own_entries
 from .._site.model.partial_entries import partial_entries
 from .._site.model.run import Declared, Run
 from .._site.model.variables import Variables
-from .._site.model.without_effect import misplaced_entries, unknown_files
+from .._site.model.without_effect import inventory_gaps, unread_limits
 from .._site.options.exclusive import KEYS, entry_name
-from .._site.options.networks.moved_ports import unread_limits
 from .._site.options.networks.networks import names, present
 
 OF_SWARM = ("networks", "services")
@@ -27,7 +26,7 @@ UNKNOWN_NAMES = (
     "the names in another call of the role {role} are not known yet: they depend on {place}. "
     "Define them before the play, or use `state: absent`."
 )
-UNKNOWN_FILE = "{reason}, and can have more {role}. Correct or remove it."
+UNKNOWN_FILE = "Ansible does not apply {place}, which can have more {role}."
 UNREAD = (
     "it cannot tell which tasks {place} includes, and these can have more {role}. "
     "Name the files or roles in a plain `loop`, or use `state: absent`."
@@ -59,27 +58,27 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
             unknown.setdefault(variables[-1].services_exclusive_team, reason)
     if calls.unread:
         unknown[None] = UNREAD.format(role=role, place=calls.unread[0])
-    found.update(entry_name(role, entry) for _place, entry in misplaced_entries(run.own, f"{role}_list"))
-    for reason in unknown_files(run.own, f"{role}_list").values():
-        unknown[None] = UNKNOWN_FILE.format(reason=reason, role=role)
+    for gap in inventory_gaps(run.own):
+        unknown[None] = UNKNOWN_FILE.format(place=gap.place, role=role)
     return Declared(found, unknown)
 
 
 def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
     """Keep the module of a user's task from removing what is, or can be, in a file that Ansible does not apply."""
     module, options = action._task.action.rpartition(".")[2], action._task.args
-    if module == "firewall" and options.get("published") is not None and (limits := list(unread_limits(_variables(action, variables)))):
-        options["_leaving"] = limits
-    if module not in OF_SWARM or not boolean(options.get("exclusive"), strict=False):
+    removes_limits = module == "firewall" and options.get("published") is not None
+    removes_objects = module in (*KEYS, "secrets", "configs") and boolean(options.get("exclusive"), strict=False)
+    if not (removes_limits or removes_objects):
         return
     own = _variables(action, variables)
-    for place, entry in misplaced_entries(own, f"{module}_list"):
-        options["_declared"] = [*options.get("_declared", ()), entry_name(module, entry)]
-        warn(f"{place}: this list applies to no host. exclusive does not remove its {module}.")
-    for reason in unknown_files(own, f"{module}_list").values():
+    gaps = inventory_gaps(own)
+    for gap in gaps:
+        warn(gap.message)
+    if gaps and removes_limits:
+        options["_leaving"] = unread_limits(own)
+    elif gaps:
         options["exclusive"] = False
         options.pop("exclusive_team", None)
-        warn(f"exclusive removes nothing, because {UNKNOWN_FILE.format(reason=reason, role=module)}")
 
 
 def _variables(action: Any, raw: Mapping[str, Any]) -> Variables:

@@ -33,7 +33,7 @@ def check_playbook(name: str, variables: Mapping[str, Any], loader: Any) -> None
     if name == "validate" and has_hosts:
         # its report lists an encrypted file as not checked
         sources = [source for source in sources if not source.is_locked]
-    problems = [source.message for source in sources]
+    problems = [source.message for source in sources if source.stops or not has_hosts]
     if problems and (PLAYBOOKS[name].changes or name == "validate" or not has_hosts):
         raise SwarmError("\n".join([*problems, INCOMPLETE]))
     for problem in problems:
@@ -61,12 +61,12 @@ def _refusal(variables: Mapping[str, Any], result: str) -> str:
 
 
 def _problems(variables: Mapping[str, Any]) -> Sequence[str]:
-    """Return the unparsed sources. Only the first task reads the files, until `refresh_inventory` has another result."""
+    """Return the sources that stop a run. Only the first task reads the files, until `refresh_inventory` has another result."""
     inventory = inventory_of_task(variables)
     if inventory is None:
         return ()
     state = json.dumps([inventory.sources, sorted(inventory.parsed)])
     kind = f"unparsed-{hashlib.sha256(state.encode()).hexdigest()}"
     if not recall(kind):
-        remember(kind, ["\n".join(source.message for source in unparsed_sources(inventory))])
+        remember(kind, ["\n".join(source.message for source in unparsed_sources(inventory) if source.stops)])
     return recall(kind)[0].splitlines()

@@ -27,9 +27,10 @@ from .._site.model.groups import no_hosts
 from .._site.model.run import Run
 from .._site.model.site import OF_MANAGER, Site
 from .._site.model.variables import variables_by_role
-from .._site.model.without_effect import variables_without_effect
+from .._site.model.without_effect import files_for_no_host, variables_without_effect
 from .._site.options.data.backup_warnings import backup_warnings
 from .._site.options.hosts.same_machine import same_machines
+from .._site.options.networks.limits import misplaced_limits
 from .._site.options.networks.missed_limits import missed_limits
 from .._site.options.networks.networks import host_addresses, requested_local
 from .._site.options.networks.ports import listeners_option
@@ -77,8 +78,8 @@ def validate(site: Site, host: str, templar: Any) -> Report:
     report = Report()
     if inventory := inventory_of_task(site[host].raw):
         unparsed = unparsed_sources(inventory)
-        LOCKED_FILES.update(source.path for source in unparsed if source.is_locked)
-        report.refuse(source.message for source in unparsed if not source.is_locked)
+        LOCKED_FILES.update(source.place for source in unparsed if source.is_locked)
+        report.refuse(source.message for source in unparsed if source.stops and not source.is_locked)
     report.refuse(site.groups.problems)
     if not site.groups.hosts:
         report.refuse([no_hosts(site[host].raw["groups"], site[host].text)])
@@ -94,11 +95,13 @@ def validate(site: Site, host: str, templar: Any) -> Report:
 def _check_site(run: Run, given: Site, report: Report) -> None:
     """Check the hosts of the `run`. `given` has their variables without the assumptions."""
     for file in sorted(LOCKED_FILES):
-        report.skip(f"{file}: this file needs its vault password.")
+        report.skip(f"{file}: this file needs its vault password or its key.")
     _check_variables(run, report)
     report.refuse(same_machines(run))
     check_addresses(run, report)
     report.warn(variables_without_effect(given, run.active))
+    if unused := files_for_no_host(given[run.host]):
+        report.skip(f"{', '.join(unused)}: Ansible applies these variables to no host of this inventory.")
     listed: dict[str, list[Entry]] = defaultdict(list)
     valid: dict[str, list[Entry]] = defaultdict(list)
     for phase in PHASES:
@@ -118,6 +121,7 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     if not given[run.host].networks_skip_encryption_check:
         check_interfaces(run, valid["networks"], report)
     check_on_nodes(run, valid["services"], valid["networks"], report)
+    report.refuse(misplaced_limits(run, run.host))
     report.warn([*plan_warnings(run), *backup_warnings(run), *missed_limits(run, run.host)])
     report.counts = _counts(run, listed)
 

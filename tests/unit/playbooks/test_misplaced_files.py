@@ -2,12 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A file that applies to no host costs no service and no limit."""
+"""A gap in the inventory costs no service and no limit. What Ansible leaves out by its own rules is no gap."""
 
 from __future__ import annotations
 
 import pytest
 
+from ..validate.validating import write
 from .test_own_plays import ONE, SERVICES, entries, in_project, options_of, playbook  # noqa: F401
 
 PLAY = {
@@ -22,19 +23,28 @@ def folder(tmp_path, in_project):  # noqa: F811
     return tmp_path / "group_vars"
 
 
-def test_the_entries_of_a_misplaced_file_stay(play, folder):
-    (folder / "swram.yml").write_text("swarm_services: [{name: blog}]\nswarm_published: [{port: 8081, sources: [peers]}]")
-    done = play(playbook(PLAY), ONE)
-    assert options_of(done)[0]["_declared"] == ["blog"]
-    assert options_of(done, "firewall")[0]["_leaving"] == [{"port": "8081", "protocol": "tcp", "place": "group_vars/swram.yml:2"}]
-
-
-@pytest.mark.parametrize("text", ["swarm_services: [{name: blog}]\nx: a: b", "swarm_services: {blog: {image: blog}}"])
-def test_nothing_is_removed_while_the_entries_of_a_misplaced_file_are_unknown(play, folder, text):
-    (folder / "swram.yml").write_text(text)
-    done = play(playbook(PLAY), ONE)
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [("group_vars/swram.yml", "swarm_services: [{name: blog}]\nx: a: b"), ("teams/blog.yml", "blog:\n  vars: {apps: [")],
+)
+def test_a_run_in_doubt_warns_once_and_removes_nothing(play, folder, name, text):
+    write({"teams/.gitkeep": "", name: text})
+    done = play(playbook(PLAY), ONE, "-i", "teams")
     assert not options_of(done)[0]["exclusive"]
-    assert "removes nothing, because swarm_services in group_vars/swram.yml:1 applies to no host" in done.text
+    assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
+    assert done.text.count("inventory_ignore_patterns") == 1
+
+
+def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, folder):
+    text = "swarm_published: [{port: 8080, sources: [peers]}]\nswarm_services: [{name: adminer, image: adminer}]"
+    write({f"group_vars/{name}": text for name in ("staging.yml", "all/00-shared.yml", "swarm.yml.2026-11-02")})
+    write({"group_vars/all/10-production.yml": "swarm_published: []"})
+    web = {"name": "web", "image": "app:1", "publish": ["8080:80"]}
+    done = play("site", ONE, "--tags", "services", swarm_services=[web], services_exclusive=True)
+    assert done.returncode == 0, done.output
+    assert done.of("services")["m1"]["exclusive"]
+    assert "adminer" not in str(done.of("services"))
+    assert "group_vars" not in done.text
 
 
 def test_nothing_is_removed_while_the_target_of_a_link_is_missing(play, folder):
@@ -52,7 +62,7 @@ def test_a_port_whose_limit_is_misplaced_is_not_published(play, folder, way):
     selection = {"service": "admin"} if way == "service" else {}
     done = play(name, ONE, swarm_services=[{"name": "admin", "image": "app:1", "publish": ["8081:80"]}], **selection)
     assert done.returncode and not done.of("services"), done.output
-    assert "this limit of 8081/tcp applies to no host" in done.text
+    assert "swram.yml: the run would open 8081/tcp" in done.text
 
 
 def test_no_port_opens_while_the_target_of_a_link_is_missing(play, folder):
@@ -64,8 +74,7 @@ def test_no_port_opens_while_the_target_of_a_link_is_missing(play, folder):
 
 def test_the_modules_in_a_task_of_the_user_keep_them_too(play, folder):
     (folder / "all.yml").symlink_to("../shared/apps.yml")
-    (folder / "swram.yml").write_text("swarm_services: [{name: blog}]")
     firewall = {"meshwork.swarm.firewall": {"role": "manager", "peers": ["10.0.0.1"], "published": []}}
     done = play(playbook({"tasks": [{SERVICES: {"services": entries("shop"), "exclusive": True}}, firewall]}), ONE)
-    assert (options_of(done)[0]["exclusive"], options_of(done)[0]["_declared"]) == (False, ["blog"])
+    assert not options_of(done)[0]["exclusive"]
     assert options_of(done, "firewall")[0]["_leaving"][0]["port"] == "1-65535"

@@ -6,9 +6,11 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
+from ansible import constants
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report import Report
 
 from .validating import HOSTS, assert_messages, encrypted, project, validated, write
@@ -16,8 +18,12 @@ from .validating import HOSTS, assert_messages, encrypted, project, validated, w
 NETWORKS = "swarm_networks:\n  - {name: back, subnet: 10.20.2.0/33}"
 
 
+def ignore_as_advised(message: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(constants, "INVENTORY_IGNORE_PATTERNS", re.findall("add `(.*)` to inventory_ignore_patterns", message))
+
+
 def folder_with(name: str, text: str) -> Report:
-    write({"inventory/01-hosts.yml": HOSTS, f"inventory/{name}": text})
+    write({"inventory/01-hosts.yml": HOSTS + "database: {hosts: {w1: }}", f"inventory/{name}": text})
     return validated(Path("inventory").absolute())
 
 
@@ -40,19 +46,51 @@ def folder_with(name: str, text: str) -> Report:
         ("team.yml", "others:\n  hosts:\n    w1:\n    vars: {apps: []}", "reads vars as the name of a host"),
         ("more.ini", "[swarm_workers]\nw3 correct-horse", "key=value"),
         ("more.ini", "[swarm_workers\nw3", "cannot parse"),
-        ("more.prod", "[shop:vars]\ntag=2", "undefined group"),
+        ("more.prod", "[shop:vars]\nswarm_address=eth1", "undefined group"),
+        ("more.yml", "swarm_workers:\n  w3: {ansible_host: 192.0.2.14}", "skips w3"),
         ("team.toml", "[swarm.vars]\napps = [1, ", "cannot parse"),
         ("cloud.yml", "plugin: missing", "plugin of this file failed"),
         ("cloud.sh", "#!/bin/sh\nexit 1", "inventory script"),
         ("cloud.sh", "#!/bin/sh\nfalse", "inventory script"),
-        ("cloud.py", "#!/usr/bin/python3\nimport sys\nsys.argv == ['--list']", "not executable"),
+        ("more.ini", "\ufeff[swarm_workers]\nw3\n[swarm:children]\nswarm_workers", "byte order mark"),
+        ("team.yml", "all:\n  vars:\n    apps: [", "cannot parse"),
     ],
 )
-def test_a_broken_file_is_named_with_its_reason(name: str, text: str, words: str) -> None:
+def test_a_broken_file_is_named_with_its_reason(name: str, text: str, words: str, monkeypatch: pytest.MonkeyPatch) -> None:
     (problem,) = folder_with(name, text).problems
     assert problem.startswith(f"inventory/{name}:")
     assert words in problem
     assert "correct-horse" not in problem
+    ignore_as_advised(problem, monkeypatch)
+    assert folder_with(name, text).problems == []
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "words"),
+    [
+        ("cloud.py", "#!/usr/bin/python3\nimport sys\nsys.argv == ['--list']", "did not run it"),
+        ("files/start.sh", "#!/bin/sh\nexit 1", "inventory script"),
+        ("files/token", encrypted("token"), "vault password"),
+        ("mail.yml", "all:\n  children:\n    mail:\n      hosts: [mx1", "cannot parse"),
+        ("more (1).prod", "[shop:vars]\ntag=2", "undefined group"),
+        ("team.yml", "swarm:\n  owners: [operations]", "skips owners"),
+        ("outputs.json", '{"swarm_workers": {"value": {"w1": "192.0.2.12"}}}', "skips value"),
+        ("hosts.old", "[swarm_workers]\nw2 ansible_host=192.0.2.99", "reads this copy"),
+        ("group_vars/swram.yml", NETWORKS, "Rename it to swarm."),
+        ("group_vars/Swarm-Manager/main.yml", NETWORKS, "Rename it to swarm_managers."),
+        ("team.yml", "swram: {vars: {swarm_published: []}}", "Rename it to swarm."),
+    ],
+    ids=lambda value: value[:20],
+)
+def test_a_doubtful_file_gets_one_warning(name: str, text: str, words: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    report = folder_with(name, text)
+    (warning,) = report.warnings
+    assert report.problems == []
+    assert warning.startswith(f"inventory/{name}:")
+    assert words in warning
+    assert "chmod" not in warning
+    ignore_as_advised(warning, monkeypatch)
+    assert folder_with(name, text).warnings == []
 
 
 @pytest.mark.parametrize(
@@ -69,6 +107,20 @@ def test_a_broken_file_is_named_with_its_reason(name: str, text: str, words: str
         ("files/traefik.toml", "[providers.swarm]\nwatch = true"),
         ("files/key.pem", encrypted("key")),
         ("start.bash", "#!/bin/sh\nexec nginx -g daemon"),
+        ("files/grafana.ini", "[database]\ntype = postgres\n"),
+        ("files/homeserver.yaml", "server_name: example.org\ndatabase:\n  name: psycopg2\n  args: {host: db}\n"),
+        ("files/restore.bash", "#!/bin/sh\ndropdb shop\npg_restore --list /backup/shop.dump\n"),
+        ("cloud.ini", "[swarm]\n# the API\nurl = https://example.org"),
+        ("cache.json", '{"swarm_workers": {"hosts": ["w1"]}, "_meta": {"hostvars": {}}}'),
+        ("mail.yml", "mail:\n  hosts: {mx1: }\n  owners: [{team: mail}]"),
+        ("main.tf", 'resource "local_file" "hosts" {\n  content = <<E\n[swarm_managers]\n${name} ansible_host=${ip}\nE\n}'),
+        ("Makefile", "swarm:\n\tansible-playbook meshwork.swarm.site"),
+        ("Taskfile.yml", "version: '3'\nvars:\n  TAG: {sh: git describe}"),
+        ("onboarding", "Add a line such as this:\n[swarm_workers]\nw9 ansible_host=192.0.2.19"),
+        ("hosts.ini.template", "[swarm_workers]\n{% for name in workers %}"),
+        ("group_vars/warm.yml", "elasticsearch_tier: warm"),
+        ("group_vars/swram.yml.bak", NETWORKS),
+        ("group_vars/swarm.yml", "swarm_published: []\nswarm_published: []"),
         ("hosts.yml.example", HOSTS),
         ("anchors.yml", "swarm:\n  common: &common {a: 1}\n  note: text\n  vars: *common"),
         ("more.yml", "[others]\nbackup1 ansible_host=192.0.2.20"),
@@ -94,43 +146,54 @@ def test_an_encrypted_inventory_file_is_not_checked() -> None:
     assert_messages(report.not_checked, ("inventory/vault.yml", "vault password"))
 
 
+def test_an_empty_folder_as_a_source_stops_the_run(tmp_path: Path) -> None:
+    """A Git submodule that was not checked out is an empty folder."""
+    write({"hosts.yml": HOSTS})
+    Path("teams").mkdir()
+    assert_messages(validated(tmp_path / "hosts.yml", tmp_path / "teams").problems, ("teams", "empty"))
+
+
+def test_a_valid_file_without_an_enabled_plugin_stops_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(constants, "INVENTORY_ENABLED", ["auto", "yaml"])
+    assert_messages(folder_with("more.ini", "[swarm_workers]\nw3").problems, ("more.ini", "enable_plugins"))
+
+
 @pytest.mark.parametrize(
-    ("name", "text", "words"),
-    [
-        ("group_vars/swram.yml", NETWORKS, "Did you mean swarm?"),
-        ("group_vars/prod/networks.yml", NETWORKS, "no host is in the group prod"),
-        ("group_vars/w1.yml", NETWORKS, "Move it to host_vars"),
-        ("host_vars/w9.yml", "swarm_labels: {a: b}", "no host w9"),
-        ("group_var/swarm.yml", NETWORKS, "Move the file to inventory/group_vars"),
-        ("teams/group_vars/swarm.yml", NETWORKS, "Move the file to inventory/group_vars"),
-        ("../group_vars/swarm.yml", NETWORKS, "Move the file to inventory/group_vars"),
-        ("group_vars/swarm.txt", NETWORKS, "ending .txt"),
-        ("group_vars/swarm.yml", "swarm_published: []\nswarm_published: []", "line 2 sets it again"),
-        ("group_vars/swarm.yml", "swarm:\n  vars:\n    swarm_published: []", "at the top level"),
-        ("team.yml", "vars:\n  swarm_published: []", "below a group"),
-        ("team.yml", "swarm:\n  vars: {swarm_published: []}\n  vars: {a: 1}", "line 3 sets it again"),
-        ("networks.yml", NETWORKS, "in no group"),
-        ("team.yml", "swram: {vars: {swarm_published: []}}", "Did you mean swarm?"),
-        ("team.cfg", "[swarm:vars]\nswarm_address=eth1", "ending .cfg"),
-    ],
+    "name",
+    ["group_vars/prod/networks.yml", "group_vars/swarm2.yml", "host_vars/w9.yml", "group_var/swarm.yml", "../group_vars/swarm.yml"],
 )
-def test_variables_for_no_host_get_a_warning(name: str, text: str, words: str) -> None:
-    report = folder_with(name, text)
-    assert report.problems == []
-    (warning,) = report.warnings
-    assert name.removeprefix("../") in warning
-    assert words in warning
+def test_a_file_that_ansible_leaves_out_is_only_listed(name: str) -> None:
+    report = folder_with(name, NETWORKS)
+    assert (report.problems, report.warnings) == ([], [])
+    assert_messages(report.not_checked, (name.removeprefix("../"), "no host"))
+
+
+def test_only_the_port_that_a_misspelled_file_limits_is_refused() -> None:
+    files = {"group_vars/swram.yml": "swarm_published: [{port: 8081, sources: [peers]}]"}
+    report = project("swarm_services: [{name: web, image: app, publish: ['80:80', '8081:81']}]", files=files)
+    assert_messages(report.problems, ("swram.yml", "would open 8081/tcp"))
+
+
+def test_a_link_without_a_target_can_limit_any_port(monkeypatch: pytest.MonkeyPatch) -> None:
+    Path("group_vars/all").mkdir(parents=True)
+    for name in ("all/shared.yml", "all/notes.txt", "staging.yml"):
+        Path("group_vars", name).symlink_to("gone")
+    web = "swarm_services: [{name: web, image: app, publish: ['80:80']}]"
+    problems = project(web).problems
+    assert_messages(problems, ("all/shared.yml", "would open 80/tcp"))
+    ignore_as_advised(problems[0], monkeypatch)
+    assert project(web).problems == []
 
 
 def test_the_variables_of_the_group_swarm_need_this_group() -> None:
     report = project(NETWORKS, files={"hosts.ini": "[swarm_managers]\nm1 ansible_host=192.0.2.11"}, source="hosts.ini")
-    assert_messages(report.warnings, ("swarm.yml:1", "its children"))
-    assert report.summary == "Checked 1 host, 0 networks, 0 services, 0 stacks."
+    assert_messages(report.warnings, ("swarm.yml", "its children"))
+    assert report.summary.startswith("Checked 1 host, 0 networks, 0 services, 0 stacks.")
 
 
 def test_a_folder_hides_the_file_of_its_name() -> None:
     report = project("apps: []", files={"group_vars/swarm/all.yml": "swarm_services: '{{ apps | default([]) }}'"})
-    assert_messages(report.warnings, ("group_vars/swarm.yml:1", "only one file or folder"))
+    assert_messages(report.not_checked, ("group_vars/swarm.yml", "no host"))
 
 
 def test_other_roles_and_other_inventories_get_no_warning() -> None:
@@ -141,8 +204,3 @@ def test_other_roles_and_other_inventories_get_no_warning() -> None:
     }
     own = ("swarm_name: prod", "swarm_join_timeout: 5", "swarm_overlay_networks: []", "swarm_networks: '{{ swarm_overlay_networks }}'")
     assert project(*own, "swarm_autolock: true", "swarm_ignored_variables: [swarm_autolock]", files=files).warnings == []
-
-
-def test_a_list_in_two_files_of_a_group_gets_a_warning() -> None:
-    files = {f"group_vars/all/{name}.yml": "apps: [{name: web, image: app}]\nswarm_wait_timeout: 60" for name in ("admin", "blog")}
-    assert_messages(project("swarm_services: '{{ apps }}'", files=files).warnings, ("admin.yml:1", "blog.yml:1 sets it again"))

@@ -2,96 +2,89 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warnings about variables that the user has written for this collection, and that no run reads."""
+"""The variables that the user has written for this collection and that no run reads, and what a run must keep for them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePath
 from typing import Any
 
+from ....module_utils._base.core.table import Json
+from ....module_utils._firewall.rules.model import port_range
+from ....module_utils._services.spec.ports import Port
 from ..._inventory.facts import OF_ALL_HOSTS
+from ..._inventory.gaps import ALL_PORTS, Gap
 from ..._inventory.guesses import guessed_variable
 from ..._inventory.names import meant_variable
-from ..._inventory.read_unused import Unused, dangling_links, entries_at, has_unknown_entries, unused_variables
-from ..._inventory.source import located, where
+from ..._inventory.read_unparsed import copy_warnings, unparsed_sources
+from ..._inventory.read_unused import dangling_links, misspelled_groups, unused_files
+from ..._inventory.source import located, short_path, where
 from ..._inventory.template_names import referenced_names
 from ..._inventory.variables import VARIABLES
 from ..._runtime.loaded_inventory import inventory_of_task
 from .other_roles import FOREIGN_VALUES, HINT, ROLES_OF_SITE
 from .site import Site, known_variables
-from .variables import OF_INVENTORY, Variables, variables_by_role
+from .variables import Variables, variables_by_role
 
 
 def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
     """Return the warnings for these hosts."""
     if not hosts:
         return []
-    return list(dict.fromkeys([*_for_no_host(site[hosts[0]]), *_guesses(site.variables_of_all(hosts))]))
+    own = site[hosts[0]]
+    warnings = [gap.message for gap in inventory_gaps(own)]
+    if inventory := inventory_of_task(own.raw):
+        warnings += copy_warnings(inventory)
+    return list(dict.fromkeys([*warnings, *_guesses(site.variables_of_all(hosts))]))
 
 
-def unknown_files(own: Variables, variable: str) -> dict[str, str]:
-    """Return the files that can have any entry for this variable of a role, each with the reason."""
-    files = {path: f"the target of the link {path} is missing" for path in _missing_files(own)}
-    for place, name in _misplaced(own, variable):
-        if has_unknown_entries(place, name):
-            files[place] = f"{name} in {place} applies to no host"
-    return files
-
-
-def _missing_files(own: Variables) -> list[str]:
-    inventory = inventory_of_task(own.raw)
-    return list(dangling_links(inventory)) if inventory else []
-
-
-def misplaced_entries(own: Variables, variable: str) -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield the place and the options of each entry for this variable of a role that applies to no host. A run must not remove it."""
-    for place, name in _misplaced(own, variable):
-        yield from ((place, entry) for entry in entries_at(place, name) if entry.get("state") != "absent")
-
-
-def _misplaced(own: Variables, variable: str) -> Iterator[tuple[str, str]]:
-    names = {variable, OF_INVENTORY.get(variable, variable)}
-    names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
-    for unused in _ours_for_no_host(own):
-        for name in sorted(names.intersection(unused.places)):
-            yield unused.places[name], name
-
-
-def _for_no_host(own: Variables) -> Iterator[str]:
-    for path in _missing_files(own):
-        yield f"{path}: the target of this link is missing, so Ansible skips its variables. Correct or remove the link."
-    for unused in _ours_for_no_host(own):
-        first, *rest = unused.places
-        others = f" The same holds for {', '.join(rest)}." if rest else ""
-        yield located(unused.places[first], f"{first} applies to no host, because {unused.reason}{others}")
-
-
-def _ours_for_no_host(own: Variables) -> Iterator[Unused]:
+def inventory_gaps(own: Variables) -> list[Gap]:
+    """Return the files that do not stop the run, but can have any entry that it lacks."""
     inventory = inventory_of_task(own.raw)
     if inventory is None:
-        return
-    groups = {name for name, hosts in own.raw["groups"].items() if hosts}
-    found = [unused for unused in unused_variables(inventory, own.raw["playbook_dir"]) if set(unused.places) - groups]
-    if not found:
-        return
-    ours = _names_for_us(own) - groups
-    for places, reason, is_replaced in found:
-        names = [name for name in places if name in ours]
-        if not is_replaced:
-            # -e and vars_files can read any file
-            names = [name for name in names if not _comes_from(own, name, places[name])]
-        if names:
-            yield Unused({name: places[name] for name in names}, reason)
+        return []
+    return [*(gap for gap in unparsed_sources(inventory) if not gap.stops), *_gaps_in_variables(own)]
 
 
-def _comes_from(own: Variables, name: str, place: str) -> bool:
-    """Return whether the host has a variable from the file of a place."""
-    if name not in own.raw:
-        return False
+def unread_limits(own: Variables) -> list[Json]:
+    """Return the ports that keep their limits: all, if the inventory has a gap."""
+    return [{"port": port, "protocol": protocol, "place": gap.place} for gap in inventory_gaps(own)[:1] for port, protocol in ALL_PORTS]
+
+
+def unapplied_limits(own: Variables, new_open_ports: Callable[[], Iterable[Port]]) -> list[str]:
+    """Return a problem for each port that a run would open, although a file that Ansible does not apply can limit it."""
+    problems = []
+    for gap in _gaps_in_variables(own):
+        for port in new_open_ports():
+            if any(port.published in port_range(ports) and port.protocol == protocol for ports, protocol in gap.limited):
+                harm = f"the run would open {port.published}/{port.protocol} for any client. This file can have its limit"
+                problems.append(f"{gap.place}: {harm}, but {gap.reason} {gap.way_around}")
+    return problems
+
+
+def files_for_no_host(own: Variables) -> list[str]:
+    """Return the files with our variables that Ansible leaves out by its own rules."""
+    inventory = inventory_of_task(own.raw)
+    if inventory is None:
+        return []
+    return [short_path(path) for path, names in unused_files(inventory, own.raw["playbook_dir"]) if _lacks(own, path, names)]
+
+
+def _gaps_in_variables(own: Variables) -> list[Gap]:
+    inventory = inventory_of_task(own.raw)
+    if inventory is None:
+        return []
+    misspelled = misspelled_groups(inventory, own.raw["playbook_dir"])
+    return [*dangling_links(inventory), *(gap for gap, names in misspelled if _lacks(own, gap.path, names))]
+
+
+def _lacks(own: Variables, path: str, names: set[str]) -> bool:
+    """Return whether a file has variables for us, and a host has none of them from there. -e and vars_files can read any file."""
+    ours = names & _names_for_us(own)
     # the name keeps the place of its first definition
-    found = where(own.raw[name]) or where(own.raw, name)
-    return found.partition(":")[0] == place.partition(":")[0]
+    places = [where(own.raw[name]) or where(own.raw, name) for name in ours if name in own.raw]
+    return bool(ours) and not any(place.partition(":")[0] == short_path(path) for place in places)
 
 
 def _names_for_us(own: Variables) -> set[str]:

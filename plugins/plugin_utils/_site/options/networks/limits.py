@@ -15,13 +15,13 @@ from typing import Any, NamedTuple, TypedDict
 from .....module_utils._base.core.errors import InvalidOption
 from .....module_utils._base.core.table import Json
 from .....module_utils._firewall.limits import is_enforced, limit_of, without
-from .....module_utils._firewall.rules.model import Published, parse_published, port_range
+from .....module_utils._firewall.rules.model import Published, parse_published
 from .....module_utils._services.spec.ports import Port
 from ...._runtime.messages import with_variables
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
-from ...model.without_effect import misplaced_entries, unknown_files
+from ...model.without_effect import unapplied_limits
 from .absent_nodes import lost_hosts, nodes_of
 from .ports import container_ports, listening_ports, requested_ports, swarm_ports
 
@@ -169,22 +169,13 @@ def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
     return dict.fromkeys(hosts, Need(ports, ports))
 
 
-def _misplaced_limits(run: Run, manager: str) -> list[str]:
+def misplaced_limits(run: Run, manager: str) -> list[str]:
     """Return a problem for each new port whose only limit is in a file that Ansible does not apply."""
     deploys = _is_role(run) if run.own_play else run.selection or run.selects("services") or run.selects("stacks")
     if not (manager and deploys) or "firewall" in run.skipped_tags:
         return []
     own, report = run.site[manager], run.info_of(manager)
-    problems = []
-    for place, entry in misplaced_entries(own, "firewall_published"):
-        for name, port in _new_open_ports(own, report).items():
-            if port.published in port_range(entry.get("port")) and port.protocol == entry.get("protocol", "tcp"):
-                reason = f"this limit of {name} applies to no host, so the run would open the port for any client"
-                problems.append(f"{place}: {reason}. Move the entry to the list that applies, or remove it.")
-    for reason in unknown_files(own, "firewall_published").values():
-        if ports := ", ".join(_new_open_ports(own, report)):
-            problems.append(f"The run would open {ports} for any client, but {reason}, and can have a limit. Correct or remove it.")
-    return problems
+    return unapplied_limits(own, lambda: _new_open_ports(own, report).values())
 
 
 def _new_open_ports(own: Variables, report: Mapping[str, Any]) -> dict[str, Port]:
@@ -211,7 +202,7 @@ def new_limits(run: Run, host: str) -> list[Published]:
 def inventory_problems(run: Run) -> list[str]:
     """Return the mistakes that would leave a new port without its limit."""
     mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
-    return [*mistakes, *_misplaced_limits(run, run.hosts.manager)]
+    return [*mistakes, *misplaced_limits(run, run.hosts.manager)]
 
 
 def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
@@ -234,7 +225,7 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
                 without_swarm=host in of_containers or host in of_new_nodes or host in absent,
             )
             requests.append(request)
-    if deploys and not requests and _is_role(run) and _misplaced_limits(run, manager):
+    if deploys and not requests and _is_role(run) and misplaced_limits(run, manager):
         # a role asks for the verdict only if it has a request
         requests.append(Request(host=manager, limits=[], opens=[], without_swarm=False))
     return requests

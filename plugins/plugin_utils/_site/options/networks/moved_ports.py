@@ -18,8 +18,7 @@ from .....module_utils._services.spec.ports import Port, parse_ports
 from ...._runtime.records import effects_of
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
-from ...model.variables import Variables
-from ...model.without_effect import misplaced_entries, unknown_files
+from ...model.without_effect import unread_limits
 from ..hosts.hosts import firewall
 from .absent_nodes import down_problems
 from .closed_ports import closed_port_warnings
@@ -155,14 +154,6 @@ def _later_entries(run: Run, manager: str) -> list[Json]:
     return entries
 
 
-def unread_limits(own: Variables) -> Iterator[Json]:
-    """Yield the ports whose limit is, or can be, in a file that Ansible does not apply."""
-    for place, entry in misplaced_entries(own, "firewall_published"):
-        yield {"port": entry.get("port"), "protocol": entry.get("protocol", "tcp"), "place": place}
-    for path in unknown_files(own, "firewall_published"):
-        yield from ({"port": "1-65535", "protocol": protocol, "place": path} for protocol in ("tcp", "udp", "sctp"))
-
-
 def leaving_ports(run: Run, manager: str) -> list[Json]:
     """Return the ports that keep their limits: a later role or run will take them from their services, or their entry was not read."""
     if not manager or run.selection or not run.site[manager].source("firewall_published"):
@@ -170,7 +161,7 @@ def leaving_ports(run: Run, manager: str) -> list[Json]:
     if run.own_play and "firewall" not in run.roles:
         return []
     published = run.info_of(manager).get("_service_ports", {})
-    leaving = list(unread_limits(run.site[manager]))
+    leaving = unread_limits(run.site[manager])
     for entry in _later_entries(run, manager) if published else ():
         is_absent = entry.get("state") == "absent"
         if entry.get("publish") is None and not is_absent:
