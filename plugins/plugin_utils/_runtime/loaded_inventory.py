@@ -8,8 +8,7 @@ from __future__ import annotations
 
 import os
 import re
-import traceback
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible import constants
@@ -19,7 +18,7 @@ from ansible.inventory.manager import InventoryManager
 from ansible.plugins.loader import inventory_loader
 from ansible.utils.path import unfrackpath
 
-from .ansible_internals import parsed_sources
+from .ansible_internals import inventory_behind, loader_of, parsed_sources, running_inventory
 
 DEFAULT_SOURCE = "/etc/ansible/hosts"
 NO_SOURCE = r"^\.|^(host_vars|group_vars|vars_plugins)$"
@@ -29,12 +28,12 @@ NO_SOURCE = r"^\.|^(host_vars|group_vars|vars_plugins)$"
 class LoadedInventory:
     """`sources` are the paths of `-i`. `parsed` has each file that a plugin accepted. `groups` and `hosts` are Ansible's objects."""
 
-    def __init__(self, manager: Any) -> None:
-        self.loader = manager._loader
+    def __init__(self, manager: Any, sources: Sequence[str]) -> None:
+        self.loader = loader_of(manager)
         self.groups: Mapping[str, Any] = manager.groups
         self.hosts: Mapping[str, Any] = manager.hosts
         self.parsed = frozenset(os.path.abspath(source) for source in parsed_sources(manager) if source)
-        self.sources = [str(unfrackpath(source, follow=False)) for source in manager._sources if _is_path(source)]
+        self.sources = [str(unfrackpath(source, follow=False)) for source in sources if _is_path(source)]
 
     def files(self) -> Iterator[str]:
         """Yield the paths that Ansible has offered to its plugins."""
@@ -59,8 +58,8 @@ def error_line(error: BaseException | None) -> int:
 
 def inventory_of_task(variables: Mapping[str, Any]) -> LoadedInventory | None:
     """Return the inventory behind the variables of a host. None if they come from none."""
-    manager = getattr(variables.get("hostvars"), "_inventory", None)
-    return LoadedInventory(manager) if manager else None
+    manager = inventory_behind(variables)
+    return LoadedInventory(manager, variables["ansible_inventory_sources"]) if manager else None
 
 
 def inventory_of_play(variables: Mapping[str, Any], loader: Any) -> LoadedInventory:
@@ -68,13 +67,8 @@ def inventory_of_play(variables: Mapping[str, Any], loader: Any) -> LoadedInvent
 
     To read it again is the last resort: a script would run twice, and can fail only the first time.
     """
-    for frame, _line in traceback.walk_stack(None):
-        if frame.f_globals.get("__name__") != "ansible.executor.playbook_executor":
-            continue
-        manager = getattr(frame.f_locals.get("self"), "_inventory", None)
-        if manager:
-            return LoadedInventory(manager)
-    return LoadedInventory(InventoryManager(loader, variables["ansible_inventory_sources"]))
+    sources = variables["ansible_inventory_sources"]
+    return LoadedInventory(running_inventory() or InventoryManager(loader, sources), sources)
 
 
 def _is_path(source: str) -> bool:

@@ -59,6 +59,7 @@ def validated(*sources: Path) -> Report:
 
     def variables_of(host: str) -> Variables:
         raw = manager.get_vars(host=inventory.get_host(host))
+        raw["ansible_inventory_sources"] = list(map(str, sources))
         return Variables(raw, Templar(loader, raw).template)
 
     first = next(iter(inventory.hosts))
