@@ -10,9 +10,15 @@ import re
 from collections.abc import Callable, Mapping
 
 _ENTRY = re.compile(r"\b(attachment|backup|config|container|network|node|secret|service|stack|volume)s\[\d+\] \(([^)]+)\)")
-_LIST = re.compile(r"(?<![\w.])(attachments|peers|published|sysctls)(?=\[)")
-VARIABLES = {"attachments": "attachments_list", "peers": "firewall_peers", "published": "firewall_published", "sysctls": "host_sysctls"}
-"""The variable of a role for each option whose entries have no name."""
+_LIST = re.compile(r"(?<![\w.])((?:attachments|peers|published|sysctls)(?=\[)|ingress_network(?=:|\.\w))")
+VARIABLES = {
+    "attachments": "attachments_list",
+    "peers": "firewall_peers",
+    "published": "firewall_published",
+    "sysctls": "host_sysctls",
+    "ingress_network": "ingress_network",
+}
+"""The variable of a role for each option whose entries have no name, and for the module that has one object."""
 
 
 def without_positions(message: str) -> str:

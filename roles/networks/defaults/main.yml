@@ -4,6 +4,7 @@
 ---
 # meta/argument_specs.yml also has the variables that have an old name, and those whose defaults follow from the inventory.
 networks_exclusive: false
+networks_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 networks_services_follow: false
 networks_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 networks_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

@@ -26,6 +26,8 @@ from ..._base.core.wording import list_names
 from .subnets import Pool
 
 NEARLY_FULL = 0.8
+PLANNED_SUBNETS = "PlannedSubnets"
+"""The key that the plan of the site adds to the document of a network: its subnets after the earlier phases."""
 ENDED_STATES = frozenset({"complete", "shutdown", "failed", "rejected", "remove", "orphaned"})
 """The addresses of a task are free when both its state and its desired state are one of these (swarmkit allocator: taskDead)."""
 
@@ -171,6 +173,8 @@ def check_capacity(
             problems.append(
                 Problem(f"network {name}", f"{shown}, so some tasks would never start", "Run fewer tasks, or use a larger network")
             )
+        elif needed > size:
+            warnings.append(f"network {name}: {shown}, so some tasks cannot start. Run fewer tasks, or use a larger network.")
         elif needed + demand.extra > size:
             warnings.append(
                 f"network {name}: {shown}, so updates can stop halfway. Set `update_config.order: stop-first`, or use a larger network."
@@ -197,6 +201,14 @@ def _several_subnets(name: str, space: NetworkSpace, demand: Demand, needed: int
         f"network {name}: it has several subnets, so the virtual IP of {list_names(demand.with_vip)} does not answer on a node whose "
         f"load balancer gets an address in another subnet.{spill} Use one larger subnet, or set `endpoint_mode: dnsrr`."
     ]
+
+
+def with_planned_subnets(planned: Sequence[Item], listed: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """Return the documents of the networks with the subnets that they will have. A run can enlarge one, and then add tasks."""
+    existing = {network["Id"] for network in listed}
+    new = [item for item in planned if item.id not in existing and item.values.get("driver") == "overlay"]
+    subnets = {item.name: item.values["subnets"] for item in new}
+    return [{**network, PLANNED_SUBNETS: subnets[network["Name"]]} if network["Name"] in subnets else network for network in listed]
 
 
 def takes_addresses(values: Mapping[str, Any]) -> bool:

@@ -24,7 +24,7 @@ from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import has_rejoined, held_by_paused, is_stale, node_name, ready
 from ..._networks.definitions.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
 from ..._networks.definitions.free_subnets import with_ingress_subnet
-from ..._networks.definitions.model import NETWORK, is_allocated, subnets_of
+from ..._networks.definitions.model import DEFAULT_MTU, NETWORK, container_mtu, is_allocated, subnets_of, underlay_mtu
 from ..._networks.definitions.problems import name_problems
 from ..._networks.definitions.steps import create_step, network_body, predicted_network, remove_step
 from ..._networks.definitions.subnets import Pool
@@ -334,8 +334,13 @@ def _nodes_down(current: Ingress) -> str:
 def _lost_options(requested: Item, existing: Item) -> list[str]:
     """Warn about options of the current network that are not requested. The new network has their default values."""
     new = predicted_network(requested).values
-    defaults = {option: new[option] for option in ("encrypted", "mtu", "driver_opts", "labels") if option not in requested.values}
+    defaults = {option: new[option] for option in ("encrypted", "driver_opts", "labels") if option not in requested.values}
     lost = [f"{change.option} {value_text(change.found)}" for change in differences(NETWORK, defaults, existing.values)]
+    # the MTU of the containers follows from that between the nodes, and from the encryption
+    underlay = underlay_mtu(existing.values["mtu"], existing.values["encrypted"])
+    if "mtu" not in requested.values and underlay != DEFAULT_MTU:
+        encrypted = requested.values.get("encrypted", existing.values["encrypted"])
+        lost.append(f"mtu {container_mtu(underlay, encrypted)}")
     if not lost:
         return []
     return [f"network {existing.name}: the new network loses these options: {', '.join(lost)}. Set them to keep their values."]

@@ -36,11 +36,12 @@ from ..._services.volumes.read_pins import with_database_pins
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
 from .model import UsedNetworks
-from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
+from .plan import find_replacements, plan_networks
 from .read import read_network_service, read_used_networks
 from .read_plugins import PluginCheck
 from .removed_jobs import Removals, without_removed_jobs
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
+from .waits import UPDATED, describe_wait, is_settled
 
 READS_BEFORE_JOURNAL = 5
 
@@ -57,6 +58,7 @@ class NetworksWork(ManagerWork[Networks]):
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
         self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(module.params["_declared"]))
         self.used = UsedNetworks()
+        self._may_interrupt = bool(module.params["allow_interruption"])
         self._removals = Removals(**module.params["_removals"])
         self._former: dict[str, Item] = {}
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
@@ -94,7 +96,8 @@ class NetworksWork(ManagerWork[Networks]):
         replacements = find_replacements(self.requested, found)
         self._former.update({replacement.requested.name: replacement.existing for replacement in replacements if replacement.existing})
         if replacements:
-            self.used = replace(read_used_networks(self.engine, found, replacements), container_nodes=self._container_nodes)
+            used = read_used_networks(self.engine, found, replacements)
+            self.used = replace(used, container_nodes=self._container_nodes, may_interrupt=self._may_interrupt)
         if replacements and self._tested is not None:
             # the swarm lists the removed containers of a test for some seconds
             removed = {container for containers in self._tested.values() for container in containers}
@@ -217,6 +220,7 @@ def options() -> dict[str, Any]:
         "scope": {"type": "str", "choices": ["swarm", "local"], "default": "swarm"},
         "networks": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
+        "allow_interruption": {"type": "bool"},
         "_declared": {"type": "list", "elements": "str", "default": []},
         "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
         "planned_services": {"type": "dict", "default": {}},

@@ -28,6 +28,8 @@ class NetworkService:
     progress: Progress
     ending: int = 0
     stuck_nodes: tuple[str, ...] = ()
+    lacks_addresses: bool = False
+    """Whether tasks wait for an address, and none has failed for another reason."""
 
     @property
     def spec(self) -> Mapping[str, Any]:
@@ -74,6 +76,8 @@ class UsedNetworks(Networks):
     attachments: Sequence[Mapping[str, str]] = ()
     container_nodes: frozenset[str] | None = None
     tested: frozenset[str] | None = None
+    all_services: Sequence[Mapping[str, Any]] = ()
+    may_interrupt: bool = False
 
 
 @dataclass(frozen=True)

@@ -6,14 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import NotReady
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.item import JOURNAL, OWNER_LABEL, STACK_LABEL, Item, owner_label
-from ..._base.core.plan import Call, Plan, Problem, Step, Wait
+from ..._base.core.item import JOURNAL, OWNER_LABEL, Item, owner_label
+from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, read, write
 from ..._networks.definitions.address_plan import HostAddresses
 from ..._networks.definitions.model import NETWORK, VNI_OPTION, Networks, RequestedNetworks, is_allocated, networks_of, subnets_of
@@ -23,11 +22,11 @@ from ..._networks.definitions.pools import DefaultPools
 from ..._networks.definitions.steps import create_step, describe_network, remove_step
 from ..._networks.definitions.subnets import complete_pools
 from ..._networks.definitions.successors import kept_vnis
-from ..._services.spec.model import stopping_seconds
+from .capacity import INTERRUPTION, capacity_problems, is_full
 from .connectivity_test import connectivity_test_steps, nodes_to_test
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
-from .problems import capacity_problems, data_verdict, lost_request_warnings, option_problems, replacement_problems, subnet_problems
+from .problems import data_verdict, lost_request_warnings, option_problems, replacement_problems, subnet_problems
 from .service import ServiceMove, has_saved_settings, names_in_hosts, stops_first, update_settings_for_move
 from .stages import (
     CONNECT,
@@ -41,6 +40,7 @@ from .stages import (
     OLD,
     REMOVE,
     REMOVE_PARALLEL,
+    SWITCH,
     Action,
     ServiceNetworks,
     Stage,
@@ -48,13 +48,12 @@ from .stages import (
     parallel_name,
     remaining_actions,
 )
+from .waits import ALLOCATED, REMOVED, ROLLED_BACK, subnet_wait, update_wait, with_wait
 
 SUCCESSOR_LABEL = JOURNAL + "successor"
 """The label of a parallel network with the body that creates the new network. The old network is gone by then."""
-REMOVED, ALLOCATED, UPDATED = "gone:", "allocated:", "updated:"
-"""The conditions that steps wait for, followed by the name of the network or service."""
-ROLLED_BACK = ("rollback_completed", "rollback_paused")
-"""The update states after a failure with `failure_action: rollback`. All tasks run, but on their previous networks."""
+DIRECT_LABEL = JOURNAL + "direct"
+"""The label of a parallel network to which the services move in one update. The old network is no longer full by then."""
 UPDATES = 4
 """The number of updates of each service: it joins and leaves a network, on the way to the parallel network and on the way back."""
 NOT_READ = HostAddresses()
@@ -133,15 +132,24 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
             reason = "the default address pools have no free subnet for the parallel network"
             problems.append(Problem(replacement.requested.where, reason, "Set `parallel_subnet` to a subnet outside of the pools"))
     problems = problems or capacity_problems(replacement, stage, current, parallel, new_network)
-    steps: list[Step] = []
-    if not problems:
-        steps = _resume_steps(replacement, current)
-        actions = remaining_actions(stage)
-        first_move = len(steps) + (0 if stage.parallel else 1)
-        steps += [_step(before, action, replacement, parallel or new_network, new_network, current) for before, action in actions]
-        steps[first_move:first_move] = connectivity_test_steps(stage, parallel, current)
+    steps = [] if problems else _steps(stage, replacement, parallel, new_network, current)
     warnings = (*lost_request_warnings(stage, current), *verdict.warnings, *container_warnings(replacement, stage, current))
     return Plan(current, after, tuple(steps), tuple(problems), warnings)
+
+
+def _steps(stage: Stage, replacement: Replacement, parallel: Item | None, new_network: Item, current: UsedNetworks) -> list[Step]:
+    actions = remaining_actions(stage)
+    steps = [_step(before, action, replacement, parallel or new_network, new_network, current) for before, action in actions]
+    first_move = 0 if stage.parallel else 1
+    steps[first_move:first_move] = connectivity_test_steps(stage, parallel, current)
+    # a service can need the others to start, so all switch before the first wait
+    switches = {step.call.service: index for index, step in enumerate(steps) if isinstance(step.call, ServiceMove) and step.call.switches}
+    first_wait = max(switches.values(), default=-1) + 1
+    waits = [update_wait(current.services[name]) for name in switches]
+    steps[first_wait:first_wait] = [*_resume_steps(replacement, current, switches), *waits]
+    if replacement.parallel and not is_allocated(replacement.parallel):
+        steps.insert(0, subnet_wait(replacement.parallel))
+    return steps
 
 
 def find_stage(replacement: Replacement, current: UsedNetworks) -> Stage:
@@ -162,13 +170,22 @@ def find_stage(replacement: Replacement, current: UsedNetworks) -> Stage:
         return position, not ports, service.name
 
     affected = [service for service in services if service.on_network or service.on_parallel]
-    return Stage(
+    stage = Stage(
         network,
         parallel=replacement.parallel is not None,
         services=tuple(sorted(affected, key=rank)),
         on_network=containers_on(replacement.existing, current),
         on_parallel=containers_on(replacement.parallel, current),
     )
+    return replace(stage, is_direct=network == OLD and _is_direct(replacement, stage, current))
+
+
+def _is_direct(replacement: Replacement, stage: Stage, current: UsedNetworks) -> bool:
+    if replacement.parallel and DIRECT_LABEL in replacement.parallel.document["Labels"]:
+        return True
+    if replacement.parallel and not current.may_interrupt:
+        return False
+    return replacement.existing is not None and is_full(replacement.existing, stage, current)
 
 
 def _service_networks(service: NetworkService, replacement: Replacement) -> ServiceNetworks:
@@ -249,7 +266,8 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
         subnet = current.default_pools.last_free(_prefix_length(current, current.default_pools), used)
     if not subnet:
         return None
-    attachable = containers_on(existing, current) or nodes_to_test(find_stage(replacement, current), current)
+    stage = find_stage(replacement, current)
+    attachable = containers_on(existing, current) or nodes_to_test(stage, current)
     body: Json = {
         "Name": parallel_name(replacement.requested.name),
         "CheckDuplicate": True,
@@ -264,6 +282,8 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
             SUCCESSOR_LABEL: write_json("successor", new_network.document),
         },
     }
+    if stage.is_direct:
+        body["Labels"][DIRECT_LABEL] = "true"
     return Item(body["Name"], read(NETWORK, {"Scope": "swarm", **body}), id=f"(new network {body['Name']})", document=body)
 
 
@@ -274,28 +294,23 @@ def _prefix_length(current: UsedNetworks, pools: DefaultPools) -> int:
     return min(pools.size, 32 - max(needed, for_test).bit_length())
 
 
-def _resume_steps(replacement: Replacement, current: UsedNetworks) -> list[Step]:
-    """After an interruption: wait for the subnet of the parallel network and for running updates, and retry paused updates."""
-    parallel = replacement.parallel
-    if not parallel:
+def _resume_steps(replacement: Replacement, current: UsedNetworks, switched: Collection[str]) -> list[Step]:
+    """After an interruption: wait for running updates, and retry paused ones. The `switched` services get a new update instead."""
+    if not replacement.parallel:
         return []
     steps = []
-    if not is_allocated(parallel):
-        condition = f"network {parallel.name} has a subnet"
-        steps.append(Step("wait", f"network {parallel.name}", f"wait until {condition}", Wait(condition), awaits=ALLOCATED + parallel.name))
     for name, service in current.services.items():
         # a service with a completed rollback continues from its current networks, and its next step waits for its old tasks
-        if service.settled or service.progress.updating == ROLLED_BACK[0]:
+        if name in switched or service.settled or service.progress.updating == ROLLED_BACK[0]:
             continue
         if not any(attachment["Target"] in replacement.ids for attachment in networks_of(service.spec)):
             continue
         item = f"service {name}"
         if service.progress.stopped:
             move = ServiceMove(name, str(service.document["ID"]))
-            steps.append(_with_wait(Step("update", item, f"update {item}: retry the paused update", move, _impact(service)), service))
+            steps.append(with_wait(Step("update", item, f"update {item}: retry the paused update", move, _impact(service)), service))
         else:
-            condition = f"the update of {item} is complete"
-            steps.append(_with_wait(Step("wait", item, f"wait until {condition}", Wait(condition)), service))
+            steps.append(update_wait(service))
     return steps
 
 
@@ -320,6 +335,9 @@ def _step(stage: Stage, action: Action, replacement: Replacement, parallel: Item
 def _update_step(stage: Stage, action: Action, service: NetworkService, network: str, parallel: str) -> Step:
     name, identity, item = action.service, str(service.document["ID"]), f"service {action.service}"
     to_parallel = stage.network == OLD
+    if action.kind == SWITCH:
+        move = ServiceMove(name, identity, joins=parallel, other=network, leaves=network)
+        return Step("update", item, f"update {item}: move from network {network} to {parallel}", move, _impact(service))
     if action.kind == JOIN:
         joins, other = (parallel, network) if to_parallel else (network, parallel)
         known = known_after_join(name, stage)
@@ -333,12 +351,7 @@ def _update_step(stage: Stage, action: Action, service: NetworkService, network:
         move = ServiceMove(name, identity, leaves=leaves, other=other)
     else:
         return Step("update", item, f"update {item}: restore its update_config", ServiceMove(name, identity, restores_settings=True))
-    return _with_wait(Step("update", item, f"update {item}: {description}", move, _impact(service)), service)
-
-
-def _with_wait(step: Step, service: NetworkService) -> Step:
-    """Return the step, followed by a wait until the tasks of its service are replaced."""
-    return replace(step, awaits=UPDATED + service.progress.name, parts=service.batches, stopping=stopping_seconds(service.document))
+    return with_wait(Step("update", item, f"update {item}: {description}", move, _impact(service)), service)
 
 
 def _impact(service: NetworkService) -> str:
@@ -348,48 +361,11 @@ def _impact(service: NetworkService) -> str:
 
 def _total_impact(stage: Stage, current: UsedNetworks) -> str:
     services = ", ".join(f"{service.name} ({_tasks(current.services[service.name])})" for service in stage.services)
+    if stage.is_direct:
+        return f"{INTERRUPTION}. {UPDATES - 1} rolling updates follow for each service: {services}"
     return f"{UPDATES * len(stage.services)} rolling updates follow, {UPDATES} for each service: {services}" if services else ""
 
 
 def _tasks(service: NetworkService) -> str:
     count = service.progress.requested
     return "1 task" if count == 1 else f"{count} tasks"
-
-
-def is_settled(awaited: str, current: Networks) -> bool:
-    """Return whether the condition of a step is true. Raises NotReady if Docker has paused or rolled back the update."""
-    kind, _colon, name = awaited.partition(":")
-    if kind + ":" == UPDATED:
-        service = _awaited_service(awaited, current)
-        if service and (service.progress.stopped or service.progress.updating in ROLLED_BACK):
-            verb = "rolled back" if service.progress.updating in ROLLED_BACK else "paused"
-            raise NotReady(f"Docker {verb} an update. {service}. {_advice(service)}")
-        return service is None or (service.settled and service.progress.done)
-    if kind + ":" == ALLOCATED:
-        return any(item.name == name and item.values["scope"] == "swarm" and is_allocated(item) for item in current.items)
-    return all(name not in (item.id, item.name) for item in current.items)
-
-
-def _advice(service: NetworkService) -> str:
-    """Return how to continue after a failed update. Its cause can be on a node, so the entry can be right."""
-    name = service.progress.name
-    change = "deploy it first with `site --tags services` or the role services"
-    if STACK_LABEL in (service.spec.get("Labels") or {}):
-        # a deploy of the stack would continue the replacement before it updates any service
-        change = f"make it in the Compose file, and first with `docker service update {name}`"
-    return (
-        f"`docker service ps --no-trunc {name}` shows the cause. "
-        "Run the same command again to retry the update and continue the replacement. "
-        f"If the service needs a change, {change}."
-    )
-
-
-def describe_wait(awaited: str, current: Networks) -> str:
-    """Return the progress of the service that a step waits for."""
-    service = _awaited_service(awaited, current)
-    return str(service) if service else ""
-
-
-def _awaited_service(awaited: str, current: Networks) -> NetworkService | None:
-    kind, _colon, name = awaited.partition(":")
-    return current.services.get(name) if kind + ":" == UPDATED and isinstance(current, UsedNetworks) else None

@@ -11,11 +11,9 @@ from collections.abc import Sequence
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import differences
-from ..._base.core.wording import list_names
 from ..._cluster.membership.addresses import overlap
 from ..._cluster.nodes.model import held_by_paused
 from ..._networks.definitions.address_plan import HostAddresses, overlap_problem
-from ..._networks.definitions.capacity import Demand, NetworkSpace, count_addresses
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
 from ..._networks.definitions.problems import USE_INGRESS_MODULE, vni_problems, windows_problems
 from ..._services.local_data.data_change import Change, publishes_host_port
@@ -50,17 +48,19 @@ def replacement_problems(replacement: Replacement, stage: Stage, current: UsedNe
         fix = f"Use only services on this network: {', '.join(names)}" if names else "Remove this option: no service uses the network"
         problems.append(Problem(f"{where}.replace_order", f"{', '.join(unknown)} does not use the network", fix))
     if not replacement.parallel:
-        problems += [problem for name in names for problem in _service_problems(where, current.services[name])]
+        problems += [problem for name in names for problem in _service_problems(where, current.services[name], stage)]
     return problems
 
 
-def _service_problems(where: str, service: NetworkService) -> list[Problem]:
+def _service_problems(where: str, service: NetworkService, stage: Stage) -> list[Problem]:
     if schedule_of(service.document):
         return []
     if is_job(service.document):
         return [Problem(where, f"service {service.progress.name} is a job, and an update would run it again", "Remove it first")]
     if service.stuck_nodes:
         return [held_by_paused(where, [(node, service.progress.name) for node in service.stuck_nodes])]
+    if stage.is_direct and service.lacks_addresses:
+        return []
     if not service.settled:
         return [
             Problem(
@@ -108,42 +108,6 @@ def option_problems(
     if changes:
         reason = f"the new network would still differ from the requested one: {'; '.join(map(str, changes))}"
         problems.append(Problem(requested.where, reason, "Use values that Docker supports"))
-    return problems
-
-
-def capacity_problems(
-    replacement: Replacement, stage: Stage, current: UsedNetworks, parallel: Item | None, new_network: Item
-) -> list[Problem]:
-    """Return a problem for each network with too few addresses for the services.
-
-    A task without an address never starts, and would stop the replacement halfway.
-    """
-    if not stage.services or stage.network == NEW:
-        return []
-    networks = [(new_network, "the new network", "Set a larger subnet")]
-    if replacement.parallel is None:
-        if parallel:
-            networks.append((parallel, "the parallel network", "Set a larger `parallel_subnet`"))
-        if replacement.existing:
-            networks.append((replacement.existing, "the current network", "Run fewer tasks during the replacement"))
-    services = [current.services[service.name] for service in stage.services]
-    tasks = sum(service.progress.requested for service in services)
-    containers = len(stage.on_network | stage.on_parallel)
-    during_updates = [service.parallelism for service in services if not stops_first(service.spec)]
-    constrained = any((service.spec["TaskTemplate"].get("Placement") or {}).get("Constraints") for service in services)
-    with_vip = [service.name for service in stage.services if service.vip]
-    demand = Demand(tasks=tasks + containers, extra=max(during_updates, default=0), constrained=constrained, with_vip=with_vip)
-    problems = []
-    for item, name, fix in networks:
-        space = NetworkSpace(tuple(item.values.get("subnets") or ()))
-        size, needed = count_addresses(space.pools), demand.without_updates(space, current.nodes)
-        if space.pools and needed + demand.extra > size:
-            subnets = ", ".join(pool.ip_range or pool.subnet for pool in space.pools)
-            users = list_names([service.name for service in stage.services])
-            reason = f"{name} ({subnets}) has {size} addresses, and its services ({users}) need {needed}"
-            if demand.extra:
-                reason += f" and {demand.extra} more during updates"
-            problems.append(Problem(replacement.requested.where, reason, fix))
     return problems
 
 

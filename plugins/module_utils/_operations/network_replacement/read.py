@@ -19,6 +19,7 @@ from ..._networks.definitions.model import Networks, networks_of
 from ..._networks.definitions.read_containers import show_attachments
 from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
 from ..._services.spec.schedule import between_runs, schedule_of
+from .capacity import lacks_addresses
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 
 
@@ -31,7 +32,9 @@ def read_used_networks(engine: Engine, current: Networks, replacements: Sequence
     nodes = {node.id: node for node in list_nodes(engine)}
     services = {str(document["Spec"]["Name"]): _network_service(document, tasks or (), nodes, ids) for document in documents}
     active = sum(takes_tasks(node) for node in nodes.values())
-    return with_services(current, services=services, nodes=active, all_nodes=tuple(nodes.values()), attachments=show_attachments(engine))
+    return with_services(
+        current, services=services, nodes=active, all_nodes=tuple(nodes.values()), all_services=listed, attachments=show_attachments(engine)
+    )
 
 
 def read_network_service(engine: Engine, current: UsedNetworks, name: str) -> UsedNetworks:
@@ -61,4 +64,5 @@ def _network_service(service: Document, tasks: Sequence[Document], nodes: Mappin
         if any(attachment["Target"] in networks for attachment in networks_of(task["Spec"]))
     ]
     stuck_nodes = tuple(sorted({node_names[str(task["NodeID"])] for task in remaining}))
-    return NetworkService(service, progress(service, own, node_names, paused=paused_nodes), ending, stuck_nodes)
+    found = progress(service, own, node_names, paused=paused_nodes)
+    return NetworkService(service, found, ending, stuck_nodes, lacks_addresses(own, found))

@@ -28,7 +28,7 @@ HOSTS_MARK = JOURNAL + "moved"
 
 @dataclass(frozen=True)
 class ServiceMove:
-    """One update of a service: it `joins` a network, or it `leaves` one. Both are names, or "".
+    """One update of a service: it `joins` a network, it `leaves` one, or both. They are names, or "".
 
     `other` is the second network of the move. A service that joins copies its attachment to `other`, and it only leaves a network while
     it is on `other`. Its hosts file gets the addresses of the `known` services on the network `known_on`, in place of those of an earlier
@@ -44,6 +44,10 @@ class ServiceMove:
     known: frozenset[str] = frozenset()
     known_on: str = ""
     restores_settings: bool = False
+
+    @property
+    def switches(self) -> bool:
+        return bool(self.joins and self.leaves)
 
     def __str__(self) -> str:
         return f"POST /services/{self.id}/update"

@@ -19,6 +19,9 @@ stopping gets no new connections. So a service can leave a network only if no cl
 - All four passes have the same order. So a client that resolves a name only when it starts never has an address that disappears before the
   client is replaced.
 
+A full network has no address for a task that joins the parallel one. There, each service switches networks in one update, and reaches the
+others again when they have switched, too. The way back is the same.
+
 Standalone containers move, too. They leave a network only when all services and containers are on the other one. They join the new network
 before the services, whose tasks could take their fixed addresses.
 """
@@ -32,6 +35,7 @@ OLD, MISSING, NEW = "old", "missing", "new"
 CREATE_PARALLEL, JOIN, LEAVE, REMOVE, CREATE = "create parallel", "join", "leave", "remove", "create"
 RESTORE_SETTINGS, REMOVE_PARALLEL = "restore settings", "remove parallel"
 CONNECT, DISCONNECT = "connect", "disconnect"
+SWITCH = "switch"
 
 
 @dataclass(frozen=True)
@@ -64,6 +68,8 @@ class Stage:
     services: tuple[ServiceNetworks, ...] = ()
     on_network: frozenset[str] = frozenset()
     on_parallel: frozenset[str] = frozenset()
+    is_direct: bool = False
+    """Whether the services leave the old network in the update in which they join the parallel one."""
 
 
 @dataclass(frozen=True)
@@ -89,6 +95,8 @@ def _move_away(stage: Stage) -> Action:
         return Action(REMOVE)
     if not stage.parallel:
         return Action(CREATE_PARALLEL)
+    if stage.is_direct and remaining:
+        return Action(CONNECT) if stage.on_network - stage.on_parallel else Action(SWITCH, remaining[0].name)
     joining = [service for service in remaining if not service.on_parallel]
     if joining:
         return Action(JOIN, joining[0].name)
@@ -125,7 +133,7 @@ def _first_to_leave(remaining: list[ServiceNetworks]) -> ServiceNetworks:
 
 def after_action(stage: Stage, action: Action) -> Stage:
     """Return the stage after an action."""
-    if action.kind in (JOIN, LEAVE, RESTORE_SETTINGS):
+    if action.kind in (JOIN, LEAVE, SWITCH, RESTORE_SETTINGS):
         services = tuple(_changed(service, action.kind, stage) if service.name == action.service else service for service in stage.services)
         return replace(stage, services=services)
     if action.kind == CONNECT:
@@ -141,6 +149,8 @@ def _changed(service: ServiceNetworks, kind: str, stage: Stage) -> ServiceNetwor
     if kind == RESTORE_SETTINGS:
         return replace(service, settings_saved=False)
     settings_saved = service.settings_saved or not service.suitable
+    if kind == SWITCH:
+        return replace(service, on_network=False, on_parallel=True, known=frozenset(), settings_saved=settings_saved)
     if kind == LEAVE:
         return replace(service, on_network=stage.network != OLD, on_parallel=stage.network == OLD, known=frozenset())
     known = known_after_join(service.name, stage)

@@ -25,6 +25,7 @@ from ..local_data.auto_pins import KEEPS_TASKS, AutoPins
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
+from ..spec.host_network import check_host_network
 from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.node_size import check_sizes
@@ -174,6 +175,7 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     draft.note(of_changes.problems, of_changes.warnings)
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
+    draft.note(*check_host_network(changed, by_name, draft.after))
     draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
     if waits and not requested.only_possible:
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))

@@ -17,7 +17,7 @@ from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import Nodes, node_name, paused, ready
 from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes, show_node
-from ..._networks.definitions.capacity import NetworkSpace
+from ..._networks.definitions.capacity import PLANNED_SUBNETS, NetworkSpace
 from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
 from ..._networks.definitions.parallel import temporary_networks
 from ..._networks.definitions.read_containers import attachments
@@ -168,10 +168,11 @@ class ServiceList(ServiceDocuments):
         others = Counter(str(attachment["Network"]["ID"]) for task in held for attachment in task.get("NetworksAttachments") or ())
         items = [read_network(network) for network in self._usable]
         members = len(self._nodes)
-        return {
-            item.name: NetworkSpace(item.values["subnets"], others[item.id], members if item.document.get("Ingress") else 0)
-            for item in items
-        }
+        spaces = {}
+        for item in items:
+            pools = item.document.get(PLANNED_SUBNETS) or item.values["subnets"]
+            spaces[item.name] = NetworkSpace(pools, others[item.id], members if item.document.get("Ingress") else 0)
+        return spaces
 
     def _contents(self, family: Family, newest: Mapping[str, Mapping[str, str]]) -> list[Item]:
         """Return the current objects and, in check mode, those that an earlier task would have created."""

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._cluster.membership.apply_manager import ASSUMED
+from ..._inventory.source import located, where
 from ..._inventory.variables import locate
 from ..._runtime.messages import with_variables
 from ..._stacks.request import load_stacks
@@ -111,8 +112,17 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         if phase == "host":
             warnings += mtu_warnings(run)
             warnings += bridge_warnings(run)
-        messages = {"problems": [locate(problem, lists) for problem in plan["problems"]], "warnings": warnings}
+        problems = [_locate_ingress(run, locate(problem, lists)) for problem in plan["problems"]]
+        messages = {"problems": problems, "warnings": warnings}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]
         found[name] = {**plan, **messages, "phase": phase}
     return found
+
+
+def _locate_ingress(run: Run, problem: str) -> str:
+    """Return a message about the ingress network with the file and the line of its option."""
+    variable, *path = problem.partition(":")[0].split(".")
+    if variable != "ingress_network" or not run.own.source(variable):
+        return problem
+    return located(where(run.own.raw[run.own.source(variable)], *path), problem)

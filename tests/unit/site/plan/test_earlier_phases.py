@@ -31,3 +31,17 @@ def test_a_host_that_joins_in_this_run_can_meet_a_constraint(engine, plan, monke
     planned = plan(engine, entry("nodes", nodes=[{"id": "", "name": "node2"}]), entry("services", services=[web]))["services"]
     assert planned["problems"] == []
     assert ["The hostnames are node1, vm-17." in text for text in planned["warnings"]] == ([] if is_met else [True])
+
+
+@pytest.mark.parametrize("module", ["networks", "ingress_network"])
+def test_one_run_can_enlarge_a_network_and_add_tasks(engine, plan, run_module, module):
+    def options(subnet):
+        subnets = {"subnets": [{"subnet": subnet}]}
+        return {"networks": [{"name": "tiny", "replace": "rolling", **subnets}]} if module == "networks" else subnets
+
+    assert run_module(module, engine, options("10.20.3.0/29"))["changed"]
+    uses = {"networks": [{"name": "tiny"}]} if module == "networks" else {"publish": [{"target_port": 80}]}
+    services = entry("services", services=[{"name": "web", "image": "x", "replicas": 9, **uses}])
+    assert "would never start" in plan(engine, services)["services"]["problems"][0]
+    planned = plan(engine, entry(module, **options("10.20.3.0/24")), services)["services"]
+    assert (planned["problems"], planned["warnings"]) == ([], [])

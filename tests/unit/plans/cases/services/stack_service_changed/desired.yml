@@ -11,4 +11,4 @@ services:
         published_port: 8090
     networks:
       - name: back
-      - name: host
+      - name: bridge

@@ -2,7 +2,7 @@
 steps:
   - action: update
     description: 'update service shop_web: replicas from 2 to 3, container_labels (team added), labels (tier from ''1'' to ''2''), networks
-      (host added), publish from no ports to 8090->80/tcp (ingress)'
+      (bridge added), publish from no ports to 8090->80/tcp (ingress)'
     call: POST /services/idshop_web/update
     query:
       version: 22
@@ -29,7 +29,7 @@ steps:
           - Target: back
             Aliases:
               - web
-          - Target: host
+          - Target: bridge
       Mode:
         Replicated:
           Replicas: 3
@@ -73,7 +73,7 @@ after:
       - name: back
         aliases:
           - web
-      - name: host
+      - name: bridge
     endpoint_mode: vip
     publish:
       - target_port: 80

@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The advice about the MTU of an ingress network that gets or loses its encryption leads to a network that fits."""
+
+from __future__ import annotations
+
+import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import HostPlans, explained
+from fakes.engine import FakeEngine
+from fakes.site import run_of
+
+UNDERLAY = [{"host": "node1", "interface": "eth0", "mtu": 1500}]
+
+
+@pytest.fixture
+def ingress(run_module):
+    engine = FakeEngine()
+    run_module("cluster", engine, {})
+    return lambda **options: run_module("ingress_network", engine, {"underlay": UNDERLAY, **options})
+
+
+def test_an_mtu_that_was_never_set_is_not_lost(ingress, run_module):
+    for encrypted in (True, False):
+        assert ingress(subnets=[{"subnet": "10.20.0.0/23"}], encrypted=encrypted)["changed"]
+        assert not run_module.warnings
+
+
+def test_a_lost_mtu_has_room_for_the_encryption(ingress, run_module):
+    ingress(mtu=1350)
+    ingress(encrypted=True)
+    assert "loses these options: mtu 1324." in run_module.warnings[0]
+
+
+def test_the_proposed_mtu_fits(ingress):
+    assert "such as 1424" in ingress(encrypted=True, mtu=1450)["msg"]
+    assert ingress(encrypted=True, mtu=1424)["changed"]
+
+
+@pytest.mark.parametrize(("mtu", "start"), [(1450, "all.yml:3: swarm_ingress.mtu: 1450"), (1448, "all.yml:2: swarm_ingress: mtu 1448")])
+def test_a_refusal_names_the_variable_and_its_line(ingress, tmp_path, mtu, start):
+    path = tmp_path / "all.yml"
+    path.write_text(f"swarm_ingress:\n  encrypted: true\n  mtu: {mtu}\n")
+    run = run_of({"node1": DataLoader().load_from_file(str(path))})
+    plan = {"problems": [ingress(encrypted=True, mtu=mtu)["msg"]], "warnings": []}
+    (problem,) = explained(run, HostPlans(phases={"ingress": "ingress"}), {"ingress": plan})["ingress"]["problems"]
+    assert start in problem
