@@ -196,7 +196,7 @@ class AutoPins(Pins):
         pin = pin_of(change.old.spec)
         if not _kept_data(change):
             return ""
-        # while a host is down, its old node cannot be told from its current one
+        # while a host is down, nothing shows which of its nodes is the old one
         if named := self.named_by(pin):
             return pin if any(_may_stay(change, node) for node in named) else ""
         # the node can have a new hostname
