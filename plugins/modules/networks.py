@@ -199,6 +199,13 @@ options:
     type: list
     elements: str
     version_added: 1.2.0
+  allow_interruption:
+    description:
+      - Allow O(networks[].replace=rolling) for a network that has too few free addresses for rolling updates. All services then leave it
+        at once, and their tasks cannot reach each other on it until all have moved.
+      - Without it, the module fails before its first change, and shows how many replicas would fit.
+    type: bool
+    version_added: 1.9.0
   exclusive:
     description:
       - Remove all other networks of this O(scope) that this collection created.

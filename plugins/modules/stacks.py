@@ -161,7 +161,9 @@ options:
         type: bool
         default: false
   allow_interruption:
-    description: Allow changes of ports and names that stop all tasks of a service, as in M(meshwork.swarm.services).
+    description:
+      - Allow changes of ports and names that stop all tasks of a service, as in M(meshwork.swarm.services).
+      - Allow the replacement of a full network, as in M(meshwork.swarm.networks).
     type: bool
     version_added: 1.7.0
   supersede_updates:

@@ -110,6 +110,10 @@ def _after_plan(engine: Any, name: str, module: str, options: Mapping[str, Any],
         engine = _with_volumes(engine, after.items)
     elif module == "services":
         engine = _with_services(engine, {item.name for item in after.items})
+    elif module == "networks" and steps:
+        engine = _with_subnets(engine, after.items)
+    elif module == "ingress_network" and after.network and steps:
+        engine = _with_subnets(engine, [after.network])
     if name == "networks":
         engine = _without_networks(engine, _absent(options["networks"]) - {item.name for item in after.items})
     return engine
@@ -151,6 +155,13 @@ def _with_volumes(engine: Any, volumes: Mapping[str, Item]) -> PlannedEngine:
 def _with_services(engine: Any, names: Collection[str]) -> PlannedEngine:
     """Return the Engine after all services but these were removed. Others can then publish their ports."""
     return PlannedEngine(engine, {"/services": lambda listed: [service for service in listed if service["Spec"]["Name"] in names]})
+
+
+def _with_subnets(engine: Any, networks: Sequence[Item]) -> PlannedEngine:
+    """Return the Engine after networks were replaced."""
+    from .._networks.definitions.capacity import with_planned_subnets
+
+    return PlannedEngine(engine, {"/networks": partial(with_planned_subnets, networks)})
 
 
 def _without_networks(engine: Any, names: Collection[str]) -> PlannedEngine:

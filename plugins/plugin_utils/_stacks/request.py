@@ -95,6 +95,8 @@ def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
     if entry["module"] == "networks":
         # the roles give the subnets and MTUs of the hosts, with which the networks are compared
         common.update(options.get("_host_addresses", {}))
+        if options.get("allow_interruption"):
+            common["allow_interruption"] = True
     elif entry["module"] == "services":
         common.update({name: options[name] for name in FOR_SERVICES if options.get(name)})
         if options.get("_noted") is not None:

@@ -29,6 +29,11 @@ argument_specs:
           - If the list is empty or misspelled, the role fails and removes nothing. To remove all networks, list each one with C(state=absent).
         type: bool
         default: false
+      networks_allow_interruption:
+        description: Allow the replacement of a full network. Its tasks cannot reach each other until all have moved.
+        type: bool
+        default: false
+        version_added: 1.9.0
       networks_services_follow:
         description:
           - Whether the role P(meshwork.swarm.services#role) runs later in the same play. A network with C(state=absent) then stays

@@ -321,8 +321,9 @@ def _check_overlay(item: Item) -> None:
     vnis = item.values.get("vnis")
     pools = item.values.get("subnets")
     if item.values.get("encrypted") and mtu is not None and mtu % 4:
-        # ESP pads packets to a multiple of 4
-        raise InvalidOption(f"{item.where}.mtu", f"a multiple of 4 on an encrypted network, such as {mtu // 4 * 4}", mtu)
+        # ESP pads packets to a multiple of 4. Its header needs room, too, if the value is that of a network without encryption
+        fitting = max(68, container_mtu(underlay_mtu(mtu, encrypted=False), encrypted=True))
+        raise InvalidOption(f"{item.where}.mtu", f"a multiple of 4 on an encrypted network, such as {fitting}", mtu)
     subnet_count = len(pools) if pools else 1
     if vnis and len(vnis) != subnet_count:
         expected = "one VNI for each subnet" if pools else "one VNI for the subnet from the default address pools"

@@ -17,7 +17,7 @@ from .scheduling import task_count
 def check_host_network(changed: Sequence[Item], before: Mapping[str, Item], after: Mapping[str, Item]) -> tuple[list[Problem], list[str]]:
     """Return problems for services that would begin to fail, and warnings for those that fail already or have no task."""
     problems = []
-    warnings = []
+    warnings: list[str] = []
     for item in changed:
         found = _conflicts(item.where, after[item.name].values)
         old = before.get(item.name)

@@ -160,6 +160,8 @@ def networks(run: Run) -> Json | None:
     later = _networks_of_services(own) if _services_follow(run) and absent(own.networks_list) else {}
     options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "wait_timeout")}
     options.update(exclusive_options(run, "networks"))
+    if own.value("networks_allow_interruption"):
+        options["allow_interruption"] = True
     can_replace = any(network.get("replace", "never") != "never" for network in own.networks_list)
     if can_replace and _services_follow(run):
         options["_removals"] = {"absent": [service["name"] for service in absent(own.services_list)]}
