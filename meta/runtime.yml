@@ -159,6 +159,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     _network_test:
       action_plugin: meshwork.swarm.read
+    _unrepaired:
+      action_plugin: meshwork.swarm.read
     _udp_flows:
       action_plugin: meshwork.swarm.read
     _drain_impact:

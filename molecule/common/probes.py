@@ -37,9 +37,13 @@ def fetch(host: Host, container: str, target: str) -> str:
     return eventually(lambda: host.run(command).stdout.strip(), bool, 60, f"{target} answers")
 
 
+def overlay_namespace(host: Host, network_id: str) -> str:
+    """The path of the namespace of a network, or "". Its folder and the rest of its name depend on the Engine."""
+    return host.check_output("find /run/docker/netns -name %s", f"*-{network_id[:10]}*")
+
+
 def vxlan(host: Host, network: str) -> dict[str, Any]:
     """The MTU, the VNI (``id``) and the port of the VXLAN interface of a network."""
-    network_id = host.check_output("docker network inspect --format '{{.Id}}' %s", network)
-    namespace = f"/run/docker/netns/1-{network_id[:10]}"
+    namespace = overlay_namespace(host, host.check_output("docker network inspect --format '{{.Id}}' %s", network))
     (link,) = json.loads(host.check_output(f"nsenter --net={namespace} ip -d -j link show type vxlan"))
     return {"mtu": link["mtu"], **link["linkinfo"]["info_data"]}

@@ -176,7 +176,7 @@ options:
     description:
       - Whether to block programs on this host from sending to the data path port. Only the kernel needs to.
       - Use it with encrypted networks and Docker Engine before 25.0.19, or from 26.0.0 to 29.8.1. Any user of the host could otherwise
-        inject packets into these networks (CVE-2026-92542).
+        inject packets into these networks (CVE-2026-92542). Other Engines have a rule for this, until a flush removes it.
       - If it is not set, this rule stays as it is.
     type: bool
   _can_install:

@@ -22,6 +22,14 @@ def recorded(folder: str = "") -> Hosts:
     return {path.stem: json.loads(path.read_text()) for path in sorted((RECORDED / folder).glob("*.json"))}
 
 
+def destroy(hosts: Hosts, host: str, name: str) -> None:
+    """Delete a namespace as the kernel does, with the other ends of its veth pairs."""
+    namespaces = hosts[host]["namespaces"]
+    peers = {link["peer"] for link in namespaces.pop(name)["links"].values() if link["kind"] == "veth"}
+    for state in namespaces.values():
+        state["links"] = {key: link for key, link in state["links"].items() if link["kind"] != "veth" or link["index"] not in peers}
+
+
 def network(hosts: Hosts, host: str, name: str) -> Any:
     """The namespace of an overlay network on a host."""
     return next(state for key, state in hosts[host]["namespaces"].items() if key.endswith(hosts[host]["networks"][name]["id"][:10]))

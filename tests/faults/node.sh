@@ -13,7 +13,7 @@ mkdir -p "$saved"
 overlay() {
     local id
     id=$(docker network inspect -f '{{slice .Id 0 10}}' "$1")
-    nsenter --net="$(printf '%s\n' /run/docker/netns/*-"$id" | sort -V | tail -1)" "${@:2}"
+    nsenter --net="$(find /run/docker/netns -name "*-$id*" | sort -V | tail -1)" "${@:2}"
 }
 
 # balancer NETWORK COMMAND: run a command in the network namespace of a load balancer

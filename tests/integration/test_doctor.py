@@ -14,7 +14,7 @@ from stories.machines import Machines, eventually
 from stories.playing import Ansible
 
 STATE = r"""
-for namespace in /proc/1/ns/net /var/run/docker/netns/*; do
+for namespace in /proc/1/ns/net $(find /run/docker/netns -type f | sort); do
     nsenter --net=$namespace sh -c '
         ip -o address; ip route; ip neighbor show nud permanent | sort; bridge fdb | grep permanent | sort
         tc qdisc; iptables-save; ip xfrm policy

@@ -74,7 +74,7 @@ OVERRULING = {
 """How to add and remove rules that replace the mark of Docker, and whether the network still works with them."""
 LOCKDOWN = "iptables -w -F INPUT; iptables -w -A INPUT -p tcp --dport 22 -j ACCEPT; iptables -w -A INPUT -j DROP"
 DELETE_RULES = "sed s/^-A/-D/ | xargs -rL1 iptables -w -t mangle"
-IN_EACH_NETWORK = "for network in /run/docker/netns/*-*; do nsenter --net=$network nft {}; done"
+IN_EACH_NETWORK = "for network in $(find /run/docker/netns -name '*-*'); do nsenter --net=$network nft {}; done"
 LOAD_SAVED_SETS = '#!/bin/sh\n[ "$1" != start ] || ipset -exist restore </etc/iptables/ipsets\n'
 """The package ipset-persistent does this at boot."""
 BOOT_SCRIPT = """[Unit]

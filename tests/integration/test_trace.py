@@ -46,7 +46,7 @@ def connection(cluster: Machines) -> Iterator[Connection]:
     other, *_rest = (each for each in cluster.workers if each != node)
     task = cluster.containers("agent", other)[0]
     mac = cluster.shell(other, f"docker inspect -f '{{{{.NetworkSettings.Networks.front.MacAddress}}}}' {task}").strip()
-    bridge = f"nsenter --net=$(ls -d /var/run/docker/netns/*-{cluster.inspect('network', 'front')['Id'][:10]}) bridge fdb"
+    bridge = f"nsenter --net=$(find /run/docker/netns -name '*-{cluster.inspect('network', 'front')['Id'][:10]}*') bridge fdb"
     found = Connection(cluster, node, container, address, mac, bridge, f"{mac} dev vxlan0 dst {cluster.addresses[other]} self permanent")
     yield found
     cluster.shell(node, f"{bridge} replace {found.entry}")

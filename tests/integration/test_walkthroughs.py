@@ -91,8 +91,8 @@ def test_two_tasks_are_one_hop_apart_through_vxlan(swarm: Machines, apply: Apply
     address = swarm.inspect("container", second, "node2")["NetworkSettings"]["Networks"]["uber-net"]["IPAddress"]
     assert "ttl=64" in ping(swarm, "node1", first, address)
     assert len(inside(swarm, "node1", first, f"traceroute -n -q 1 {address}").splitlines()[1:]) == 1
-    namespace = f"/var/run/docker/netns/*-{swarm.inspect('network', 'uber-net')['Id'][:9]}*"
-    tunnel = swarm.shell("node2", f"nsenter --net=$(ls {namespace}) ip -d link show type vxlan")
+    namespace = f"*-{swarm.inspect('network', 'uber-net')['Id'][:9]}*"
+    tunnel = swarm.shell("node2", f"nsenter --net=$(find /run/docker/netns -name '{namespace}') ip -d link show type vxlan")
     assert "master br0" in tunnel and "dstport 4789" in tunnel
 
 

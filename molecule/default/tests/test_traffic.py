@@ -40,10 +40,9 @@ def with_tasks(manager: Host, network: str) -> set[str]:
 @pytest.mark.parametrize(("network", "mtu"), [("ingress", 1450), ("front", 1450), ("back", 1424)])
 def test_vni_and_mtu_in_the_kernel(node: Host, manager: Host, inspect: Inspect, network: str, mtu: int) -> None:
     found = inspect("network", network)
-    # The name of the namespace has the first ten characters of the network ID.
-    namespace = f"/run/docker/netns/1-{found['Id'][:10]}"
+    namespace = node.check_output("find /run/docker/netns -name %s", f"*-{found['Id'][:10]}*")
     if node.check_output("hostname") not in with_tasks(manager, network):
-        assert not node.file(namespace).exists
+        assert not namespace
         return
     links = json.loads(node.check_output(f"nsenter --net={namespace} ip -d -j link show type vxlan"))
     assert [link["linkinfo"]["info_data"]["id"] for link in links] == [int(found["Options"][VNI_OPTION])]

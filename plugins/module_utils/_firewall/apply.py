@@ -178,7 +178,9 @@ class FirewallWork(Reconciliation[Observed]):
         blocked: Blocked = found.blocked or Blocked()
         self._closed_ports = list(blocked.unused)
         left_blocked = [] if complete.problems else blocked.warnings(has_steps=bool(own.steps))
-        complete = replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *left_blocked, *self._warnings(found)))
+        complete = replace(
+            complete, warnings=(*self._file_warnings, *docker.warnings, *in_vain, *opened, *kept, *left_blocked, *self._warnings(found))
+        )
         if self._desired.present or self._options.get("_without_swarm"):
             return complete
         from .removal.plan import with_consequences

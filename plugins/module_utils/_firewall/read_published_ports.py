@@ -12,12 +12,13 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from .._base.core.commands import Command
-from .._base.core.docker_names import INGRESS_SANDBOX, PID_FILE
+from .._base.core.docker_names import INGRESS_SANDBOX
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
 from .._base.engine.balancers import find_balancer
 from .._base.kernel import netlink
 from .._base.kernel.namespaces import namespace_path
+from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
 from .backends.nftables_parse import Rule, read_ruleset
@@ -26,6 +27,7 @@ from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
 from .guard_service.read_overlays import read_lost_tunnels, read_overlays, read_tunnels
 from .read_stale_targets import read_misdirected
+from .read_taken_ports import read_taken
 from .rules import guard
 from .rules.model import Desired
 from .rules.user_chain import user_rules
@@ -36,13 +38,13 @@ GWBRIDGE = "/sys/class/net/docker_gwbridge"
 DAEMON_FILE = "/etc/docker/daemon.json"
 ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
 IPSEC = "IPsec"
-TUNNEL_SECONDS = 3.0
-"""Docker completes the change of a tunnel within this time."""
+CHANGE_SECONDS = 3.0
+"""Docker completes the change of a tunnel or of a port within this time."""
 Ports = frozenset[tuple[int, str]]
 
 _DNAT = re.compile(r"-A (?:DOCKER|DOCKER-INGRESS) (?P<match>.*)-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j DNAT")
 _LOOPBACK = re.compile(r"-d (127\.|::1/128)")
-_MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK ")
+_MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK (?P<mark>.*)")
 _JUMPS = tuple(re.compile(rf"^-A {hook} .*-j DOCKER", re.MULTILINE) for hook in ("PREROUTING", "FORWARD"))
 """Each Engine has such a jump in the table nat, and one in the table filter."""
 _FROM_GWBRIDGE = re.compile(r"^-A (?:DOCKER-)?FORWARD -i docker_gwbridge ", re.MULTILINE)
@@ -59,7 +61,8 @@ class DockerRules:
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
     ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports.
     `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
-    the chains of Docker. `runs` is true if Docker runs on a node of a swarm.
+    the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules that a restart would not
+    bring back, which are not `missing`.
     """
 
     published: Ports = frozenset()
@@ -70,6 +73,7 @@ class DockerRules:
     user_rules: str = ""
     forwards: bool = False
     runs: bool = False
+    warnings: tuple[str, ...] = ()
 
     @property
     def names(self) -> list[str]:
@@ -90,6 +94,9 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
     found = replace(found, runs=_docker_arguments(host) is not None)
     if found.runs and _has_lost_ipsec(host):
         found = replace(found, missing=(*found.missing, IPSEC))
+    if found.missing and set(found.missing) <= set(read_unrepaired(host).get(OF_FIREWALL, ())):
+        warning = f"These rules of Docker were not found: {', '.join(found.missing)}. {IN_VAIN}."
+        found = replace(found, missing=(), warnings=(*found.warnings, warning))
     ipv4, ipv6 = (_read_nftables(host, family) if family in nftables else frozenset() for family in ("ip", "ip6"))
     return replace(found, published=found.published | ipv4, published_in_ipv6=found.published_in_ipv6 | ipv6)
 
@@ -132,9 +139,10 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     mesh = _read_mesh(host) if firewalld or writes else None
     found = parse_rules(saved, mesh)
     if found.missing and forwards:
-        # Docker can have published a port since the rules were read.
-        found = parse_rules(host.output(Command(("iptables-save",))), mesh)
-    missing = list(found.missing)
+        # Docker writes the rules of a port one after the other, and from Engine 29.10 on that in the mesh first.
+        found = look_until(lambda: _read_again(host), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
+    taken = read_taken(_mesh_services(mesh or ""), found.missing) if writes else []
+    missing = [name for name in found.missing if not any(name in service.closed for service in taken)]
     if writes:
         missing += port_names(read_misdirected(host, saved))
     # Without a routing mesh, the bridge can be a leftover that Docker does not know.
@@ -146,8 +154,19 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     others = found.others if firewalld else ()
     corrections = _corrections(saved, 4)
     return DockerRules(
-        found.published, others=others, missing=tuple(missing), corrections=corrections, user_rules=user_rules(saved), forwards=forwards
+        found.published,
+        others=others,
+        missing=tuple(missing),
+        corrections=corrections,
+        user_rules=user_rules(saved),
+        forwards=forwards,
+        warnings=tuple(map(str, taken)),
     )
+
+
+def _read_again(host: Host) -> DockerRules:
+    mesh = _read_mesh(host)
+    return parse_rules(host.output(Command(("iptables-save",))), mesh)
 
 
 def _must_have_rules(host: Host) -> bool:
@@ -158,7 +177,7 @@ def _must_have_rules(host: Host) -> bool:
 
 def _docker_arguments(host: Host) -> str | None:
     """Return the command line of Docker, if it runs on a node of a swarm."""
-    process = (host.read(PID_FILE) or "").strip() if host.exists(GWBRIDGE) else ""
+    process = docker_pid(host) if host.exists(GWBRIDGE) else ""
     return host.read(f"/proc/{process}/cmdline") if process else None
 
 
@@ -171,7 +190,7 @@ def _has_lost_ipsec(host: Host) -> bool:
         with suppress(SwarmError):
             vnis = read_encrypted_vnis()
             encrypted = [overlay for overlay in overlays if overlay.vnis & vnis]
-    return bool(look_until(lambda: read_lost_tunnels(encrypted), lambda lost: not lost, TUNNEL_SECONDS))
+    return bool(look_until(lambda: read_lost_tunnels(encrypted), lambda lost: not lost, CHANGE_SECONDS))
 
 
 def _read_mesh(host: Host) -> str | None:
@@ -183,6 +202,14 @@ def _read_mesh(host: Host) -> str | None:
     done = host.run(Command(("nsenter", f"--net={sandbox}", "iptables-save", "-t", "mangle")))
     # Without access to its namespace, the host has no routing mesh.
     return done.output if done.status == 0 else ""
+
+
+def _mesh_services(mesh: str) -> list[list[str]]:
+    """Return the ports of each service in the routing mesh. They have the same mark."""
+    by_mark: dict[str, list[str]] = {}
+    for match in _MESH.finditer(mesh):
+        by_mark.setdefault(match["mark"], []).append(f"{match['port']}/{match['protocol']}")
+    return list(by_mark.values())
 
 
 def _has_lost_encryption(host: Host, saved: str) -> bool:
@@ -205,8 +232,7 @@ def _has_lost_encryption(host: Host, saved: str) -> bool:
 def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:
     """Parse Docker's rules from the output of iptables-save on the host and, if it has a routing mesh, in the namespace of the mesh.
 
-    The Engine creates the rule for a port on the host before the one in the mesh (libnetwork, addLBBackend). Each node of a swarm has
-    docker_gwbridge, so its isolation chain has rules.
+    Each node of a swarm has docker_gwbridge, so its isolation chain has rules.
     """
     published = parse_published(saved)
     marks = any(key.table == MARKING for key in encryption_rules(saved, 4))

@@ -10,6 +10,7 @@ import re
 
 from .._base.core.bridge_subnets import GWBRIDGE
 from .._base.core.commands import Command
+from .._base.core.docker_names import PROXY
 from .._base.system.host import Host
 from .ruleset.docker_rules import published_ports
 from .ruleset.iptables import from_iptables
@@ -22,7 +23,7 @@ def read_misdirected(host: Host, saved: str) -> frozenset[tuple[int, str]]:
     rules = _first_targets(saved)
     if not rules or not host.has("pgrep"):
         return frozenset()
-    proxies = _PROXY.findall(host.run(Command(("pgrep", "--list-full", "--exact", "docker-proxy"))).output)
+    proxies = _PROXY.findall(host.run(Command(("pgrep", "--list-full", "--exact", PROXY))).output)
     targets = {((int(port), protocol), address) for protocol, port, address in proxies}
     wrong = {port for port, _address in targets if port in rules and (port, rules[port]) not in targets}
     # Docker can have replaced a task since the rules were read.

@@ -7,13 +7,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 
+from ...module_utils._base.system.docker_process import IN_VAIN
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import Answer
 from .data import checks_backups, checks_data, checks_restores
 from .findings.cases import Case, fold
 from .findings.observations import Group, faults, grouped, with_observations
 from .hosts import checks_engines, checks_gwbridge, checks_hosts, checks_nameservers, checks_nodes, checks_routes, checks_user_rules
+from .mend import reason
 from .networks import (
     checks_balancers,
     checks_containers,
@@ -119,6 +122,17 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case,
     symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers)]
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
     cases.extend(check_certificates(answers))
-    named = [case for case in cases if case.finding.id]
+    named = [_without_second_restart(cluster, case) for case in cases if case.finding.id]
     troubled = {service for case in named for service in case.services}
     return tuple(with_observations(case, observed, troubled) for case in named)
+
+
+def _without_second_restart(cluster: Cluster, case: Case) -> Case:
+    """Take the restart of Docker out of a finding that the last one has not repaired."""
+    finding = case.finding
+    host = cluster.by_name.get(finding.host)
+    if not (host and finding.repair) or reason(vars(finding)) not in host.evidence.get("unrepaired", ()):
+        return case
+    if finding.repair.restarts_docker:
+        return replace(case, finding=replace(finding, repair=None, fix=IN_VAIN))
+    return replace(case, finding=replace(finding, outside_docker=True))

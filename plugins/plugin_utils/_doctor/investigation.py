@@ -18,7 +18,24 @@ from .findings.model import ADDRESS, IMAGE, LIMIT, NAME, Finding, duration
 
 FIRST_LINES, ALL_LINES = 10, 40
 """How many lines the report shows, and how many with -v."""
-OF_DEFINITION = (LIMIT, IMAGE, NAME, ADDRESS, "F183", "F184", "F187", "F188", "F189", "F200", "F201", "F202", "F203", "F204", "F191")
+OF_DEFINITION = (
+    LIMIT,
+    IMAGE,
+    NAME,
+    ADDRESS,
+    "F183",
+    "F184",
+    "F187",
+    "F188",
+    "F189",
+    "F200",
+    "F201",
+    "F202",
+    "F203",
+    "F204",
+    "F191",
+    "F210",
+)
 """The cause of these findings is in a service or in the inventory, so the errors of its nodes would only distract."""
 MAX_SUSPECTS = 5
 RECENT_SECONDS, BEFORE_SECONDS = 600.0, 60.0

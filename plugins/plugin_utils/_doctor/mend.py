@@ -48,13 +48,16 @@ def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
 def mend_state(findings: Sequence[Finding], hosts: Iterable[Mapping[str, Any]] = ()) -> dict[str, Any]:
     """Return the findings, with the test `results` and the `failures` of repairs from the variables of the hosts.
 
-    `remaining` is what to fix.
+    `remaining` is what to fix, and `reasons` has the findings of each host in short.
     """
     registered = [(host.get("mend_probe") or {}, host.get("mend_repaired") or {}) for host in hosts]
     results = [result for probe, _repaired in registered for result in probe.get("results") or ()]
     failures = [text for _probe, repaired in registered for text in repaired.get("failures") or ()]
     remaining = plan_repairs(findings)["remaining"] or [*dict.fromkeys(result["detail"] for result in results if not result["ok"])]
-    return {"findings": findings, "results": results, "failures": failures, "remaining": remaining}
+    reasons: dict[str, list[str]] = {}
+    for finding in findings:
+        reasons.setdefault(finding["host"], []).append(reason(finding))
+    return {"findings": findings, "results": results, "failures": failures, "remaining": remaining, "reasons": reasons}
 
 
 def name(finding: Finding) -> str:

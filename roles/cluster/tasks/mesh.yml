@@ -20,29 +20,48 @@
   vars:
     __cluster_attempts: "{{ cluster_repairs.attempts }}"
 
+- name: Read which process of Docker runs
+  meshwork.swarm._unrepaired:
+    role: cluster
+  register: __cluster_process
+
 - name: List the nodes that still have no routing mesh
   meshwork.swarm._decide:
     what: mesh_restarts
   register: cluster_without_mesh
   run_once: true
 
-- name: Restart Docker on the nodes without a routing mesh
-  ansible.builtin.include_role:
-    name: meshwork.swarm.engine
-    tasks_from: repair
-  vars:
-    engine_repairs: "{{ cluster_without_mesh.restarts }}"
-  when: engine_repairs | length > 0
+- name: Repair the routing mesh with a restart of Docker
+  block:
+    - name: Restart Docker on the nodes without a routing mesh
+      ansible.builtin.include_role:
+        name: meshwork.swarm.engine
+        tasks_from: repair
+      vars:
+        engine_repairs: "{{ cluster_without_mesh.restarts }}"
+      when: engine_repairs | length > 0
 
-- name: Wait for the routing mesh after the restart
-  meshwork.swarm.cluster_info:
-  register: cluster_mesh
-  until: *mesh_ready
-  retries: "{{ __cluster_attempts | int }}"
-  delay: 3
-  vars:
-    __cluster_attempts: "{{ (cluster_wait_timeout | int / 3) | round(0, 'ceil') | int }}"
-  when: not ansible_check_mode
+    - name: Wait for the routing mesh after the restart
+      meshwork.swarm.cluster_info:
+      register: cluster_mesh
+      until: *mesh_ready
+      retries: "{{ __cluster_attempts | int }}"
+      delay: 3
+      vars:
+        __cluster_attempts: "{{ (cluster_wait_timeout | int / 3) | round(0, 'ceil') | int }}"
+      when: not ansible_check_mode
+  always:
+    - name: Read the routing mesh, also after a failure
+      meshwork.swarm.cluster_info:
+      register: __cluster_restarted
+      when: inventory_hostname in cluster_without_mesh.restarts
+
+    - name: Note that the restart has not restored the routing mesh
+      meshwork.swarm._unrepaired:
+        role: cluster
+        before: "{{ __cluster_process.state }}"
+        faults: [routing mesh]
+      when: __cluster_restarted.host.routing_mesh | default(none) is sameas false
 
 - name: Check that this node has a routing mesh
   ansible.builtin.assert:

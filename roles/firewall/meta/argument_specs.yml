@@ -81,7 +81,7 @@ argument_specs:
       firewall_block_local_vxlan:
         description:
           - Whether to block programs on the host from sending to the data path port, because of CVE-2026-92542.
-          - The default is true if a network is encrypted and the Docker Engine is affected.
+          - The default is true if a network is encrypted.
         type: bool
       firewall_keep_rules:
         description: Whether each host runs the guard, which keeps networks encrypted and ports closed after a reload or flush of the firewall.

@@ -3,6 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Runs on one host at a time. Without a live manager, the swarm has no majority that a restart could cost.
+- name: Read which process of Docker runs
+  meshwork.swarm._unrepaired:
+    role: firewall
+  register: __firewall_process
+
 - name: Restart Docker without losing the majority of the managers
   vars:
     __firewall_in_swarm: "{{ live_manager_info.membership.state | default('') == 'active' and live_manager_host | default('') | length > 0 }}"
@@ -32,3 +37,8 @@
 
         - name: Restart Docker
           ansible.builtin.include_tasks: restart.yml
+  always:
+    - name: Note the rules that the restart has not restored
+      meshwork.swarm._unrepaired:
+        role: firewall
+        before: "{{ __firewall_process.state }}"

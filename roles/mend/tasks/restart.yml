@@ -2,6 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Read which process of Docker runs
+  meshwork.swarm._unrepaired:
+    role: mend
+  register: __mend_process
+
 - name: Restart Docker on one node at a time
   ansible.builtin.include_role:
     name: meshwork.swarm.engine
@@ -14,3 +19,9 @@
 
 - name: Check the swarm after the restarts
   ansible.builtin.include_tasks: check.yml
+
+- name: Note the findings that the restart has not repaired
+  meshwork.swarm._unrepaired:
+    role: mend
+    before: "{{ __mend_process.state }}"
+    faults: "{{ mend_state.reasons[inventory_hostname] | default([]) }}"

@@ -13,7 +13,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netlink
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_published_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.docker_process import docker_pid
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, read_published_ports, read_taken_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import (
     open_to_all,
@@ -21,7 +22,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_publ
     parse_rules,
     read_docker_rules,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import UNIT_FILE, Guard, unit_text
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import Desired, Published
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import apply_unrepaired
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.apply_unrepaired import note_unrepaired
 
 SANDBOX = "/var/run/docker/netns/ingress_sbox"
 SAVED = """*nat
@@ -163,6 +167,8 @@ def node(host: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     host.paths |= {SANDBOX, read_published_ports.GWBRIDGE}
     host.files |= {"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd\0"}
     host.mesh = without(MESH, "9000")
+    monkeypatch.setattr(read_published_ports, "CHANGE_SECONDS", 0)
+    monkeypatch.setattr(read_taken_ports, "_read_version", lambda: (29, 7))
     monkeypatch.setattr(netlink, "ipsec_policies", lambda *_action: [{"mark": 0xD0C4E3, "from": "10.0.0.1", "to": "10.0.0.2"}])
     monkeypatch.setattr(read_published_ports, "read_encrypted_vnis", lambda: {4099})
     return host
@@ -236,8 +242,80 @@ def test_only_a_lasting_lack_of_ipsec_counts(host: Any, monkeypatch: pytest.Monk
     module = read_published_ports
     answers = iter(readings)
     host.paths.update((module.GWBRIDGE, "/run/meshwork-swarm-guard/running"))
-    host.files.update({module.PID_FILE: "7", "/proc/7/cmdline": "dockerd"})
-    monkeypatch.setattr(module, "TUNNEL_SECONDS", 0 if lost else 600)
+    host.files.update({"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd"})
+    monkeypatch.setattr(module, "CHANGE_SECONDS", 0 if lost else 600)
     monkeypatch.setattr(module, "read_overlays", lambda: [SimpleNamespace(marked=marked)])
     monkeypatch.setattr(module, "read_lost_tunnels", lambda overlays: next(answers) if overlays else set())
     assert ("IPsec" in module.read_docker_rules(host, firewalld=False).missing) == lost
+
+
+@pytest.mark.parametrize(
+    ("version", "reachable", "loopback", "user"),
+    [
+        ((29, 10), {}, {"9000/udp": "dnsmasq"}, "dnsmasq"),
+        ((29, 10), {"9000/udp": "docker-proxy"}, {}, "a container"),
+        ((29, 10), {"8080/tcp": "docker-proxy", "9000/udp": "docker-proxy"}, {}, ""),
+        ((29, 10), {"22/tcp": "sshd"}, {}, ""),
+        ((29, 7), {}, {"9000/udp": "dnsmasq"}, ""),
+    ],
+)
+def test_a_taken_port_names_its_program_and_needs_no_restart(node, monkeypatch, version, reachable, loopback, user):
+    node.mesh, node.nat[4] = MESH, without(OF_ENGINE_29, "port 8080")
+    monkeypatch.setattr(read_taken_ports, "_read_version", lambda: version)
+    monkeypatch.setattr(read_taken_ports, "programs", lambda on_loopback=False: loopback if on_loopback else reachable)
+    found = read_docker_rules(node, False)
+    assert found.missing == (() if user else ("8080/tcp", "9000/udp"))
+    assert (f"8080/tcp, 9000/udp on this node, because {user} uses 9000/udp" in str(found.warnings)) == bool(user)
+
+
+def start_docker(node, process):
+    node.files |= {"/run/docker.pid": process, f"/proc/{process}/cmdline": "dockerd\0"}
+
+
+def repair_by_restart(node, process, role="firewall", faults=()):
+    options = {"role": role, "before": None, "faults": faults}
+    before = note_unrepaired(node, options, False)["state"]
+    start_docker(node, process)
+    return note_unrepaired(node, {**options, "before": before}, False)["state"]["faults"]
+
+
+def test_a_restart_that_did_not_help_is_not_repeated(node, monkeypatch):
+    monkeypatch.setattr(apply_unrepaired, "SETTLE_SECONDS", 0)
+    node.nat[4] = without(OF_ENGINE_29, "MARK")
+    # the role has refused the restart
+    assert repair_by_restart(node, "7") == {}
+    assert repair_by_restart(node, "8") == {"firewall": ["encryption"]}
+    assert set(repair_by_restart(node, "9", "cluster", ["routing mesh"])) == {"firewall", "cluster"}
+    found = read_docker_rules(node, False)
+    assert found.missing == ()
+    assert "encryption. The last restart of Docker did not help" in found.warnings[0]
+    start_docker(node, "10")
+    assert read_docker_rules(node, False).missing == ("encryption",)
+
+
+def test_a_flush_after_a_restart_that_did_not_help_is_repaired(node, monkeypatch):
+    monkeypatch.setattr(apply_unrepaired, "SETTLE_SECONDS", 0)
+    node.nat[4] = without(OF_ENGINE_29, "MARK")
+    repair_by_restart(node, "8")
+    node.nat[4] = ""
+    assert "forwarding" in read_docker_rules(node, False).missing
+
+
+def test_docker_is_found_without_its_pid_file():
+    host = SimpleNamespace(read=lambda _path: None, has=lambda _name: True, run=lambda _command: SimpleNamespace(output="7\n"))
+    assert docker_pid(host) == "7"
+
+
+def test_a_network_without_the_table_of_the_guard_is_in_each_plan(node, options, monkeypatch):
+    node.nat[4] = OF_ENGINE_29
+    monkeypatch.setattr(apply, "read_unprotected", lambda _host: ["back"])
+    monkeypatch.setattr(apply, "read_guard", lambda *_arguments: Guard(installed=True, enabled=True, running=True))
+    node.files[UNIT_FILE] = unit_text("python3")
+    warnings = []
+    work = FirewallWork({**options, "keep_rules": True}, node, warnings.append)
+    (step,) = (step for step in work.plan(work.read()).steps if step.action == "guard")
+    assert step.description == "restart meshwork-swarm-guard, which has no table for the encrypted network back"
+    work.apply(step)
+    assert step not in work.plan(work.read()).steps
+    work.final_results(work.read())
+    assert "no table for the encrypted network back" in warnings[0]

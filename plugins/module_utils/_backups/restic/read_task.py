@@ -12,6 +12,7 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Any
 
+from ..._base.core.docker_names import NODE_CERTIFICATE
 from .apply_programs import Container, Programs
 from .model import Failed
 
@@ -33,7 +34,7 @@ def swarm_id(programs: Programs) -> str:
     except Failed:
         root = "/var/lib/docker"
     try:
-        pem = Path(f"{root}/swarm/certificates/swarm-node.crt").read_text(encoding="ascii")
+        pem = Path(f"{root}/swarm/{NODE_CERTIFICATE}").read_text(encoding="ascii")
         # the issuer comes before the subject
         return str(_ORGANIZATION.findall(base64.b64decode(pem.split("-----")[2]))[-1].decode())
     except (FileNotFoundError, IndexError, ValueError):

@@ -15,6 +15,8 @@ from typing import Any
 
 PID_FILE = "/run/docker.pid"
 PROXY = "docker-proxy"
+PORT_HOLDERS = ("dockerd", PROXY)
+"""The programs that listen on published ports."""
 NAMESPACE_FOLDER = "/var/run/docker/netns"
 """The name of a namespace is its path, relative to this folder if it is inside. No search depends on the folder."""
 INGRESS_SANDBOX = "ingress_sbox"
@@ -28,7 +30,6 @@ STATE_FILE = "docker-state.json"
 MANAGERS_FILE = "state.json"
 RAFT_FOLDER = "raft"
 NODE_CERTIFICATE = "certificates/swarm-node.crt"
-NODE_KEY = "certificates/swarm-node.key"
 ROOT_CERTIFICATE = "certificates/swarm-root-ca.crt"
 
 _CONTAINER_ENDPOINT = re.compile(r"(ep-)?[0-9a-f]{12,}")

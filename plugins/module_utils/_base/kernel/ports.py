@@ -36,12 +36,15 @@ def listening() -> dict[str, list[str]]:
     return {f"{port}/{protocol}": sorted(set(addresses)) for (port, protocol), addresses in sorted(found.items())}
 
 
-def programs() -> dict[str, str]:
-    """Return the program on each port that other hosts can reach: {"22/tcp": "sshd"}. It is "" if unknown or in a container."""
+def programs(on_loopback: bool = False) -> dict[str, str]:
+    """Return the program on each port that other hosts can reach: {"22/tcp": "sshd"}. It is "" if unknown or in a container.
+
+    With `on_loopback`, return those at a loopback address instead.
+    """
     ports = {}
     for protocol, state in LISTENING.items():
         for address, port, columns in (*sockets_in(protocol, state), *sockets_in(f"{protocol}6", state)):
-            if not ipaddress.ip_address(address.removeprefix("::ffff:")).is_loopback:
+            if ipaddress.ip_address(address.removeprefix("::ffff:")).is_loopback == on_loopback:
                 ports[f"socket:[{columns[INODE]}]"] = f"{port}/{protocol}"
     found = dict.fromkeys(ports.values(), "")
     # systemd comes first, so the program that it has started for a socket replaces it

@@ -16,6 +16,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
+from ..._base.core.docker_names import RAFT_FOLDER, STATE_FILE
 from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.core.formats import versioned
 from ..membership.read import DETACHED
@@ -24,7 +25,6 @@ from .model import Manifest, OnDisk, read_manifest, show_manifest
 
 MANIFEST = "manifest.json"
 FOLDER = "swarm"
-STATE_FILE = "docker-state.json"
 """With this file, the Engine starts as a member of a swarm (moby daemon/cluster/utils.go)."""
 INCOMPLETE = ".restoring"
 """This file is in the state folder while a restore is incomplete. It contains the checksum of the archive."""
@@ -110,7 +110,7 @@ class StateFolder:
 
     def has_raft(self) -> bool:
         """Return whether the folder has the state of a manager, even if the Engine does not use it."""
-        return (self.path / "raft").is_dir()
+        return (self.path / RAFT_FOLDER).is_dir()
 
     def detach(self) -> None:
         """Rename the file with which the Engine starts as a member of a swarm. All other files stay. Raises CommandFailed."""

@@ -17,7 +17,9 @@ from dataclasses import dataclass
 from datetime import datetime, timezone
 from typing import Any
 
-FILE = "swarm/certificates/swarm-node.crt"
+from ..._base.core.docker_names import NODE_CERTIFICATE
+
+FILE = f"swarm/{NODE_CERTIFICATE}"
 """The path of the certificate in the Engine's folder (DockerRootDir of GET /info)."""
 BACKDATED = 3600.0
 """A certificate is valid from so many seconds before its creation, since clocks can differ (swarmkit ca/certificates.go, CertBackdate)."""

@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from ..._base.core.docker_names import MANAGERS_FILE, RAFT_FOLDER, STATE_FILE
 from ..._base.core.reconcile import ELECTION
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
@@ -49,7 +50,7 @@ def _membership(engine: Engine) -> Membership:
     managers = found.managers
     if not managers:
         # a node that could not start, or is locked, does not report its managers
-        stored = _swarm_file(info, "state.json") or ()
+        stored = _swarm_file(info, MANAGERS_FILE) or ()
         managers = tuple((str(peer.get("node_id", "")), str(peer["addr"])) for peer in stored)
     if not leaderless(found):
         return replace(found, managers=managers)
@@ -65,7 +66,7 @@ def joined_with(info: Document) -> Document:
     The API never returns the data-path address: the Engine stores it only in docker-state.json (moby daemon/cluster/cluster.go), which
     only root can read.
     """
-    found = _swarm_file(info, "docker-state.json")
+    found = _swarm_file(info, STATE_FILE)
     return found if isinstance(found, dict) else {}
 
 
@@ -90,7 +91,7 @@ def left_state(engine: Engine, membership: Membership) -> str:
     if membership.state != "inactive" or not engine.on_this_host:
         return ""
     folder = state_folder(engine)
-    return folder if os.path.exists(f"{folder}/{DETACHED}") and os.path.isdir(f"{folder}/raft") else ""
+    return folder if os.path.exists(f"{folder}/{DETACHED}") and os.path.isdir(f"{folder}/{RAFT_FOLDER}") else ""
 
 
 def read_held(engine: Engine, membership: Membership) -> Document | None:

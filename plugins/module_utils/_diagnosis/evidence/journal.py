@@ -18,8 +18,9 @@ PATTERNS: Mapping[str, str] = {
     "gossip_key": rf"(?i:no installed keys could decrypt the message)(?:.* from={_VALUE})?",
     "gossip_udp": rf"Was able to (?:connect to|reach) {_VALUE} .*(?:UDP|other) probes failed",
     "gossip_lost": rf"memberlist: Suspect {_VALUE} has failed",
-    # up to 28, from 29.0, and from 29.8
-    "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)|Failed to add ingress: .*host port \S*:(\d+)/",
+    # up to 28, from 29.0, from 29.8, and from 29.10
+    "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)"
+    r"|Failed to (?:add ingress: |publish .* ingress ports ).*host port \S*:(\d+)/",
     "no_space": r"no space left on device",
     "live_restore": r"live-restore daemon configuration is incompatible with swarm mode",
     "configuration": r"unable to configure the Docker daemon with file|invalid character .* looking for|flag.*specified both",

@@ -19,6 +19,7 @@ from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespac
 from ..._base.kernel.namespaces import has_namespace
 from ..._base.kernel.ports import listening
 from ..._base.system.distribution import lacks_apparmor_parser
+from ..._base.system.docker_process import OF_MEND, read_unrepaired
 from ..._base.system.host import Host
 from ..._cluster.membership.addresses import host_part
 from ..._cluster.membership.ports import DATA_PATH_PORT
@@ -82,6 +83,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["settings"]["against_forwarding"] = files_against_forwarding(host)
     evidence["settings"]["lacks_apparmor"] = lacks_apparmor_parser(host)
     evidence["listening"] = [*listening()]
+    evidence["unrepaired"] = read_unrepaired(host).get(OF_MEND, [])
     evidence["floating"] = read_floating(host)
     evidence.update(_from_kernel(host, evidence, kinds_of(mounted, evidence["networks"]), params["peers"]))
     evidence.update(_from_requests(evidence))

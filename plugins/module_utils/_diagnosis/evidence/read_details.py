@@ -16,6 +16,7 @@ from typing import Any
 
 from ..._base.core.commands import Command
 from ..._base.core.credentials import without_credentials
+from ..._base.core.docker_names import PROXY
 from ..._base.core.errors import SwarmError
 from ..._base.core.private import hide
 from ..._base.system.host import SEARCH_PATH, Host
@@ -32,7 +33,7 @@ KERNEL_WARNINGS = ["_TRANSPORT=kernel"] + [f"PRIORITY={level}" for level in rang
 UNIT_NOTICES = [f"UNIT={unit}" for unit in UNITS] + [f"PRIORITY={level}" for level in range(6)]
 """The daemons, the kernel, and systemd about the daemons. The log drivers journald and syslog use another transport than stdout."""
 PROGRAMS = ("containerd", "runc", "iptables")
-HELPERS = ("dockerd", "containerd-shim-runc-v2", "docker-proxy", "docker-init", "apparmor_parser", "modprobe")
+HELPERS = ("dockerd", "containerd-shim-runc-v2", PROXY, "docker-init", "apparmor_parser", "modprobe")
 HELPER_PATH = f"{SEARCH_PATH}:/usr/libexec/docker:/usr/lib/docker"
 UNIT_LIMITS = ("TasksMax", "MemoryMax", "MemoryHigh", "CPUQuotaPerSecUSec", "IPAddressDeny", "DropInPaths", "FreezerState")
 KERNEL_PARAMETERS = ("fs/inotify/*", "fs/file-max", "fs/mount-max", "fs/nr_open", "kernel/keys/*", "kernel/pid_max", "kernel/threads-max")

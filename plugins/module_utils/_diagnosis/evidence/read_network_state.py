@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command
+from ..._base.core.docker_names import PROXY
 from ..._base.core.errors import CommandFailed
 from ..._base.kernel import routing
 from ..._base.system.host import Host
@@ -155,5 +156,5 @@ def listeners(host: Host, evidence: Shown) -> Facts:
     ports = {"2377", "7946", str(evidence["membership"].get("data_path_port") or 4789), *published}
     for words in map(str.split, host.output(Command(("ss", "-Hlntup"))).splitlines()):
         port, program = words[4].rpartition(":")[2], "".join(re.findall(r'"([^"]+)"', " ".join(words[6:]))[:1]) or "the kernel"
-        if port in ports and program != "docker-proxy" and (port, program) != ("2377", "dockerd"):
+        if port in ports and program != PROXY and (port, program) != ("2377", "dockerd"):
             yield f"a socket of {program} on {_general(words[4], evidence)}/{words[0]}", ""

@@ -26,7 +26,7 @@ from ..backends.apply_iptables_boot import restore_command
 from ..encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from ..encryption.encryption_order import plan_corrections
 from ..rules.guard import ENCRYPTION_TABLE, SEEN_RULES, hidden_message
-from .read_guard_tables import OF_NETWORK
+from .read_guard_tables import OF_NETWORK, network_table
 from .read_lost_rules import StoredRules
 from .read_networks import Network, Networks
 from .read_overlays import Overlay, OverlayWatch, read_ends, read_lost_tunnels, read_tunnels
@@ -88,7 +88,7 @@ class Encryption:
                 continue
             try:
                 with in_namespace(overlay.namespace):
-                    nf_tables.write_table(OF_NETWORK)
+                    nf_tables.write_table(network_table(overlay.interface))
                 yield f"network {network.name}: added table {ENCRYPTION_TABLE}, which keeps it encrypted during a flush of the firewall"
             except (SwarmError, OSError) as error:
                 errors.append(f"network {network.name}: {error}")

@@ -25,7 +25,6 @@ TAG = IPSEC_MARK << 8
 """Queues choose a band by the lowest four bits, so these stay 0."""
 FIRST, LAST = -1000, 1000
 
-_TO_VXLAN = nft.leaves_through("vxlan")
 _MARK = nft.set_meta(nft.META_MARK, IPSEC_MARK)
 _SET_TAG = nft.set_meta(nft.META_PRIORITY, TAG)
 _TAGGED = nft.has_meta(nft.META_PRIORITY, TAG)
@@ -36,12 +35,17 @@ _CLEAR_INHERITED_MARK = _MARKED_CLEARTEXT + nft.set_meta(nft.META_MARK, 0)
 """If the underlay is a UDP tunnel, its packet has the mark of the ESP packet inside."""
 _CLEAR_TAG = _TAGGED + nft.set_meta(nft.META_PRIORITY, 0)
 
-OF_NETWORK = nft.Table(
-    nft.BRIDGE,
-    ENCRYPTION_TABLE,
+
+def network_table(interface: str) -> nft.Table:
+    """Return the table for a network with this VXLAN interface. Those of its other subnets differ only in their number."""
+    to_vxlan = nft.leaves_through(interface.rstrip("0123456789"))
     # Up to version 1.6.0, the table had only the first rule.
-    [nft.Chain("postrouting", nft.POSTROUTING, 0, [_TO_VXLAN + _MARK, _TO_VXLAN + _SET_TAG])],
-)
+    rules = [to_vxlan + _MARK, to_vxlan + _SET_TAG]
+    return nft.Table(nft.BRIDGE, ENCRYPTION_TABLE, [nft.Chain("postrouting", nft.POSTROUTING, 0, rules)])
+
+
+OF_NETWORK = network_table("vxlan")
+"""Stands for the table of any network where only its name and its chains count."""
 OF_HOST = nft.Table(
     nft.INET,
     ENCRYPTION_TABLE,

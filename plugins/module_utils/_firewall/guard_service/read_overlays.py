@@ -24,7 +24,7 @@ from .read_guard_tables import OF_NETWORK
 class Overlay(NamedTuple):
     """The namespace of a network. `port` is the data path port.
 
-    `identity` is its name with the MAC address of its VXLAN interface, since a later network can get the same VNI.
+    `identity` is its name with the MAC address of its VXLAN `interface`, since a later network can get the same VNI.
     It is `marked` if it has the table of the guard, and `tagged` if that is the table of this version.
     """
 
@@ -34,6 +34,7 @@ class Overlay(NamedTuple):
     marked: bool
     tagged: bool = False
     port: int = 0
+    interface: str = ""
 
 
 class OverlayWatch:
@@ -65,7 +66,7 @@ def _read_overlay(name: str, links: Links) -> Overlay:
     with in_namespace(name):
         marked = bool(nf_tables.read_rules(OF_NETWORK))
         tagged = marked and nf_tables.is_complete(OF_NETWORK)
-    return Overlay(name, f"{name} {vxlan['mac']}", vnis_of(links), marked, tagged, vxlan["port"])
+    return Overlay(name, f"{name} {vxlan['mac']}", vnis_of(links), marked, tagged, vxlan["port"], vxlan_of(links))
 
 
 def read_overlays() -> list[Overlay]:

@@ -16,6 +16,7 @@ from contextlib import suppress
 from dataclasses import replace
 from glob import escape, glob
 
+from ..._base.core.docker_names import NODE_CERTIFICATE, RAFT_FOLDER
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Problem
 from ..._base.system.host import Host
@@ -118,8 +119,8 @@ def read_folder(host: Host, path: str) -> DataFolder:
     return DataFolder(
         path,
         member=True,
-        manager=bool(_names(f"{path}/swarm/raft")),
-        certificate=host.read(f"{path}/swarm/certificates/swarm-node.crt") or "",
+        manager=bool(_names(f"{path}/swarm/{RAFT_FOLDER}")),
+        certificate=host.read(f"{path}/swarm/{NODE_CERTIFICATE}") or "",
         volumes=frozenset(volumes),
         has_layers=bool(_names(f"{path}/overlay2")),
     )
@@ -130,7 +131,7 @@ def read_copy(host: Host, path: str, original: DataFolder) -> DataFolder:
     copy = read_folder(host, path)
     if not (original.member and copy.member):
         return copy
-    parts = ["swarm/raft", *(f"volumes/{name}" for name in sorted(original.volumes))]
+    parts = [f"swarm/{RAFT_FOLDER}", *(f"volumes/{name}" for name in sorted(original.volumes))]
     for part in parts:
         newer = _newer_file(f"{original.path}/{part}", f"{path}/{part}", COMPARISON_SECONDS / len(parts))
         if newer:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from ..._base.core.docker_names import NEW_VXLAN
 from .sysctl import file_text
 
 NOTE = "# Written by the Ansible module meshwork.swarm.host. Manual changes will be overwritten.\n"
@@ -43,7 +44,7 @@ FILES = (
 )
 
 NETWORKD, NETWORKMANAGER = "systemd-networkd.service", "NetworkManager.service"
-DOCKER_INTERFACES = ("veth*", "docker_gwbridge", "ov-*", "vx-*")
+DOCKER_INTERFACES = ("veth*", "docker_gwbridge", "ov-*", f"{NEW_VXLAN}*")
 """The interfaces that Docker creates for a swarm. Those of overlay networks have these names until Docker moves them to a namespace."""
 
 

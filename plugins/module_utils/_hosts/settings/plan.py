@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
 from ..._base.core.distribution import NO_MEMORY_CGROUP, ubuntu_modules_package
+from ..._base.core.docker_names import NEW_VXLAN
 from ..._base.core.plan import Plan, Problem, Step
 from .blocked_modules import Block, block_fix, block_of, lost_at_boot
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
@@ -46,7 +47,7 @@ from .outer_host import outer_host_warnings, outer_parameters
 from .sysctl import Setting, at_least, dotted, effective, read_settings, same
 
 RP_FILTER = "net/ipv4/conf/{}/rp_filter"
-WITHOUT_RP_FILTER = ("lo", "veth", "docker", "br-", "ov-", "vx-")
+WITHOUT_RP_FILTER = ("lo", "veth", "docker", "br-", "ov-", NEW_VXLAN)
 """Interfaces of Docker and the loopback interface. They get the value of `default`, and carry no traffic between nodes."""
 TIMER_ON = frozenset({"active", "enabled"})
 NO_SYSTEMD = Problem("prune_days", "the timer needs systemd, which does not run on this host", "set it to 0 for this host")

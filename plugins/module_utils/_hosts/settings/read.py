@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command
+from ..._base.core.docker_names import NEW_VXLAN, PID_FILE
 from ..._base.core.errors import SwarmError
 from ..._base.system.distribution import lacks_extra_modules, lacks_memory_cgroup
 from ..._base.system.host import Host
@@ -42,7 +43,6 @@ from .sysctl import FOLDERS, Setting, in_boot_order, read_settings
 PROC_SYS = "/proc/sys/"
 SYSCTL_CONF = "/etc/sysctl.conf"
 SYSTEMD = "/run/systemd/system"
-DOCKER_PID = "/var/run/docker.pid"
 CARDS = "/sys/class/net"
 VXLAN = "DEVTYPE=vxlan"
 IFF_UP = 1
@@ -118,7 +118,7 @@ def _daemon_settings(host: Host) -> Mapping[str, Any]:
 
 
 def _daemon_arguments(host: Host) -> list[str]:
-    process = (host.read(DOCKER_PID) or "").strip()
+    process = (host.read(PID_FILE) or "").strip()
     return (host.read(f"/proc/{process}/cmdline") or "").split("\0")[1:] if process.isdigit() else []
 
 
@@ -208,7 +208,7 @@ def stale_vxlans(folder: str) -> tuple[str, ...]:
     ov_network.go: setupSubnetSandbox). If dockerd creates one at this moment, it moves it before the module can delete it.
     """
     found = []
-    for link in sorted(Path(folder).glob("vx-*")):
+    for link in sorted(Path(folder).glob(f"{NEW_VXLAN}*")):
         try:
             down = not int((link / "flags").read_text(), 16) & IFF_UP
             if down and VXLAN in (link / "uevent").read_text().split() and not (link / "master").exists():

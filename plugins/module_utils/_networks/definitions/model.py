@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.docker_names import VNI_OPTION, network_vnis
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.item import Item, check_labels, of_ours, of_users
 from ..._base.core.table import Difference, Json, Kind, Row, Table, Unfit, differences, read
@@ -20,7 +21,7 @@ from .pools import DefaultPools
 from .subnets import POOLS
 
 MTU_OPTION = "com.docker.network.driver.mtu"
-VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list"
+
 ENCRYPTED_OPTION = "encrypted"
 MANAGED_OPTIONS: Mapping[str, str] = {
     ENCRYPTED_OPTION: "encrypted",
@@ -153,11 +154,6 @@ def _vnis(value: Any) -> tuple[int, ...]:
 VNIS = Kind("list", _vnis, list, elements="int")
 
 
-def _get_vnis(document: Mapping[str, Any]) -> tuple[int, ...]:
-    numbers = str((document.get("Options") or {}).get(VNI_OPTION) or "").split(",")
-    return tuple(int(number) for number in numbers if number.strip().isdigit())
-
-
 def _put_vnis(document: Json, value: Sequence[int]) -> None:
     document.setdefault("Options", {})[VNI_OPTION] = ",".join(map(str, value))
 
@@ -202,7 +198,7 @@ NETWORK: Table = (
     Row("internal", "Internal", BOOLEAN, absent=False, mutable=False),
     Row("encrypted", "Options/encrypted", BOOLEAN, mutable=False, get=_get_encrypted, put=_put_encrypted),
     Row("mtu", "Options/" + MTU_OPTION, INTEGER, mutable=False, get=_get_mtu, put=_put_mtu),
-    Row("vnis", "Options/" + VNI_OPTION, VNIS, absent=(), mutable=False, get=_get_vnis, put=_put_vnis),
+    Row("vnis", "Options/" + VNI_OPTION, VNIS, absent=(), mutable=False, get=network_vnis, put=_put_vnis),
     Row("driver_opts", "Options", DRIVER_OPTS, mutable=False, get=_get_driver_opts, put=_put_driver_opts),
     Row("labels", "Labels", LABELS, mutable=False, get=_user_labels, put=_put_labels),
 )

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
+from ..._base.core.docker_names import is_balancer
 from ..._base.core.item import Item
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_names, routes
@@ -36,8 +37,7 @@ def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
     running = engine.get("/containers/json") or ()
     managers = [node for node in list_nodes(engine) if manager(node)] if membership.live_manager else []
     names = {key: str((endpoint or {}).get("Name") or key) for key, endpoint in connected.items()}
-    # Docker names the sandbox after the ingress network. The key of a container is its ID.
-    mesh = next((name for key, name in names.items() if key.endswith("-sbox")), "")
+    mesh = next((name for key, name in names.items() if is_balancer(key)), "")
     endpoints = [name for name in names.values() if name != mesh]
     standalone = [container for container in running if TASK_LABEL not in (container.get("Labels") or {})]
     return GatewayBridge(

@@ -14,6 +14,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.docker_names import MANAGERS_FILE, STATE_FILE
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._cluster.membership.addresses import host_part, with_port
 from ..._cluster.membership.model import Addresses, Membership
@@ -75,9 +76,9 @@ def plan_node_addresses(requested: RequestedAddresses, found: StoredNode) -> Pla
     joined = _with_addresses(found.joined_with, requested, membership.node_addr)
     address = with_port(joined.get("AdvertiseAddr") or membership.node_addr, {})
     known = [peer for _id, peer in membership.managers]
-    files: dict[str, Any] = {"docker-state.json": joined} if joined != found.joined_with else {}
+    files: dict[str, Any] = {STATE_FILE: joined} if joined != found.joined_with else {}
     if requested.manager_addr and requested.manager_addr not in known:
-        files["state.json"] = [{"addr": requested.manager_addr}]
+        files[MANAGERS_FILE] = [{"addr": requested.manager_addr}]
     steps = _restart_steps(files, requested, found, address) if files or membership.state == "locked" else []
     if membership.role == "manager" and known != [address]:
         description = f"change the address of this manager in Raft to {address}"

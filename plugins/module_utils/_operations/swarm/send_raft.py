@@ -17,6 +17,7 @@ import ssl
 import struct
 from pathlib import Path
 
+from ..._base.core.docker_names import ROOT_CERTIFICATE
 from ..._base.core.errors import SwarmError
 from ..._cluster.archives.apply_key import KEY_FILE, key_bytes
 from ..._cluster.membership.addresses import host_part
@@ -52,7 +53,7 @@ def _context(folder: Path, unlock_key: str) -> ssl.SSLContext:
     """
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.set_alpn_protocols(["h2"])
-    context.load_verify_locations(folder / "certificates/swarm-root-ca.crt")
+    context.load_verify_locations(folder / ROOT_CERTIFICATE)
     lines = (folder / KEY_FILE).read_text(encoding="ascii").splitlines(keepends=True)
     with open(os.memfd_create("key"), "w", encoding="ascii") as key:
         key.writelines(line for line in lines if line.strip() and ": " not in line)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from ..._base.core.engine_changes import BINDS_MESH_PORTS
 from ..._base.core.item import Item
 from ..._base.core.table import dig
 from ..._cluster.nodes.model import ready
@@ -21,8 +22,7 @@ NOT_FIXED = (10**6,)
 
 KEEPS_OLD_ALIASES: Versions = ((OLDEST, (29, 5)),)
 """DNS has the aliases of the first task (moby/moby#52236)."""
-NEEDS_FREE_PORT: Versions = (((29, 8), NOT_FIXED),)
-"""The routing mesh gives up on all ports of a service if one is in use, at any address (moby/moby#53118)."""
+NEEDS_FREE_PORT: Versions = ((BINDS_MESH_PORTS, NOT_FIXED),)
 SHARES_PORT_RULES: Versions = (((25, 0, 13), (26,)), ((29,), NOT_FIXED))
 """Two targets of one published port have the same rules, which the first one to end deletes (moby: filterPortConfigs)."""
 CLOSES_OTHER_PORTS: Versions = (((25, 0, 13), (26,)), ((29,), (29, 8)))

@@ -10,10 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypedDict
 
+from ..._base.core.docker_names import PORT_HOLDERS
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
-
-OF_DOCKER = ("dockerd", "docker-proxy")
-"""The programs on the ports of services, which the same run can replace."""
 
 
 class OpenPorts(TypedDict):
@@ -48,7 +46,7 @@ class Listeners:
             return f"container {self.containers[port]}"
         if port in self.loopback:
             return "a program at a loopback address"
-        if port not in self.programs or self.programs[port] in OF_DOCKER:
+        if port not in self.programs or self.programs[port] in PORT_HOLDERS:
             return ""
         return self.programs[port] or "a program"
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..._base.core.docker_names import PORT_HOLDERS
 from ..._base.core.table import Json, dig
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listening, programs
@@ -17,7 +18,7 @@ from ..._hosts.daemon.local_registries import loopback_address
 from ..._networks.definitions.model import SHORT_ID, TASK_LABEL
 from ..._networks.definitions.read_containers import container_name
 from .image_names import registry_of
-from .listeners import OF_DOCKER, Listeners, OpenPorts
+from .listeners import Listeners, OpenPorts
 
 SSH_SERVERS = ("sshd", "dropbear")
 
@@ -33,7 +34,7 @@ def read_listeners() -> OpenPorts:
 
 def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
     """Name the standalone containers behind Docker's proxies. Unlike a task, they keep their ports during a deploy."""
-    if set(OF_DOCKER).isdisjoint(ports["programs"].values()) and not ports["loopback"]:
+    if set(PORT_HOLDERS).isdisjoint(ports["programs"].values()) and not ports["loopback"]:
         return ports
     named = dict(ports["programs"])
     in_use = {*named, *ports["loopback"]}

@@ -12,6 +12,7 @@ import shlex
 from collections.abc import Iterable, Mapping
 
 from ....module_utils._base.core.docker_names import NAMESPACE_FOLDER
+from ....module_utils._base.core.engine_changes import marks_only_vxlan
 from ....module_utils._cluster.membership.ports import IPSEC_MARK
 from ....module_utils._diagnosis.repair.model import JOIN_GOSSIP
 from .model import Arguments, Repair
@@ -72,18 +73,24 @@ def rule_removal(rule: str, namespace: str) -> Repair | None:
     return repair(("iptables", *command), namespace=namespace, undo=(("iptables", *words),))
 
 
-def encryption_rules(port: int, unmarked: Mapping[int, int], unguarded: Iterable[int]) -> Repair:
+def encryption_rules(port: int, unmarked: Mapping[int, int], unguarded: Iterable[int], version: tuple[int, ...]) -> Repair:
     """Add the rules of Docker that mark the packets of encrypted networks for IPsec, and that drop unencrypted ones, by VNI.
 
     `unmarked` has the position of each marking rule. The last mark wins, so the usual one is 0: the end, where Docker adds it.
     """
     commands: list[Arguments] = []
     undo: list[Arguments] = []
+    of_kernel = ("-m", "owner", "!", "--socket-exists") if marks_only_vxlan(version) else ()
     for vni, number in unmarked.items():
         place = ("-I", "OUTPUT", f"{number:d}") if number else ("-A", "OUTPUT")
-        marking = ("-t", "mangle", "-p", "udp", "--dport", str(port), *_vni(vni), "-j", "MARK", "--set-mark", str(IPSEC_MARK))
+        marking = ("-t", "mangle", *of_kernel, "-p", "udp", "--dport", str(port), *_vni(vni), "-j", "MARK", "--set-mark", str(IPSEC_MARK))
         commands.append(("iptables", *place, *marking))
         undo.append(("iptables", "-D", "OUTPUT", *marking))
+    if unmarked and of_kernel:
+        marked_by_program = ("-m", "owner", "--socket-exists", "-m", "mark", "--mark", str(IPSEC_MARK))
+        clearing = ("-t", "mangle", "-p", "udp", "--dport", str(port), *marked_by_program, "-j", "MARK", "--set-mark", "0")
+        commands.append(("iptables", "-A", "OUTPUT", *clearing))
+        undo.append(("iptables", "-D", "OUTPUT", *clearing))
     for vni in unguarded:
         dropping = ("-p", "udp", "--dport", str(port), "-m", "policy", "--dir", "in", "--pol", "none", *_vni(vni), "-j", "DROP")
         commands.append(("iptables", "-I", "INPUT", *dropping))

@@ -302,7 +302,7 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
     unmarked = {int(vni): found.get("number") or 0 for vni, found in states.items() if not found["marked"]}
     unguarded = [int(vni) for vni, found in states.items() if not found["guarded"]]
     overruling = next((found["overruled"] for found in states.values() if found.get("overruled")), "")
-    change = encryption_rules(data_path_port, unmarked, unguarded) if encryption and ":" not in host.vtep else RESTART
+    change = encryption_rules(data_path_port, unmarked, unguarded, host.version) if encryption and ":" not in host.vtep else RESTART
     impacts = [] if encryption else ["published ports do not answer on this node, and containers do not reach other networks"]
     is_overruled = overruling and not own_rules(host).get("drops_cleartext")
     if is_overruled or set(unmarked) - set(own_rules(host).get("marked_vnis", ())):

@@ -137,7 +137,8 @@ def _without_namespace(host: HostState, name: str, network: Document) -> Iterato
     """Report a load balancer that the API lists. If it is still connected, its traffic works, so mend restarts nothing."""
     if all(endpoint["name"] for endpoint in network["endpoints"].values()):
         return
-    case = _case(host, name, "F114", "its network namespace is missing", "the namespace exists", RESTART)
+    identity = "F54" if network["ingress"] else "F114"
+    case = _case(host, name, identity, "its network namespace is missing", "the namespace exists", RESTART)
     if not is_balancer_hidden(network, host.namespaces):
         if not network["ingress"]:
             yield case

@@ -80,7 +80,7 @@ def hidden_namespaces(cluster: Cluster) -> Iterator[Note]:
     """Name the networks that the doctor could not look into."""
     for host in cluster.active:
         hidden = [name for name, network in host.overlay_networks if is_hidden(network, host.namespaces)]
-        if hidden:
+        if hidden and not host.evidence.get("unread_namespaces"):
             yield Note(NOT_CHECKED, host.name, f"network {listed(hidden)}", f"{HIDDEN}. {HIDDEN_FIX}")
 
 

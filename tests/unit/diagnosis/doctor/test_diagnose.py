@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
-from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
+from fakes.evidence import Hosts, balancer, container, destroy, network, recorded, simulate
 from fakes.growth import QUADRATIC, assert_growth
 
 from .findings import diagnose
@@ -364,7 +364,7 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
     "rules are flushed": (flush_rules, "F61", "node2", "port 8080/tcp of web"),
     "a stale interface": (reject_task, "F36", "node2", "ip link delete vx-001092-i2oyy"),
     "a used subnet": (overlap, "F15", "swarm", "route on eth0 of node2"),
-    "no ingress sandbox": (lambda hosts: hosts["node3"]["namespaces"].pop("ingress_sbox"), "F54", "node3", "ingress_sbox"),
+    "no ingress sandbox": (lambda hosts: destroy(hosts, "node3", "ingress_sbox"), "F54", "node3", "ingress_sbox"),
     "a paused container": (lambda hosts: hosts["node1"]["containers"][0].update(state="paused"), "F109", "node1", "docker unpause"),
     "a stopped program": (lambda hosts: hosts["node1"]["containers"][0].update(state="suspended"), "F109", "node1", "SIGSTOP"),
     "IPVS is flushed": (lambda hosts: balancer(hosts, "node1", "ingress").update(ipvs={}), "F49", "node1", "IPVS has no service for web"),
@@ -775,7 +775,7 @@ def test_an_engine_that_fails_to_list_the_services_of_a_network_still_answers(ho
                 raise EngineUnreachable("Remote end closed connection without response")
             return [document] if path == "/networks" else document
 
-    found = read_networks(Panicking(), [*hosts["node2"]["namespaces"]])["front"]
+    found = read_networks(Panicking(), (), [{"networks": ["front"]}])["front"]
     hosts["node2"]["units"]["docker"]["uptime"] = 500.0
     front.update(services=found["services"], services_unknown=found["services_unknown"])
     assert [(finding.id, finding.subject) for finding in diagnose(hosts)] == [("F49", "load balancer of network front")]

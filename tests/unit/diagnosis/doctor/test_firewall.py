@@ -25,6 +25,8 @@ HEALTHY = {"backends": ["nftables"], "published": [LIMIT], "blocks_others": True
     ("rules", "variables", "expected"),
     [
         ({}, {}, []),
+        ({"unprotected": ["back"], "can_mark": True}, {}, ["F210"]),
+        ({"unprotected": ["back"], "can_mark": False}, {}, []),
         ({"lost": True}, {}, ["F190"]),
         ({"fallback": True}, {}, ["F190"]),
         ({"published": []}, {}, ["F191"]),

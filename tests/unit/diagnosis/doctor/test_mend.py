@@ -102,7 +102,13 @@ def test_a_failed_command_reverts_its_own_repair_only() -> None:
 def test_failed_tests_remain_only_if_no_finding_explains_them() -> None:
     lost = {**result("web", False), "detail": "web does not answer"}
     hosts = [{"mend_probe": {"results": [lost]}, "mend_repaired": {"failures": ["no ip"]}}, {"mend_probe": {"results": [lost]}}, {}]
-    assert mend_state([], hosts) == {"findings": [], "results": [lost, lost], "failures": ["no ip"], "remaining": ["web does not answer"]}
+    assert mend_state([], hosts) == {
+        "findings": [],
+        "results": [lost, lost],
+        "failures": ["no ip"],
+        "remaining": ["web does not answer"],
+        "reasons": {},
+    }
     assert mend_state([finding("F01", "node3", None)], hosts)["remaining"] == ["F01 node3: it: Do it"]
 
 

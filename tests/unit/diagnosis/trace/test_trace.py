@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe, with_counters
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import WIDTH, render
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
-from fakes.evidence import Hosts, balancer, container, network, recorded
+from fakes.evidence import Hosts, balancer, container, destroy, network, recorded
 
 
 @pytest.fixture
@@ -142,7 +142,7 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str, str]] = {
         "",
     ),
     "IPVS is empty": (lambda hosts: balancer(hosts, "node2", "front").update(ipvs={}), "web.1 agent", "node2 IPVS", "F49", "ipvsadm -A"),
-    "no load balancer": (lambda hosts: hosts["node2"]["namespaces"].pop("lb_uhj1cr36z"), "web.1 agent", "node2 balancer", "F114", "Docker"),
+    "no load balancer": (lambda hosts: destroy(hosts, "node2", "lb_uhj1cr36z"), "web.1 agent", "node2 balancer", "F114", "Docker"),
     "no forwarding by the kernel": (
         lambda hosts: hosts["node1"]["kernel"]["parameters"].update({"net/ipv4/ip_forward": "0"}),
         "client node1:8080",
@@ -152,7 +152,7 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str, str]] = {
     ),
     "no IPsec state": (flush_ipsec, "web.1 web.2", "node2 IPsec", "F73", "Restart Docker"),
     "no ingress sandbox": (
-        lambda hosts: hosts["node3"]["namespaces"].pop("ingress_sbox"),
+        lambda hosts: destroy(hosts, "node3", "ingress_sbox"),
         "client node3:8080",
         "node3 balancer",
         "F54",

@@ -43,8 +43,8 @@ NEW_MOUNTS = 0x20000
 ID, MAC = "abcdefghij0123456789klmno", "02:42:0a:00:01:05"
 VNIS = "com.docker.network.driver.overlay.vxlanid_list"
 PATHS = [f"/run/docker/netns/1-{ID[:10]}", f"/run/docker/netns/overlay/0-{ID}", "/run/another exec-root/any"]
-OVERLAY = f"""ip link add vxlan0 type vxlan id 4099 dstport 7789
-ip neigh add 10.0.1.5 lladdr {MAC} dev vxlan0; bridge fdb add {MAC} dev vxlan0 dst 192.0.2.2"""
+OVERLAY = f"""ip link add tunnel0 type vxlan id 4099 dstport 7789
+ip neigh add 10.0.1.5 lladdr {MAC} dev tunnel0; bridge fdb add {MAC} dev tunnel0 dst 192.0.2.2"""
 ENDPOINT = f"ip link add eth0 address {MAC} type veth; ip address add 10.0.1.9/24 dev eth0"
 HOST: Any = SimpleNamespace(
     run=lambda _command: SimpleNamespace(output="active"),
@@ -102,7 +102,7 @@ def test_each_reader_finds_an_overlay_network(api: Any, path: str) -> None:
     assert read_unprotected(HOST) == ["back"]
     (line,) = Encryption(HOST, can_mark=True).mark()
     assert line.startswith("network back: added table")
-    shell(f"nsenter --net='{path}' nft list table bridge meshwork_encryption")
+    shell(f"nsenter --net='{path}' nft list table bridge meshwork_encryption | grep -F 'tunnel*'")
     assert read_unprotected(HOST) == []
     assert read_options_in_use() == {"data_path_port": 7789, "encrypted": True}
     namespaces = read_links(namespace_names())

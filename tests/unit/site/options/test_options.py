@@ -76,13 +76,10 @@ def test_the_port_of_a_running_swarm_cannot_change(current, requested, port):
     assert (hosts.firewall(run)["data_path_port"], hosts.preflight_host(run)["data_path_port"]) == (port, port)
 
 
-@pytest.mark.parametrize(
-    ("version", "blocked"),
-    [("", True), ("20.10.24+dfsg1", True), ("25.0.19", False), ("26.1.5+dfsg1", True), ("29.8.1", True), ("29.8.2", False)],
-)
-def test_local_vxlan_is_blocked_unless_the_engine_does_it(version, blocked):
+@pytest.mark.parametrize("version", ["", "20.10.24+dfsg1", "25.0.19", "29.8.1", "29.8.2"])
+def test_local_vxlan_is_blocked_also_where_a_flush_can_remove_the_rule_of_the_engine(version):
     run = run_of({"m1": {"live_manager_info": report(1, "manager", engine_version=version), "firewall_encrypted": True}})
-    assert hosts.firewall(run)["block_local_vxlan"] is blocked
+    assert hosts.firewall(run)["block_local_vxlan"] is True
 
 
 def test_a_manager_keeps_its_port_until_it_is_demoted():

@@ -13,6 +13,7 @@ from dataclasses import replace
 from .....module_utils._base.core.bridge_subnets import OPTION
 from .....module_utils._base.core.table import Json
 from .....module_utils._base.core.wording import list_names
+from .....module_utils._base.system.docker_process import OF_CLUSTER
 from .....module_utils._cluster.membership.leftovers import leftovers
 from .....module_utils._cluster.membership.ports import MANAGEMENT_PORT
 from ...._hosts.old_nodes import old_managers
@@ -226,8 +227,9 @@ def repairs(run: Run) -> Json:
 
 
 def mesh_restarts(run: Run) -> Json:
-    """Return the hosts that have not set up the ingress network without a restart."""
-    reports = {name: run.site[name].result("cluster_mesh") for name in run.active}
+    """Return the hosts that have not set up the ingress network without a restart, unless their last restart did not help."""
+    untried = [name for name in run.active if OF_CLUSTER not in run.site[name].result("__cluster_process")["state"]["faults"]]
+    reports = {name: run.site[name].result("cluster_mesh") for name in untried}
     return {"restarts": {name: NO_MESH for name, info in reports.items() if info["host"]["routing_mesh"] is False}}
 
 

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 import time
 from collections.abc import Sequence
 
@@ -29,9 +28,6 @@ from .gwbridge_mtu import fitted_mtu
 from .hidden_clients import client_warnings
 from .joining_engines import swarm_engines
 from .start_order import start_needs
-
-FIXED_ENGINES = (((25, 0, 19), (26, 0, 0)), ((29, 8, 2), (999, 0, 0)))
-"""From each first version up to the second, the Engine itself keeps programs on the host from sending VXLAN into encrypted networks."""
 
 
 def engine(run: Run) -> Json:
@@ -106,8 +102,6 @@ def firewall(run: Run) -> Json:
     own, hosts, membership = run.own, run.hosts, run.info.get("membership", {})
     manager = run.host in run.site.groups.managers or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
     encrypted = hosts.encrypted if own.firewall_encrypted is None else own.firewall_encrypted
-    # distributions add a suffix ("20.10.24+dfsg1"). An Engine that was not read counts as old
-    version = tuple(map(int, re.findall(r"\d+", membership.get("engine_version") or "")[:3]))
     given = ("state", "backend", "role", "data_path_port", "block_others", "persistent", "published", "block_local_vxlan", "confirm_within")
     peers = hosts.peers if own.firewall_peers is None else own.firewall_peers
     options: Json = {
@@ -116,7 +110,8 @@ def firewall(run: Run) -> Json:
         "exclusive": hosts.complete,
         "data_path_port": hosts.data_path_port,
         "encrypted": encrypted,
-        "block_local_vxlan": encrypted and not any(first <= version < last for first, last in FIXED_ENGINES),
+        # also where the Engine has its own rule for this, which a flush removes
+        "block_local_vxlan": encrypted,
         "start_firewalld": _starts_firewalld(run),
         "_can_install": True,
     }

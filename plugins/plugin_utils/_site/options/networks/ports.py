@@ -11,8 +11,9 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
 
+from .....module_utils._base.core.docker_names import PORT_HOLDERS
 from .....module_utils._base.core.table import Json, Unfit
-from .....module_utils._services.spec.listeners import OF_DOCKER, Listeners
+from .....module_utils._services.spec.listeners import Listeners
 from .....module_utils._services.spec.ports import Port, parse_ports
 from ...._runtime.records import effects_of
 from ...model.run import Run
@@ -106,7 +107,7 @@ def listeners_of(run: Run, name: str) -> Listeners:
         # Docker listens on the ports of services, and an earlier role can have removed one since the hosts were read
         published = run.info_of(run.live_manager).get("_published", {})
         programs = {
-            port: program for port, program in found.get("programs", {}).items() if port not in published or program not in OF_DOCKER
+            port: program for port, program in found.get("programs", {}).items() if port not in published or program not in PORT_HOLDERS
         }
         found = {**found, "programs": programs, "outdated": name not in run.active}
     manager = name in run.site.groups.managers or membership.get("role") == "manager"
