@@ -484,10 +484,4 @@ options:
     type: list
     elements: str
     default: []
-  _swarm_networks:
-    description:
-      - Set by the roles, not by tasks. The subnets and drivers of the networks that an earlier task creates or recreates.
-    type: dict
-    default: {}
-    version_added: 1.2.0
 """

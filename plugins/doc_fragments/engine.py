@@ -36,9 +36,6 @@ options:
       - How long to wait for each change to take effect, in seconds.
     type: int
     default: 120
-  _run:
-    description: Set by the action plugin of this module, not by tasks. The locks use it to identify this run of Ansible.
-    type: dict
 attributes:
   check_mode:
     support: full
@@ -49,20 +46,6 @@ attributes:
   idempotent:
     support: full
     description: A second run changes nothing.
-"""
-
-    BRIDGES = r"""
-options:
-  _bridges:
-    description: Private. The addresses and subnets of the inventory, which a new bridge must not cover.
-    type: dict
-"""
-
-    LOCKING = r"""
-options:
-  _run:
-    description: Set by the action plugin of this module, not by tasks. The locks use it to identify this run of Ansible.
-    type: dict
 """
 
     READING = r"""
@@ -183,9 +166,4 @@ options:
         type: bool
         default: false
         version_added: 1.1.0
-  _site:
-    description: Internal. The default address pools of a swarm that does not exist yet, and the other networks of the run.
-    type: dict
-    default: {}
-    version_added: 1.3.0
 """

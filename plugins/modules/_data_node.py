@@ -15,8 +15,6 @@ description:
     C(backup_volume).
 author:
   - The meshwork.swarm contributors (@meshwork)
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   step:
     description: What to do.

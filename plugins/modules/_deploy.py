@@ -19,7 +19,6 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine.reading
-  - meshwork.swarm.engine.locking
 options:
   read:
     description: Return what M(meshwork.swarm.cluster_info) returns for these options, in place of the plans.
@@ -42,11 +41,6 @@ options:
     description: As for M(meshwork.swarm.host_plan), but only images, volumes, networks, secrets, configs, services and timers of jobs.
     type: list
     elements: dict
-    default: []
-  _unlisted:
-    description: As for M(meshwork.swarm.host_plan).
-    type: list
-    elements: str
     default: []
 """
 

@@ -14,8 +14,6 @@ description:
   - For the role P(meshwork.swarm.maintenance#role). Without a running HAProxy of the role P(meshwork.swarm.edge#role), it does nothing.
 author:
   - The meshwork.swarm contributors (@meshwork)
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   names:
     description: The hostnames and IDs of the nodes.
@@ -44,7 +42,6 @@ steps:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import run_option
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.haproxy.apply import ServersWork
 
@@ -54,7 +51,6 @@ def main() -> None:
     options = {
         "names": {"type": "list", "elements": "str", "required": True},
         "state": {"type": "str", "choices": ["maint", "ready"], "default": "ready"},
-        **run_option(),
     }
     run(AnsibleModule(argument_spec=options, supports_check_mode=True), ServersWork)
 

@@ -14,8 +14,6 @@ description:
   - Internal module of the role P(meshwork.swarm.floating#role).
 author:
   - The meshwork.swarm contributors (@meshwork)
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   addresses:
     description:

@@ -16,7 +16,6 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine
-  - meshwork.swarm.engine.locking
 options:
   is_manager:
     description: Whether the host is a manager after the run. Another host has no timers.

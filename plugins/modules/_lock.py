@@ -28,9 +28,6 @@ options:
     type: bool
     default: true
     version_added: 1.6.0
-  _run:
-    description: The run of Ansible.
-    type: dict
 """
 
 EXAMPLES = r"""
@@ -60,7 +57,6 @@ problem:
   version_added: 1.6.0
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import run_option
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.kept_lock import STEPS, keep_lock
@@ -68,7 +64,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.kept_l
 
 def main() -> None:
     """Run the module."""
-    options = {**argument_spec(), **run_option(), "step": {"type": "str", "choices": STEPS, "required": True}}
+    options = {**argument_spec(), "step": {"type": "str", "choices": STEPS, "required": True}}
     options["required"] = {"type": "bool", "default": True}
     # each renewal would be a line in the journal
     run_reading(AnsibleModule(argument_spec=options, supports_check_mode=True, no_log=True), keep_lock)

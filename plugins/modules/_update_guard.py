@@ -14,8 +14,6 @@ description:
   - For the role P(meshwork.swarm.maintenance#role). It changes nothing on a host without an enabled guard.
 author:
   - The meshwork.swarm contributors (@meshwork)
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 """
 
 EXAMPLES = r"""

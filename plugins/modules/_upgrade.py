@@ -14,8 +14,6 @@ description:
   - For the roles P(meshwork.swarm.upgrade#role) and P(meshwork.swarm.reboot#role).
 author:
   - The meshwork.swarm contributors (@meshwork)
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   scope:
     description: The packages to upgrade.
@@ -83,7 +81,6 @@ saved_node_id:
   type: str
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import run_option
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_upgrade import UpgradeWork
 
@@ -97,7 +94,6 @@ def main() -> None:
         "engine_packages": {"type": "list", "elements": "str", "default": []},
         "plan_only": {"type": "bool", "default": False},
         "package_timeout": {"type": "int", "default": 3600},
-        **run_option(),
     }
     run(AnsibleModule(argument_spec=options, supports_check_mode=True), UpgradeWork)
 

@@ -14,8 +14,6 @@ description:
   - Internal, for the role P(meshwork.swarm.volume_backups#role).
 author:
   - The meshwork.swarm contributors (@meshwork)
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   backups:
     description: The backups of volumes and folders. A systemd timer runs restic on the node that has the data.

@@ -64,11 +64,6 @@ options:
       - Disconnect the listed containers from all other networks of the swarm. Their local networks stay.
     type: bool
     default: false
-  _move:
-    description:
-      - Set by the role C(networks), not by tasks. Moves all containers of one network to another one, in place of O(attachments).
-    type: dict
-    version_added: 1.2.0
 """
 
 EXAMPLES = r"""

@@ -24,7 +24,6 @@ author:
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.addresses
-  - meshwork.swarm.engine.bridges
   - meshwork.swarm.engine.changing
 requirements:
   - cryptography and PyNaCl on the host, for O(force_new_cluster) with O(unlock_key)

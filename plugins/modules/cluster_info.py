@@ -59,15 +59,6 @@ options:
       - If it is set, RV(host.clock_offset) is the difference between the clock of the host and this clock. So the clocks of several hosts
         can be compared.
     type: float
-  _name:
-    description: Internal. A name whose addresses on this host are returned.
-    type: str
-    version_added: 1.1.0
-  _sources:
-    description: Internal. Volumes and folders of which the module returns those that are missing or empty.
-    type: list
-    elements: str
-    version_added: 1.4.0
   offline:
     description:
       - Whether to read the files of the Engine if the Engine does not answer, or if the Docker SDK is missing. If false, the module fails

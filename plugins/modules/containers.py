@@ -27,11 +27,6 @@ extends_documentation_fragment:
   - meshwork.swarm.container
   - meshwork.swarm.container.networks
 options:
-  _availability:
-    description:
-      - Set by the role, not by tasks. The availability of this node. Only an active one can start containers on networks of the swarm.
-    type: str
-    default: active
 """
 
 EXAMPLES = r"""

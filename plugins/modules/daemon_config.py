@@ -32,24 +32,7 @@ attributes:
   idempotent:
     support: full
     description: A second run changes nothing.
-extends_documentation_fragment:
-  - meshwork.swarm.engine.bridges
-  - meshwork.swarm.engine.locking
 options:
-  _installed:
-    description:
-      - Private. The role has installed what was missing. With V(up_to_date), the package manager has found nothing to upgrade.
-    type: str
-    choices: [done, up_to_date]
-  _needs:
-    description:
-      - Private. The bind C(sources) and the C(addresses) of this host, whose mounts and interfaces are awaited at boot.
-    type: dict
-  _role:
-    description:
-      - Private. The variables of the role C(meshwork.swarm.engine), without their prefix.
-      - The module then also returns what the role must install.
-    type: dict
   settings:
     description:
       - The settings, with their names in C(daemon.json).

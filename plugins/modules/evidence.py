@@ -36,22 +36,6 @@ options:
       - The current time of another clock in seconds since 1970, such as C({{ now().timestamp() }}) for the controller. With it, the clocks
         of several hosts can be compared.
     type: float
-  _details:
-    description: Private. Also read the errors in the journal, and the state for the comparison with other hosts.
-    type: bool
-    default: false
-    version_added: 1.3.0
-  _watch:
-    description: Private. For how many seconds to watch what the tasks wait for, and whom they try to reach.
-    type: int
-    default: 0
-    version_added: 1.4.0
-  _repeat:
-    description: Private. The checks to send to the tasks of this host during the watch.
-    type: list
-    elements: dict
-    default: []
-    version_added: 1.4.0
 notes:
   - The module must run as root.
 """
@@ -86,9 +70,6 @@ def main() -> None:
             **argument_spec(),
             "peers": {"type": "list", "elements": "str", "default": []},
             "reference_clock": {"type": "float"},
-            "_details": {"type": "bool", "default": False},
-            "_watch": {"type": "int", "default": 0},
-            "_repeat": {"type": "list", "elements": "dict", "default": []},
         },
         supports_check_mode=True,
     )

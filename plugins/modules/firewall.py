@@ -51,8 +51,6 @@ attributes:
   idempotent:
     description: A second run changes nothing.
     support: full
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   state:
     description:
@@ -179,27 +177,6 @@ options:
         inject packets into these networks (CVE-2026-92542). Other Engines have a rule for this, until a flush removes it.
       - If it is not set, this rule stays as it is.
     type: bool
-  _can_install:
-    description: Private. The caller installs the RV(missing_packages), and runs the module again.
-    type: bool
-    default: false
-    version_added: 1.8.0
-  _leaving:
-    description: Private. The ports that keep their limits, because their services have not left them yet.
-    type: list
-    elements: dict
-    default: []
-    version_added: 1.7.0
-  _only_limits:
-    description: Private. Only add the limits in O(published), for a deploy.
-    type: bool
-    default: false
-    version_added: 1.7.0
-  _without_swarm:
-    description: Private. Do not ask whether the host is in a swarm, neither to add these limits nor to remove the rules.
-    type: bool
-    default: false
-    version_added: 1.7.0
   keep_rules:
     description:
       - Whether the host runs C(meshwork-swarm-guard.service). It keeps encrypted networks encrypted when another program reloads or flushes
@@ -364,6 +341,7 @@ steps:
   elements: dict
 """
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import build, options
@@ -380,7 +358,7 @@ def main() -> None:
     )
     if module.params["state"] == "confirmed":
         run(module, lambda _module: Confirmation(Host()))
-    elif not module.params["_only_limits"]:
+    elif not context_of(module.params).only_limits:
         run(module, build)
     elif can_limit(module.params, Host()):
         run(module, build_limits)

@@ -23,7 +23,6 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine
-  - meshwork.swarm.engine.bridges
   - meshwork.swarm.engine.changing
 options:
   subnets:

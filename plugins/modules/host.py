@@ -41,8 +41,6 @@ attributes:
   idempotent:
     description: A second run changes nothing.
     support: full
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   state:
     description:
@@ -99,11 +97,6 @@ options:
         C(/etc/systemd/system/meshwork-swarm-prune.*). V(0) removes them.
     type: int
     version_added: 1.2.0
-  _daemon:
-    description:
-      - Set by the playbook C(site) for its plan, not by tasks. The requested settings of daemon.json. With them, the module warns if
-        container logs have no size limit.
-    type: dict
 notes:
   - The module does not set the parameters of IPVS (C(net.ipv4.vs.*)), since Docker sets them in each namespace. It also does not set
     C(net.netfilter.nf_conntrack_max), which depends on the other tasks of the host. Use O(sysctls) for it.

@@ -20,7 +20,6 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine.reading
-  - meshwork.swarm.engine.locking
 options:
   plans:
     description:
@@ -28,12 +27,6 @@ options:
     type: list
     elements: dict
     default: []
-  _unlisted:
-    description: Internal. The kinds of objects of which the module returns those that are in the swarm, but in no plan.
-    type: list
-    elements: str
-    default: []
-    version_added: 1.2.0
 """
 
 EXAMPLES = r"""

@@ -98,16 +98,6 @@ options:
     type: list
     elements: str
     default: []
-  _bypass:
-    description:
-      - Set by the role P(meshwork.swarm.ingress#role), not by tasks. Whether and on which nodes it can start a bypass.
-    type: dict
-  _stage:
-    description:
-      - Set by the role P(meshwork.swarm.ingress#role), not by tasks. The part of a replacement with a bypass that the module applies.
-    type: str
-    choices: [prepare, replace, finish]
-    default: prepare
 """
 
 EXAMPLES = r"""

@@ -24,7 +24,6 @@ author:
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.addresses
-  - meshwork.swarm.engine.bridges
   - meshwork.swarm.engine.changing
 options:
   state:
@@ -67,11 +66,6 @@ options:
     type: bool
     default: true
     version_added: 1.2.0
-  _restarted:
-    description: Internal. The run has just restarted Docker, and does so again if the networks of the unlocked manager do not start.
-    type: bool
-    default: false
-    version_added: 1.4.0
   force:
     description:
       - Make a manager leave that was not demoted. It stays in the list of managers, and counts for the majority, until it is removed from

@@ -189,16 +189,6 @@ options:
         type: list
         elements: str
         version_added: 1.2.0
-  _proved:
-    description: Private. The parallel networks that the role has tested between the nodes, each with the containers of its test.
-    type: dict
-    version_added: 1.5.0
-  _container_nodes:
-    description:
-      - Set by the role, not by tasks. The IDs of the nodes on which it moves standalone containers while a network is recreated.
-    type: list
-    elements: str
-    version_added: 1.2.0
   allow_interruption:
     description:
       - Allow O(networks[].replace=rolling) for a network that has too few free addresses for rolling updates. All services then leave it
@@ -213,12 +203,6 @@ options:
         To remove all networks, list each one with C(state=absent).
     type: bool
     default: false
-  _declared:
-    description: Private. The networks of other roles of the run, which O(exclusive) keeps.
-    type: list
-    elements: str
-    default: []
-    version_added: 1.7.0
   services_updated_earlier:
     description:
       - Services that an earlier task of the same play updates or removes, so that they no longer use networks with C(state=absent). In
@@ -226,10 +210,6 @@ options:
     type: list
     elements: str
     default: []
-  _removals:
-    description: Private. The services that the run removes later. A job among them is removed before its network is replaced.
-    type: dict
-    default: {}
   planned_services:
     description:
       - Services that a later task of the same play changes, each with the list of its networks after that. The list of a removed service is

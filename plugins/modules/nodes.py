@@ -86,11 +86,6 @@ options:
     elements: str
     default: []
     version_added: 1.3.0
-  _storage:
-    description:
-      - Private. What the nodes know about their mounts, by node ID.
-    type: dict
-    default: {}
   merge_labels:
     description:
       - Keep the labels that are not in O(nodes[].labels). With V(false), they are removed.

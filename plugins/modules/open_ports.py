@@ -30,8 +30,6 @@ attributes:
   idempotent:
     description: A second run changes nothing.
     support: full
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   ports:
     description:

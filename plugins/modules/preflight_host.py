@@ -65,23 +65,6 @@ options:
   reference_clock:
     description: The current time of another clock in seconds since 1970, such as C({{ now().timestamp() }}) for the controller.
     type: float
-  _members:
-    description: Private. What two hosts test that are already in a swarm.
-    type: str
-    choices: [none, esp, all]
-    default: none
-    version_added: 1.5.0
-  _untested:
-    description: Private. The addresses of the nodes that send no test packet.
-    type: list
-    elements: str
-    default: []
-    version_added: 1.7.0
-  _firewall:
-    description: Private. Whether ESP must also pass the firewall of this host.
-    type: bool
-    default: false
-    version_added: 1.5.0
 notes:
   - The module must run as root.
 """
@@ -103,7 +86,7 @@ facts:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import ALL_PORTS, ESP, NO_PORTS, peer_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import peer_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.read_requirements import read_requirements
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.send_test_packets import exchange_with_firewall
 
@@ -118,9 +101,6 @@ def main() -> None:
             "encrypted": {"type": "bool", "default": False},
             "seconds": {"type": "int", "default": 60},
             "reference_clock": {"type": "float"},
-            "_members": {"type": "str", "choices": [NO_PORTS, ESP, ALL_PORTS], "default": NO_PORTS},
-            "_untested": {"type": "list", "elements": "str", "default": []},
-            "_firewall": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )

@@ -49,15 +49,6 @@ options:
       - After how many seconds the module stops its tests. Unfinished tests count as failed.
     type: int
     default: 60
-  _attempts:
-    description: Internal. The requests for the tests of isolation, which the role P(meshwork.swarm.verify#role) plans and judges.
-    type: json
-    version_added: 1.2.0
-  _outside:
-    description: Internal. This host is not in the swarm, and sends only O(_attempts).
-    type: bool
-    default: false
-    version_added: 1.2.0
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.reading
@@ -149,6 +140,7 @@ results:
 """
 
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec, connect
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send import probe_from_outside, probe_node
@@ -164,13 +156,11 @@ def main() -> None:
             "limited_ports": {"type": "list", "elements": "int", "default": []},
             "retry_for": {"type": "int", "default": 10},
             "deadline": {"type": "int", "default": 60},
-            "_attempts": {"type": "json"},
-            "_outside": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
     params = module.params
-    run_reading(module, lambda _module: probe_from_outside(params) if params["_outside"] else probe_node(connect(params), params))
+    run_reading(module, lambda _module: probe_from_outside(params) if context_of(params).outside else probe_node(connect(params), params))
 
 
 if __name__ == "__main__":

@@ -28,8 +28,6 @@ attributes:
   idempotent:
     support: none
     description: The module runs the commands each time. Only run it for findings of a new diagnosis.
-extends_documentation_fragment:
-  - meshwork.swarm.engine.locking
 options:
   repairs:
     description: The repairs in their order.

@@ -45,11 +45,6 @@ options:
     description:
       - The unlock key of the swarm. Required if autolock was on at the time of the backup.
     type: str
-  _isolation:
-    description:
-      - Internal, for the role P(meshwork.swarm.restore#role). With it, the containers start isolated.
-    type: dict
-    version_added: 1.5.0
 seealso:
   - module: meshwork.swarm.backup
   - module: meshwork.swarm.cluster
@@ -114,6 +109,7 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
@@ -178,7 +174,7 @@ class RestoreWork(Reconciliation[Target]):
             self.engine = client.connect(self._params)
 
     def _isolate(self) -> None:
-        isolation = self._params["_isolation"]
+        isolation = context_of(self._params).isolation
         if not isolation:
             return
         try:
@@ -217,7 +213,6 @@ def main() -> None:
         "checksum": {"type": "str", "required": True},
         "replace": {"type": "bool", "default": False},
         "unlock_key": {"type": "str", "no_log": True},
-        "_isolation": {"type": "dict"},
     }
     run(AnsibleModule(argument_spec=spec, supports_check_mode=True), RestoreWork)
 

@@ -66,11 +66,6 @@ options:
         description:
           - The mode of the folder in quotes, such as V('0750'). A new folder without this option gets V('0755').
         type: raw
-  _site:
-    description:
-      - Set by the playbook C(site), not by tasks. The services and containers whose mounts the module compares with this host.
-    type: dict
-    default: {}
 """
 
 EXAMPLES = r"""

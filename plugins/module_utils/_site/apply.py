@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from .._base.core.context import split
+from .._base.core.context import context_of, split
 from .._base.core.errors import SwarmError
 from .._base.core.node_names import Identity
 from .._base.core.private import hide
@@ -43,11 +43,11 @@ def serve_deploy(params: DeployRequest, module: Any) -> Mapping[str, Any]:
     if params["read"]:
         return _read(params)
     if params["modules"]:
-        return run_modules(params["modules"], params["_run"], bool(params["unlock"]), module)
+        return run_modules(params["modules"], context_of(params).run, bool(params["unlock"]), module)
     if params["unlock"]:
         from .apply_queue import unlock
 
-        unlock(reading_engine(LOCAL_ENGINE), params["_run"])
+        unlock(reading_engine(LOCAL_ENGINE), context_of(params).run)
         return {}
     return _plan(params)
 

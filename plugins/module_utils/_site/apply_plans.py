@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from .._base.core.lock_holder import run_option
+from .._base.core.context import context_of
 from .._base.core.table import Json
 from .._base.engine.client import SOCKET
 from .._base.engine.plain import reading_engine
@@ -22,19 +22,18 @@ def plan_options() -> Json:
     """Return the argument spec for the plans."""
     return {
         "plans": {"type": "list", "elements": "dict", "default": []},
-        "_unlisted": {"type": "list", "elements": "str", "default": []},
-        **run_option(),
     }
 
 
 def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> DeployReport:
     """Return the plans of this host. With the option `_run`, a deploy takes its locks for them."""
+    context = context_of(params)
     entries = params["plans"]
-    if not params["_run"]:
-        return with_unlisted(plan(entries), entries, params["_unlisted"])
+    if not context.run:
+        return with_unlisted(plan(entries), entries, context.unlisted)
     from .apply_queue import plan_in_turn
 
-    result = plan_in_turn(reading_engine(LOCAL_ENGINE), params["_run"], lambda: plan(entries))
+    result = plan_in_turn(reading_engine(LOCAL_ENGINE), context.run, lambda: plan(entries))
     if "plans" in result:
-        result.update(with_unlisted(result["plans"], entries, params["_unlisted"]))
+        result.update(with_unlisted(result["plans"], entries, context.unlisted))
     return result

@@ -174,7 +174,6 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
             "rotate",
             "signing_ca_key",
             "force_new_cluster",
-            "_bridges",
             "restart_docker",
             "unlock_key",
         }

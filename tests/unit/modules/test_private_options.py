@@ -14,35 +14,22 @@ import pytest
 from .test_modules import documented, flattened
 
 PUBLIC = [path.stem for path in module_pages.public_plugins() if path.parent.name == "modules"]
-MOST = {
-    "attachments": 3,
-    "backup": 1,
-    "cluster": 2,
-    "cluster_info": 2,
-    "configs": 1,
-    "containers": 3,
-    "daemon_config": 5,
-    "firewall": 5,
-    "gwbridge": 2,
-    "host": 2,
-    "ingress_network": 4,
-    "membership": 3,
-    "networks": 6,
-    "nodes": 3,
-    "restore": 2,
-    "secrets": 2,
-    "services": 21,
-    "stacks": 12,
-    "volumes": 2,
+OF_ENTRIES = {
+    "nodes._away",
+    "planned._encrypted",
+    "services._deploy",
+    "services._earlier_release",
+    "stacks._last_deploy",
+    "secrets._vault_base64",
 }
-"""Lower these numbers when you can. Plumbing belongs in a private module."""
+"""These belong to one entry. All other plumbing is a field of `Context`."""
 
 
 @pytest.mark.parametrize("name", PUBLIC)
-def test_the_number_of_private_options_does_not_grow(name: str) -> None:
+def test_only_entries_have_private_options(name: str) -> None:
     options = [option for option, *_properties in flattened(documented(name), "suboptions")]
     private = [option for option in options if option.rpartition(".")[2].startswith("_")]
-    assert len(private) <= MOST.get(name, 0), private
+    assert set(private) <= OF_ENTRIES
 
 
 @pytest.mark.parametrize("name", PUBLIC)

@@ -27,6 +27,7 @@ import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_readdress_plan import readdress_plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import split
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call, Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
@@ -111,10 +112,11 @@ def planned(name: str, folder: Path, check: bool, monkeypatch: pytest.MonkeyPatc
     monkeypatch.setattr(read_membership, "answering", lambda known: tuple(each for each in known if each in observed.get("answering", ())))
     monkeypatch.setattr(read_membership, "ELECTION", 0)
     simulate_host(monkeypatch, module, observed.get("interfaces", {}), observed.get("gossip_free", True))
-    validated = ArgumentSpecValidator(argument_spec(module, monkeypatch)).validate(options)
+    public, context = split(options)
+    validated = ArgumentSpecValidator(argument_spec(module, monkeypatch)).validate(public)
     assert validated.error_messages == [], "desired.yml is not valid"
     try:
-        work = getattr(module, work_class)(SimpleNamespace(params=validated.validated_parameters, check_mode=check))
+        work = getattr(module, work_class)(SimpleNamespace(params={**validated.validated_parameters, **context}, check_mode=check))
         plan = work.plan(work.read())
     except SwarmError as error:
         return {"error": str(error)}

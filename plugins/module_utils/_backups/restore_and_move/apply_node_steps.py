@@ -9,7 +9,6 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Any
 
-from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
 from ..._base.core.read_inventory import own_name
 from ..._base.core.reconcile import run, run_reading
@@ -93,7 +92,6 @@ def options() -> Json:
     """Return the argument spec of the module."""
     steps = sorted({*OF_BACKUPS, *OF_SWITCHES, *OF_PURPOSE[UNDO], *OF_PURPOSE[MOVE]})
     return {
-        **run_option(),
         "step": {"type": "str", "required": True, "choices": steps},
         "purpose": {"type": "str", "default": RESTORE, "choices": list(OF_PURPOSE)},
         "backups": {"type": "list", "elements": "str", "default": []},

@@ -16,7 +16,6 @@ from typing import Any
 
 from ..._base.core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from ..._base.core.errors import SwarmError, sentence
-from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
@@ -283,4 +282,4 @@ def begin_status(settings: Settings) -> list[Snapshot]:
 
 def options() -> Json:
     """Return the argument spec of the module."""
-    return {"backups": BACKUPS, **run_option()}
+    return {"backups": BACKUPS}

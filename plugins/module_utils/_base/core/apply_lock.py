@@ -16,9 +16,10 @@ from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from typing import Any
 
+from .context import context_of
 from .deploy_queue import Ticket
 from .errors import Interrupted, SwarmError
-from .lock_holder import HELD, LOST, OPTION, RESERVED_SECONDS, Holder, Lock, LockLost
+from .lock_holder import HELD, LOST, RESERVED_SECONDS, Holder, Lock, LockLost
 
 FILE = "/run/meshwork-swarm.lock"
 BOOT_ID = "/proc/sys/kernel/random/boot_id"
@@ -122,7 +123,7 @@ def locked(work: Any, module: Any) -> Iterator[None]:
     They stay reserved for the next task of a playbook, unless this task has failed. A deploy and an
     operation keep them after a failure, too, since they can still roll back.
     """
-    run = module.params.get(OPTION)
+    run = context_of(module.params).run
     if run:
         holder = this_process(run, module._name.rpartition(".")[2])
         here = str(module.params.get("docker_host") or "unix:").startswith("unix:")

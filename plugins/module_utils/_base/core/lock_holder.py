@@ -14,7 +14,6 @@ from .errors import SwarmError
 from .formats import versioned
 from .plan import Call
 
-OPTION = "_run"
 RESERVED_SECONDS = 15.0
 """How long a lock stays reserved for a playbook after a module, so that no other run starts between two tasks."""
 STALE_SECONDS = 30.0
@@ -41,11 +40,6 @@ class LockLost(SwarmError):
 
 class LockCall(Call):
     """A call that changes the lock of a swarm. A module that only plans can send it, too."""
-
-
-def run_option() -> dict[str, Any]:
-    """Return the option by which action plugins name a module's Ansible run."""
-    return {OPTION: {"type": "dict"}}
 
 
 @dataclass(frozen=True)

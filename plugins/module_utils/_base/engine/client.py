@@ -17,7 +17,6 @@ from typing import IO, Any
 from urllib.parse import quote
 
 from ..core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, OutOfSequence
-from ..core.lock_holder import run_option
 from ..core.plan import Call
 
 MINIMUM_API = (1, 41)
@@ -188,7 +187,7 @@ def connect(params: Mapping[str, Any]) -> Engine:
 
 def wait_option() -> dict[str, Any]:
     """Return the options of the doc fragment `engine.changing`."""
-    return {"wait_timeout": {"type": "int", "default": 120}, **run_option()}
+    return {"wait_timeout": {"type": "int", "default": 120}}
 
 
 def host_address_options() -> dict[str, Any]:
@@ -199,7 +198,6 @@ def host_address_options() -> dict[str, Any]:
     return {
         "used_subnets": {"type": "list", "elements": "dict", "default": [], "options": {"subnet": dict(text), "used_by": dict(text)}},
         "underlay": {"type": "list", "elements": "dict", "default": [], "options": underlay},
-        "_site": {"type": "dict", "default": {}},
     }
 
 

@@ -16,8 +16,9 @@ from functools import partial
 from typing import Any
 
 from ..core.apply_lock import HostLock, take_all, this_process
+from ..core.context import context_of
 from ..core.errors import EngineError, EngineUnreachable, Interrupted, NotReady, SwarmError, sentence
-from ..core.lock_holder import HELD, LOST, OPTION, RENEWAL_SECONDS, Holder, LockLost
+from ..core.lock_holder import HELD, LOST, RENEWAL_SECONDS, Holder, LockLost
 from ..core.read_controller import Controller
 from ..core.reconcile import LOCK_SECONDS, despite_elections
 from ..core.table import Json
@@ -33,9 +34,9 @@ LAST_MODULE_SECONDS = 5.0
 
 def keep_lock(module: Any) -> Json:
     """Return the values of the module."""
-    if module.check_mode or not module.params[OPTION]:
+    if module.check_mode or not context_of(module.params).run:
         return {"lock": ""}
-    holder = this_process(module.params[OPTION], "")
+    holder = this_process(context_of(module.params).run, "")
     step = module.params["step"]
     connect = partial(reading_engine, module.params)
     if step == "take":

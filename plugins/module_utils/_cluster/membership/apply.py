@@ -11,7 +11,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import OPTION, LocalAddresses
+from ..._base.core.bridge_subnets import LocalAddresses
+from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, OutOfSequence
 from ..._base.core.plan import Plan, Step
 from ..._base.core.waiting import look_until
@@ -81,7 +82,7 @@ class MembershipWork(Reconciliation[HostMembership]):
 
     def _read_local(self) -> LocalAddresses:
         params = self._module.params
-        given = dict(params[OPTION] or {})
+        given = dict(context_of(params).bridges or {})
         given["needed"] = {**manager_addresses(self.requested), **given.get("needed", {})}
         return read_local_addresses(self.engine, given, params["docker_host"])
 
@@ -129,7 +130,7 @@ class MembershipWork(Reconciliation[HostMembership]):
             self._module.warn(f"{step.item}: the join needed another step: {step.description}.")
 
     def _unlock(self) -> None:
-        if self._module.params["_restarted"]:
+        if context_of(self._module.params).restarted:
             unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
         else:
             unlock(self.engine, self.requested.unlock_key, self.deadline)
@@ -186,6 +187,4 @@ def options() -> dict[str, Any]:
         "node_ids": {"type": "list", "elements": "str", "default": []},
         "restart_docker": {"type": "bool", "default": True},
         "force": {"type": "bool", "default": False},
-        OPTION: {"type": "dict"},
-        "_restarted": {"type": "bool", "default": False},
     }

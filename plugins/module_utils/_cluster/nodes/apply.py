@@ -150,5 +150,4 @@ def options() -> dict[str, Any]:
         "merge_labels": {"type": "bool", "default": True},
         "zone_label": {"type": "str", "default": "zone"},
         "accept_data_loss": {"type": "list", "elements": "str", "default": []},
-        "_storage": {"type": "dict", "default": {}},
     }

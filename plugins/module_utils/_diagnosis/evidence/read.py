@@ -12,6 +12,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import host_network, netlink
@@ -65,7 +66,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
     mounted, systems = read_links(namespace_names()), FileSystems()
-    watch = Watch(params.get("_watch") or 0, evidence["unread"])
+    watch = Watch(context_of(params).watch, evidence["unread"])
     try:
         if evidence["units"].get("docker", {}).get("stopped"):
             raise EngineUnreachable("The process dockerd is stopped (SIGSTOP).")
@@ -88,13 +89,13 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence.update(_from_kernel(host, evidence, kinds_of(mounted, evidence["networks"]), params["peers"]))
     evidence.update(_from_requests(evidence))
     evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped
-    if params.get("_details"):
+    if context_of(params).details:
         from .read_details import read_details
 
         evidence["details"] = read_details(host, evidence)
     evidence["allocation_errors"] = _allocation_errors(evidence["swarm"] or {})
     evidence["udp_flows"] = _udp_flows(evidence)
-    evidence["activities"] = [asdict(activity) for activity in watch.finish(params.get("_repeat") or ())]
+    evidence["activities"] = [asdict(activity) for activity in watch.finish(context_of(params).repeat)]
     evidence["seconds"] = round(time.monotonic() - began, 1)
     return evidence
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.kernel import netlink
 from ..._base.system.host import Host
 from ..evidence.read_firewall import Swarm, read_firewall
@@ -22,6 +23,6 @@ def drops_esp(params: Mapping[str, Any], host: Host) -> bool:
     for name, link in netlink.links().items():
         if any(address.partition("/")[0] == own.address for address in link["addresses"]):
             interface = name
-    swarm = Swarm(own.address, interface, params["_untested"], params["data_path_port"], manager=False)
+    swarm = Swarm(own.address, interface, context_of(params).untested, params["data_path_port"], manager=False)
     found = read_firewall(host, swarm, host.has("iptables-save"), netlink.nftables_chains())
     return any(denied["port"] == "esp" and not denied["partial"] for denied in found["denied"])

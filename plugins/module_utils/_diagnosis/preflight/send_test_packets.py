@@ -16,13 +16,14 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.kernel import netlink
 from ..._base.kernel.host_network import IP_MTU
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..._networks.connectivity.packets import UNUSED_SPI
 from ..._networks.connectivity.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
-from .peers import DENIED, ESP, GOSSIP_UDP, NO_PORTS, expected, read_peers
+from .peers import DENIED, ESP, GOSSIP_UDP, expected, read_peers
 from .read_arrivals import BUFFER_FOR_A_HOST, LENGTH, SO_RCVBUFFORCE, UNUSED_VNI, Arrival, open_capture, open_esp, parse
 
 ROUND_SECONDS = 0.5
@@ -36,7 +37,7 @@ ESP_HEADER = struct.pack("!II", UNUSED_SPI, 1)
 
 def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
     """Run `exchange_packets`. With `_firewall`, `accepted` has the addresses whose ESP packets passed the firewall of this host."""
-    if not params["_firewall"]:
+    if not context_of(params).firewall:
         return exchange_packets(params)
     accepted = set()
     with open_esp() as receiver:
@@ -45,7 +46,7 @@ def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
         found = exchange_packets(params)
         while select.select([receiver], [], [], 0)[0]:
             accepted.add(receiver.recvfrom(LENGTH)[1][0])
-    if params.get("_untested"):
+    if context_of(params).untested:
         from .read_esp_rules import drops_esp
 
         found["_drops_esp"] = drops_esp(params, Host())
@@ -63,7 +64,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     own = next(peer for peer in peers if peer.name == params["own"])
     others = [peer for peer in peers if peer is not own]
     encrypted = params["encrypted"]
-    member_ports = params.get("_members", NO_PORTS)
+    member_ports = context_of(params).members
     outgoing = []
     senders = {}
     for peer in others:

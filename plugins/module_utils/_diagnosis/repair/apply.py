@@ -27,7 +27,6 @@ REPAIR: Mapping[str, Any] = {
 }
 OPTIONS: Mapping[str, Any] = {
     "repairs": {"type": "list", "elements": "dict", "options": REPAIR, "required": True},
-    "_run": {"type": "dict"},
 }
 
 

@@ -13,13 +13,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ..._base.core.errors import InvalidOption
-from ..._base.core.lock_holder import run_option
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
 
 FAMILIES = (4, 6)
 
 OPTIONS: dict[str, Any] = {
-    **run_option(),
     "state": {"type": "str", "choices": ["present", "absent", "confirmed"], "default": "present"},
     "backend": {"type": "str", "choices": ["auto", "firewalld", "ufw", "nftables", "iptables"], "default": "auto"},
     "role": {"type": "str", "choices": ["manager", "worker", "edge"]},
@@ -32,10 +30,6 @@ OPTIONS: dict[str, Any] = {
     "block_others": {"type": "bool", "default": True},
     "persistent": {"type": "bool", "default": True},
     "block_local_vxlan": {"type": "bool"},
-    "_can_install": {"type": "bool", "default": False},
-    "_leaving": {"type": "list", "elements": "dict", "default": []},
-    "_only_limits": {"type": "bool", "default": False},
-    "_without_swarm": {"type": "bool", "default": False},
     "confirm_within": {"type": "int", "default": 0},
     "published": {
         "type": "list",

@@ -11,10 +11,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from ..._base.core.errors import InvalidOption
-from ..._base.core.lock_holder import run_option
 
 OPTIONS: dict[str, Any] = {
-    **run_option(),
     "ports": {"type": "list", "elements": "int", "required": True},
     "zone": {"type": "str"},
 }

@@ -14,11 +14,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import OPTION
 from ..._base.core.commands import Command, Commands, Finished, WriteFile
+from ..._base.core.context import context_of
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
 from ..._base.core.venv import POINTER
 from ..._base.core.work import Reconciliation
@@ -70,10 +69,11 @@ class DaemonWork(Reconciliation[Daemon]):
         self._rolled_back = False
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
-        self._role = None if params.get("_role") is None else parse_role(params["_role"], params.get("_installed"))
-        self._swarm = SwarmEngines(**(params.get("_role") or {}).get("_swarm", {}))
-        self._needs = params.get("_needs")
-        self._bridges = params.get(OPTION)
+        context = context_of(params)
+        self._role = None if context.role is None else parse_role(context.role, context.installed)
+        self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
+        self._needs = context.needs
+        self._bridges = context.bridges
         self.requested = RequestedDaemon(
             params["path"], params["settings"], params["swarm"], tuple(params["packages"]), params["libraries"], params["restart"]
         )
@@ -325,9 +325,4 @@ def options() -> dict[str, Any]:
         "libraries": {"type": "bool", "default": False},
         "restart": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
-        "_role": {"type": "dict"},
-        OPTION: {"type": "dict"},
-        "_needs": {"type": "dict"},
-        "_installed": {"type": "str", "choices": ["done", "up_to_date"]},
-        **run_option(),
     }

@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from ..._base.core.errors import InvalidOption
-from ..._base.core.lock_holder import run_option
 
 VARIABLE = "swarm_floating_addresses"
 UNIT = "meshwork-swarm-floating.service"
@@ -38,7 +37,6 @@ ADDRESSES: dict[str, Any] = {
     },
 }
 OPTIONS: dict[str, Any] = {
-    **run_option(),
     "addresses": ADDRESSES,
     "shared": {"type": "dict", "default": {}},
     "host": {"type": "str", "default": ""},

@@ -10,13 +10,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import InvalidOption, SwarmError
-from ..._base.core.lock_holder import run_option
 from ..._base.core.values import text
 from .sysctl import canonical, dotted
 
 OPTIONS: dict[str, Any] = {
-    **run_option(),
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "encrypted": {"type": "bool", "default": False},
     "nodes": {"type": "int"},
@@ -25,7 +24,6 @@ OPTIONS: dict[str, Any] = {
     "interfaces_unmanaged": {"type": "bool"},
     "offload_workaround": {"type": "str", "choices": ["auto", "always", "never"]},
     "prune_days": {"type": "int"},
-    "_daemon": {"type": "dict"},
 }
 
 MAX_DAYS = 3650
@@ -290,7 +288,7 @@ def parse_host(options: Mapping[str, Any]) -> Desired:
         unmanaged=options.get("interfaces_unmanaged"),
         offload=options.get("offload_workaround"),
         prune_days=days,
-        daemon=options.get("_daemon"),
+        daemon=context_of(options).daemon,
     )
 
 

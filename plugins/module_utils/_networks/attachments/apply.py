@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, NoLeader, NotReady, SwarmError, sentence
 from ..._base.core.plan import Call, Plan, Step
 from ..._base.core.table import argument_spec, dig, show
@@ -41,7 +42,7 @@ class AttachmentsWork(Reconciliation[Attachments]):
     def __init__(self, module: Any) -> None:
         self.requested = parse_attachments(module.params["attachments"])
         self._exclusive = bool(module.params["exclusive"])
-        self._move: Mapping[str, Any] = module.params["_move"] or {}
+        self._move: Mapping[str, Any] = context_of(module.params).move or {}
         self._former: Mapping[str, Container] = {}
         self.engine = connect(module.params)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
@@ -201,5 +202,4 @@ def options() -> dict[str, Any]:
         "attachments": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
         **network_options(),
-        "_move": {"type": "dict"},
     }

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.item import Item
 from ..._base.engine.client import Engine
 from ..._cluster.membership.read import own_membership
@@ -27,7 +28,7 @@ class NetworkReader:
     def __init__(self, engine: Engine, params: Mapping[str, Any], checking: bool) -> None:
         self._engine = engine
         self._cluster_info: Mapping[str, Any] = params["cluster_info"] or {}
-        self._defined: Mapping[str, Mapping[str, Any]] = params["_swarm_networks"] if checking else {}
+        self._defined: Mapping[str, Mapping[str, Any]] = context_of(params).swarm_networks if checking else {}
         self._planned = {name: NetworkInfo(True, swarm=name in self._defined) for name in params["planned_networks"] if checking}
         self.changed = self.on_manager = False
 
@@ -92,5 +93,4 @@ def network_options() -> dict[str, Any]:
     return {
         "cluster_info": {"type": "dict"},
         "planned_networks": {"type": "list", "elements": "str", "default": []},
-        "_swarm_networks": {"type": "dict", "default": {}},
     }

@@ -10,8 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import OPTION
 from ..._base.core.commands import Command, RemoveFile, WriteFile
+from ..._base.core.context import context_of
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import argument_spec, show
@@ -61,7 +61,7 @@ class GwbridgeWork(Reconciliation[GatewayBridge]):
         self._params = module.params
 
     def read(self) -> GatewayBridge:
-        local = read_local_addresses(self.engine, self._params[OPTION], self._params["docker_host"])
+        local = read_local_addresses(self.engine, context_of(self._params).bridges, self._params["docker_host"])
         found = replace(read_bridge(self.engine, self._host), local=local)
         if found.in_swarm and self.engine.on_this_host and plan_bridge(self.requested, found, self._drained, True).steps:
             return replace(found, zones=read_zones(self._host))
@@ -106,6 +106,5 @@ def options() -> dict[str, Any]:
         **client.argument_spec(),
         **client.wait_option(),
         **argument_spec(TABLE),
-        OPTION: {"type": "dict"},
         "replace": {"type": "str", "choices": ["never", "drained"], "default": "never"},
     }

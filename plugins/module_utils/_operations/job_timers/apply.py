@@ -18,7 +18,6 @@ from typing import Any
 from ..._base.core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import owned
-from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json
@@ -182,7 +181,6 @@ def options() -> Json:
     names = {"type": "list", "elements": "str", "default": []}
     return {
         **client.argument_spec(),
-        **run_option(),
         "is_manager": {"type": "bool", "default": True},
         "schedules": {"type": "dict", "default": {}},
         "unscheduled": dict(names),

@@ -12,6 +12,7 @@ from dataclasses import asdict, replace
 from itertools import takewhile
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import InvalidOption, OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
@@ -56,18 +57,19 @@ class NetworksWork(ManagerWork[Networks]):
         for item in items:
             check_network(item)
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
-        self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(module.params["_declared"]))
+        context = context_of(module.params)
+        self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(context.declared))
         self.used = UsedNetworks()
         self._may_interrupt = bool(module.params["allow_interruption"])
-        self._removals = Removals(**module.params["_removals"])
+        self._removals = Removals(**context.removals)
         self._former: dict[str, Item] = {}
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
-        nodes = module.params["_container_nodes"]
+        nodes = context.container_nodes
         self._container_nodes = None if nodes is None else frozenset(nodes)
         self._unallocated_reads: Counter[str] = Counter()
         self._reasons: dict[str, str] = {}
         self._for_hosts: ContainerMove | ConnectivityTest | None = None
-        self._tested: Mapping[str, Sequence[str]] | None = module.params["_proved"]
+        self._tested: Mapping[str, Sequence[str]] | None = context.tested_networks
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params)
         self._sent = SentUpdates(self, module)
@@ -221,12 +223,8 @@ def options() -> dict[str, Any]:
         "networks": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
         "allow_interruption": {"type": "bool"},
-        "_declared": {"type": "list", "elements": "str", "default": []},
         "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
         "planned_services": {"type": "dict", "default": {}},
-        "_removals": {"type": "dict", "default": {}},
-        "_proved": {"type": "dict"},
-        "_container_nodes": {"type": "list", "elements": "str"},
     }
 
 

@@ -10,7 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import OPTION, LocalAddresses
+from ..._base.core.bridge_subnets import LocalAddresses
+from ..._base.core.context import context_of
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import argument_spec, parse, show
@@ -78,7 +79,7 @@ class ClusterWork(Reconciliation[Cluster]):
         stranded = self._stranded() if membership.state == "inactive" and self.engine.on_this_host else None
         local = LocalAddresses()
         if membership.state == "inactive":
-            local = read_local_addresses(self.engine, self._params[OPTION], self._params["docker_host"])
+            local = read_local_addresses(self.engine, context_of(self._params).bridges, self._params["docker_host"])
         return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded, local)
 
     def _stranded(self) -> Problem | None:
@@ -135,5 +136,4 @@ def options() -> dict[str, Any]:
     spec["unlock_key"] = {"type": "str", "no_log": True}
     spec["rotate"] = {"type": "list", "elements": "str", "choices": list(ROTATIONS), "default": []}
     spec["signing_ca_key"] = {"type": "str", "no_log": True}
-    spec[OPTION] = {"type": "dict"}
     return spec

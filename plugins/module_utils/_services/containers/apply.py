@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.commands import Commands
+from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import argument_spec, check_api, show
@@ -35,7 +36,7 @@ class ContainersWork(Reconciliation[Containers]):
         entries = module.params["containers"]
         recreate = frozenset(entry["name"] for entry in entries if entry["recreate"])
         logins = credentials(module.params["registries"])
-        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, module.params["_availability"])
+        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, context_of(module.params).availability)
         self.engine = client.connect(module.params)
         for item in self.requested.items:
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
@@ -99,5 +100,4 @@ def options() -> dict[str, Any]:
         **network_options(),
         "containers": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
-        "_availability": {"type": "str", "default": "active"},
     }

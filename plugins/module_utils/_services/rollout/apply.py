@@ -15,6 +15,7 @@ from threading import Lock
 from time import monotonic
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import NotReady, SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step, Wait
@@ -73,13 +74,13 @@ class ServicesWork(ManagerWork[Services]):
         entries = with_references(module.params["services"], module.params["image_references"])
         self.on_failure = {entry["name"]: str(entry["on_failure"]) for entry in entries}
         self._module = module
-        self._params = module.params
-        self.watch = Watch.read(module.params["_progress"])
+        self._context = context_of(module.params)
+        self.watch = Watch.read(self._context.progress)
         kept = self.watch.kept if self.watch else {}
         self._continue(kept)
         self.requested = replace(requested_services(module.params, entries, module.check_mode), force=self.counts)
         items = self.requested.items
-        self.waiting = Waiting(kept, failure_timeouts(items, entries), bool(module.params["logs"]), module.params["_checks"])
+        self.waiting = Waiting(kept, failure_timeouts(items, entries), bool(module.params["logs"]), self._context.checks)
         self.waits = bool(module.params["wait"])
         self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
         continued = bool(self.watch and self.watch.until is not None)
@@ -99,13 +100,13 @@ class ServicesWork(ManagerWork[Services]):
         super().__init__(module, "services")
         self.listed = ServiceList(self.engine, has_swarm=False)
         self._cutovers = Cutovers(self.engine, module.params, kept)
-        self._listeners = cache(partial(known_listeners, self.engine, module.params["_listeners"]))
-        self.timeout_name = module.params["_timeout_name"]
+        self._listeners = cache(partial(known_listeners, self.engine, self._context.listeners))
+        self.timeout_name = self._context.timeout_name
         self._verification = Verification(module.params, items, kept, self._progress)
         self._history = Recording(entries, module.params, kept)
         self._unrecorded: Sequence[Step] = ()
         self._recording = Lock()
-        self._data = DataReader(self.engine, module.params["_backups"])
+        self._data = DataReader(self.engine, self._context.backups)
         # in the plan for a new host, no Engine is installed yet
         api = getattr(self.engine, "services_api", client.SERVICES_API)
         for item in items:
@@ -161,7 +162,7 @@ class ServicesWork(ManagerWork[Services]):
         plan = self._history.explained(plan, found, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
-        plan = replace(plan, warnings=() if self._params["_warned"] else warnings)
+        plan = replace(plan, warnings=() if self._context.warned else warnings)
         plan = with_taken_ports(plan, self.requested.items, self._listeners)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)
@@ -169,7 +170,7 @@ class ServicesWork(ManagerWork[Services]):
         changed.update(self.updated, self.created, self.rolled_back)
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
         names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] in ROLLBACKS]
-        requested = [name for name in self._params["_roll_back"] if name not in self.rolled_back]
+        requested = [name for name in self._context.roll_back if name not in self.rolled_back]
         ways_back = self._verification.ways_back([*names, *requested])
         rollbacks = found_paused(found.items, self._progress(names), ways_back)
         rollbacks += requested_rollbacks(found.items, self._progress(requested), requested, ways_back)
@@ -187,7 +188,7 @@ class ServicesWork(ManagerWork[Services]):
         if self._pulls is None:
             self._pulls = PullTests(self.engine, lambda: self.listed.candidates, self.requested.logins, self.here)
         entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
-        problems, warnings = self._pulls.test(entries, plan.steps, plan.before.items, plan.after.items, self._params["_compare_tags"])
+        problems, warnings = self._pulls.test(entries, plan.steps, plan.before.items, plan.after.items, self._context.compare_tags)
         return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
@@ -226,7 +227,7 @@ class ServicesWork(ManagerWork[Services]):
             self._resume(step)
             return
         step = self._labeled(step)
-        if step.action == "rollback" and step.name not in (*self.updated, *self._params["_roll_back"]):
+        if step.action == "rollback" and step.name not in (*self.updated, *self._context.roll_back):
             self.waiting.note_paused(self._progress([step.name])[0])
         prepared = with_safe_previous(self.engine, step, self.listed, self.requested.logins, step.name in self._broken)
         prepared = with_credentials(self._before_new_ports(prepared), self.requested.logins)
@@ -250,7 +251,7 @@ class ServicesWork(ManagerWork[Services]):
 
     def _note_checks(self) -> list[Answer]:
         """Return the answers of the checks before the first step."""
-        if self._params["_skip_checks"]:
+        if self._context.skip_checks:
             return []
         awaited = [service for name, service in self.listed.by_name.items() if name in self.awaited]
         return self.waiting.checks.begin(self.engine, awaited, self._verification.unverified())
@@ -321,10 +322,10 @@ class ServicesWork(ManagerWork[Services]):
         if running:
             return [f"{tasks_text(running)} of removed services still running"]
         changed = {*self.updated, *self.created, *self.rolled_back}
-        names = [name for name in self.awaited if name in changed or not self._params.get("_only_changed")]
+        names = [name for name in self.awaited if name in changed or not self._context.only_changed]
         # an old release that fails its checks must not stop the later changes of a playbook
         resumed = () if self._verification.is_compared else self.resumed
-        checked = () if self._params["_skip_checks"] else (*self.updated, *self.created, *resumed)
+        checked = () if self._context.skip_checks else (*self.updated, *self.created, *resumed)
         progress = [self._continued(service) if service.name in self.updated else service for service in self._progress(names)]
         self.waiting.look(self.engine, self.listed, progress, checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.stack import IMAGE_LABEL, stack_of
 from ..._base.core.table import Document, parse
@@ -36,7 +37,7 @@ class Recording:
     def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any], kept: dict[str, Any]) -> None:
         self._deployed: list[str] = kept.setdefault("deployed", [])
         """The subjects for which this run has recorded a deploy."""
-        self._params = params
+        self._context = context_of(params)
         self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
         self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]
         self._entries = {entry["name"]: entry for entry in entries}
@@ -153,8 +154,8 @@ class Recording:
     def close(self, passed: Collection[str]) -> None:
         """Close the records after the wait for the `passed` services has succeeded."""
         # another wave of the stack, or a later wait, can still fail for the other services
-        is_partial = self._params["_continued"] is not None or self._params["_only_changed"]
-        has_later_checks = self._params["_noted"] is not None or self._params["_keep_unproved"]
+        is_partial = self._context.continued is not None or self._context.only_changed
+        has_later_checks = self._context.noted is not None or self._context.keep_unproved
         for subject in dict.fromkeys(self._deployed):
             history = self._records.history(subject)
             names = set(passed if is_partial else history.services)
@@ -194,9 +195,9 @@ class Recording:
         if not (created or removed or is_next_wave or any(self._is_release(history, name, specs[name]) for name in specs)):
             return history.record
         of_stack = next((self._deploys[name] for name in specs if name in self._deploys), None)
-        history = history.begun(bool(self._params["_roll_back"]) or history.is_unfinished(steps, self._is_running), of_stack)
+        history = history.begun(bool(self._context.roll_back) or history.is_unfinished(steps, self._is_running), of_stack)
         members = {name: history.deployed(name, spec, self._deploys.get(name), name in created) for name, spec in specs.items()}
-        is_open = stack in (self._params["_continued"] or ())
+        is_open = stack in (self._context.continued or ())
         return replace(history.record, services={**history.record.services, **members}, is_open=is_open)
 
     def _is_release(self, history: History, name: str, spec: Document) -> bool:

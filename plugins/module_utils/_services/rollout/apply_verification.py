@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.item import Item
 from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
@@ -52,15 +53,15 @@ class Verification:
 
     def __init__(self, params: Mapping[str, Any], items: Sequence[Item], kept: dict[str, Any], progress: ReadProgress) -> None:
         self._progress = progress
-        self._params = params
+        self._context = context_of(params)
         self._policies = {entry["name"]: entry["on_failure"] for entry in params["services"]}
         # an entry that only scales a service, or waits for it, does not know its checks and its on_failure
         self._judged = {item.name for item in items if params["wait"] and item.state == "present" and set(item.values) - {"replicas"}}
-        self._noted = read_answers(params["_noted"] or ())
+        self._noted = read_answers(self._context.noted or ())
         self._baseline = Baseline(self._noted)
-        self.is_compared = params["_noted"] is not None
+        self.is_compared = self._context.noted is not None
         """Whether the comparison at the end of the playbook follows."""
-        self._is_deferred = self.is_compared or params["_keep_unproved"]
+        self._is_deferred = self.is_compared or self._context.keep_unproved
         self.taken: list[str] = kept.setdefault("taken", [])
         """The services whose record this run has written or taken over."""
         self.records: dict[str, Unverified] = {}
@@ -77,12 +78,12 @@ class Verification:
         self._services = swarm.services
         self.records = {}
         self._stale = {}
-        for name in {*self._judged, *self._params["_roll_back"]}.intersection(self._services):
+        for name in {*self._judged, *self._context.roll_back}.intersection(self._services):
             history = swarm.of_service(name)
             release = history.record.unverified.get(name)
             if release is None:
                 continue
-            is_of_this_run = name in self.taken or name in self._params["_roll_back"]
+            is_of_this_run = name in self.taken or name in self._context.roll_back
             if not is_of_this_run and history.why_stale(name):
                 self._stale[name] = history.why_stale(name)
                 continue
@@ -183,7 +184,7 @@ class Verification:
     def _needs_record(self, step: Step, runs: bool) -> bool:
         """Return False if the next run would only wait for the tasks, which it does without a record, too."""
         planned = {"Spec": step.call.body}
-        if check_labels([planned]) or any(check["service"] == step.name for check in self._params["_checks"]):
+        if check_labels([planned]) or any(check["service"] == step.name for check in self._context.checks):
             return True
         if step.action == "update" and (is_global(planned) or not runs):
             return True
@@ -195,7 +196,7 @@ class Verification:
     def with_lost_nodes(self, progress: Progress, listed: ServiceList) -> Progress:
         """Return the progress, as a failure if the release has left a global service without a node. For Docker, it is complete."""
         service = self._services[progress.name]
-        if progress.requested or not is_global(service) or self._params["_skip_checks"]:
+        if progress.requested or not is_global(service) or self._context.skip_checks:
             return progress
         previous = self._last_working(progress.name)
         nodes = listed.eligible_nodes({"Spec": previous}) if previous else 0
@@ -242,7 +243,7 @@ class Verification:
     def complete(self, names: Collection[str]) -> None:
         """Mark the releases as verified after all services have passed, unless a later task of the run decides that."""
         if not self._is_deferred:
-            self.forget([*set(self.taken).intersection(names), *self._params["_proved"]])
+            self.forget([*set(self.taken).intersection(names), *self._context.proved])
         if self.taken:
             self._remove_orphans()
 

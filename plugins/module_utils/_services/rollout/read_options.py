@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item, parse_items
 from ..._base.core.table import argument_spec
@@ -43,16 +44,16 @@ def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str,
     return RequestedServices(
         items,
         params["exclusive"],
-        reach=Reach(params["exclusive_team"], params["_declared"]),
+        reach=Reach(params["exclusive_team"], context_of(params).declared),
         exact=frozenset(entry["name"] for entry in entries if entry["exact"]),
         recreate=frozenset(entry["name"] for entry in entries if entry["recreate"]),
         stacks={entry["name"]: entry["stack"] for entry in entries if entry["stack"]},
         supersede=params["supersede_updates"],
-        pins=params["_pins"],
-        volume_nodes=params["_volume_nodes"],
+        pins=context_of(params).pins,
+        volume_nodes=context_of(params).volume_nodes,
         only_possible=params["only_possible"],
         wait_timeout=float(params["wait_timeout"]) if params["wait"] else None,
-        timeout_name=params["_timeout_name"],
+        timeout_name=context_of(params).timeout_name,
         logins=Logins(headers, {host(registry["server"]) for registry in params["registries"] if registry["resend"]}),
         planned={kind: frozenset(planned[kind] or ()) for kind in kinds},
         newest={kind: {str(name): str(found) for name, found in (planned.get(f"newest_{kind}") or {}).items()} for kind in kinds},
@@ -85,7 +86,6 @@ def options() -> dict[str, Any]:
         "exclusive": {"type": "bool", "default": False},
         "allow_interruption": {"type": "bool"},
         "exclusive_team": {"type": "str"},
-        "_declared": dict(names),
         "supersede_updates": {"type": "bool", "default": False},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},
@@ -105,20 +105,4 @@ def options() -> dict[str, Any]:
         "wait": {"type": "bool", "default": True},
         "only_possible": {"type": "bool", "default": False},
         "logs": {"type": "bool"},
-        "_listeners": {"type": "list", "elements": "dict", "default": []},
-        "_volume_nodes": {"type": "dict", "default": {}},
-        "_backups": {"type": "list", "elements": "dict", "default": []},
-        "_progress": {"type": "dict"},
-        "_only_changed": {"type": "bool", "default": False},
-        "_warned": {"type": "bool", "default": False},
-        "_pins": {"type": "dict", "default": {}},
-        "_compare_tags": {"type": "bool", "default": False},
-        "_roll_back": dict(names),
-        "_noted": {"type": "list", "elements": "dict"},
-        "_keep_unproved": {"type": "bool", "default": False},
-        "_proved": dict(names),
-        "_continued": {"type": "list", "elements": "str"},
-        "_timeout_name": {"type": "str", "default": "wait_timeout"},
-        "_skip_checks": {"type": "bool", "default": False},
-        "_checks": {"type": "list", "elements": "dict", "default": []},
     }

@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import CommandFailed, EngineError
 from ..._base.core.plan import Call, Plan, Step
 from ..._base.core.table import argument_spec, show
@@ -31,7 +32,7 @@ class VolumesWork(Reconciliation[Volumes]):
         volumes, folders = parse_volumes(module.params["volumes"])
         self.engine = client.connect(module.params)
         self.deadline = float(module.params["wait_timeout"])
-        site, info = module.params["_site"], self.engine.get("/info")
+        site, info = context_of(module.params).site, self.engine.get("/info")
         # in the plan for a new host, no Engine answers yet
         self._installed = "ID" in info or "Name" in info
         users = users_here(parse_users(site.get("users", ())), info, site.get("node", {}))
@@ -119,5 +120,4 @@ def options() -> dict[str, Any]:
         **client.argument_spec(),
         **client.wait_option(),
         "volumes": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
-        "_site": {"type": "dict", "default": {}},
     }

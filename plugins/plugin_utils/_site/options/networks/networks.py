@@ -169,7 +169,7 @@ def networks(run: Run) -> Json | None:
     nodes = [listed_node(run, name).get("id") for name in rolling if availability(run, name) == "active"]
     if rolling and "preflight" not in run.skipped_tags:
         was_tested = "_test" in run.result("networks_result")
-        options["_proved"] = run.result("__networks_verdict").get("proved", {}) if was_tested else {}
+        options["_tested_networks"] = run.result("__networks_verdict").get("proved", {}) if was_tested else {}
     return {**options, **host_addresses(run), "_container_nodes": [node for node in nodes if node]}
 
 
