@@ -29,14 +29,13 @@ steps:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import run_option
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_update import GuardUpdate
 
 
 def main() -> None:
     """Run the module."""
-    run(AnsibleModule(argument_spec=run_option(), supports_check_mode=True), GuardUpdate)
+    run(AnsibleModule(argument_spec={}, supports_check_mode=True), GuardUpdate)
 
 
 if __name__ == "__main__":

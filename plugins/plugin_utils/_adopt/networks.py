@@ -11,11 +11,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from ...module_utils._base.core.docker_names import VNI_OPTION
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import JOURNAL, Item
 from ...module_utils._base.core.table import Json, Table, dig
 from ...module_utils._cluster.membership.first_bridge import DOCKER_OPTIONS
-from ...module_utils._networks.definitions.model import MTU_OPTION, NETWORK, VNI_OPTION, check_network, read_network
+from ...module_utils._networks.definitions.model import MTU_OPTION, NETWORK, check_network, read_network
 from ...module_utils._networks.definitions.subnets import Pool
 from ...module_utils._networks.gwbridge import plan as gwbridge
 from ...module_utils._operations.ingress import apply as ingress

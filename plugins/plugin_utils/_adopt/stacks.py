@@ -11,11 +11,12 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from ...module_utils._base.core.docker_names import VNI_OPTION
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import STACK_LABEL, Item
 from ...module_utils._base.core.stack import stack_of
 from ...module_utils._base.core.table import Json, differences, parse
-from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MTU_OPTION, NETWORK, VNI_OPTION
+from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MTU_OPTION, NETWORK
 from ...module_utils._services.secrets.model import config_data
 from .._compose.convert import Stack, convert_project
 from .._compose.load import load_project

@@ -16,9 +16,10 @@ from dataclasses import dataclass, field
 from graphlib import TopologicalSorter
 from typing import Any, Callable
 
+from ...module_utils._base.core.docker_names import VNI_OPTION
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import STACK_LABEL
-from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGED_OPTIONS, MTU_OPTION, VNI_OPTION, container_mtu
+from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGED_OPTIONS, MTU_OPTION, container_mtu
 from ...module_utils._services.secrets.model import CONFIG, SECRET, Family
 from .._runtime.known_secrets import learn_contents
 from .convert_service import service_options

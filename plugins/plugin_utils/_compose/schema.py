@@ -13,8 +13,9 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from ...module_utils._base.core.docker_names import VNI_OPTION
 from ...module_utils._base.core.values import capabilities
-from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MTU_OPTION, VNI_OPTION
+from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MTU_OPTION
 from .kinds import (
     ANY,
     COMMAND,

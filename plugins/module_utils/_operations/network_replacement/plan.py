@@ -10,12 +10,13 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.docker_names import VNI_OPTION
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.item import JOURNAL, OWNER_LABEL, Item, owner_label
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, read, write
 from ..._networks.definitions.address_plan import HostAddresses
-from ..._networks.definitions.model import NETWORK, VNI_OPTION, Networks, RequestedNetworks, is_allocated, networks_of, subnets_of
+from ..._networks.definitions.model import NETWORK, Networks, RequestedNetworks, is_allocated, networks_of, subnets_of
 from ..._networks.definitions.parallel import PARALLEL_LABEL, parallel_networks
 from ..._networks.definitions.plan import plan_around
 from ..._networks.definitions.pools import DefaultPools
