@@ -300,7 +300,9 @@ def test_a_running_swarm_gets_the_new_guard_without_a_gap(machines: Machines, an
     blocking = "ip xfrm policy list action block"
     with pinging(machines, tmp_path), captured(machines, tmp_path / "wire.pcap") as capture:
         tasks = machines.tasks("web")
-        eventually(lambda: all(machines.everywhere(blocking).values()), bool, 60, "the policy of the old guard")
+        # The old guard finds only namespaces in this folder. On other Engines, it has no policy to take over.
+        if machines.shell(machines.manager, "find /run/docker/netns -maxdepth 1 -name '*-*'"):
+            eventually(lambda: all(machines.everywhere(blocking).values()), bool, 60, "the policy of the old guard")
         with polled(machines, [OPEN], timeout=10, interval=0.3) as answers:
             planned = ansible.playbook("site.yml", *EXTRA).succeeded().planned("firewall")
     assert f"update {GUARD}" in str(planned)
@@ -447,6 +449,31 @@ def test_a_later_network_is_covered_and_a_plain_one_with_its_vni_is_not(machines
         assert " 0% packet loss" in machines.shell(machines.manager, f"{ping} -c 5")
     assert capture.count(f"{VXLAN} and udp[39] = 1") >= 10, "ICMP inside of VXLAN"
     remove()
+
+
+def test_a_guard_without_the_namespace_of_a_network_says_so(machines: Machines, ansible: Ansible, tmp_path: Path) -> None:
+    """A process keeps the namespace alive without a mount, so its traffic works."""
+    node, engines = machines.workers[0], machines.everywhere("cat /run/docker.pid")
+    path = machines.shell(node, f"find /run/docker/netns -name '*-{machines.inspect('network', 'back')['Id'][:10]}*'").strip()
+    machines.shell(node, f"systemd-run --unit holder --service-type exec --property NetworkNamespacePath={path} sleep infinity")
+    held = "/proc/$(systemctl show holder --property MainPID --value)/ns/net"
+    named = "no table for the encrypted network back"
+    try:
+        machines.shell(node, f"umount -l {path} && rm {path} && nsenter --net={held} nft delete table bridge meshwork_encryption")
+        await_journal(machines, node, named)
+        machines.shell(node, f"{MANGLE} -F OUTPUT")
+        eventually(lambda: machines.shell(node, f"{MANGLE} -S OUTPUT").count("--bytecode"), lambda rules: rules == 2, 60, "both rules")
+        assert count_packets(machines, tmp_path)[1] == 0
+        site = ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").succeeded()
+        assert site.shows(named) and not site.shows("Nothing to do")
+        verify = ansible.playbook("verify.yml", *EXTRA)
+        assert verify.returncode and verify.shows(named) and not verify.shows("unknown VTEP")
+        doctor = ansible.playbook("doctor.yml", *EXTRA, "-e", "doctor_watch_seconds=0")
+        assert doctor.shows(named) and not doctor.shows("F105")
+    finally:
+        machines.shell(node, f"touch {path} && mount --bind {held} {path} && systemctl stop holder")
+    eventually(lambda: machines.shell(node, f"nsenter --net={path} nft list tables"), lambda found: "meshwork" in found, 60, "the table")
+    assert machines.everywhere("cat /run/docker.pid") == engines
 
 
 def test_events_with_iptables(machines: Machines, judge: Judge) -> None:
