@@ -15,3 +15,5 @@ bugfixes:
   - edge - With SELinux, a reload of HAProxy keeps the state of the nodes. The state file is now beside ``haproxy.cfg``.
   - doctor, mend - The smaller MTU of Engine 29.10 on an IPv6 data path is no longer a finding.
   - verify - From Engine 29.8 on, a dead port of the routing mesh passed on an IPv6 node.
+  - networks - On an IPv6 data path, the plan does not subtract the larger header again if the Engines already do.
+  - maintenance - A node that returns without its routing mesh stays drained. A ``docker_gwbridge`` without its interface is recreated first.

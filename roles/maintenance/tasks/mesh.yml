@@ -2,22 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Wait until the routing mesh and the overlay networks of the node answer
-  meshwork.swarm._maintenance_host:
-    step: mesh
-    node_id: "{{ __maintenance_each.node_id }}"
-    expected: "{{ maintenance_info.expected | default(omit) }}"
-    # in an operation, a port that did not answer before is a warning
-    only_noted_ports: "{{ __maintenance_batch is defined }}"
-    # a node that works needs a few seconds
-    seconds: "{{ [maintenance_wait_timeout | int, 120 if maintenance_require_traffic | bool else 30] | min }}"
-  register: maintenance_mesh
-  loop: "{{ __maintenance_nodes }}"
-  loop_control:
-    loop_var: __maintenance_each
-    label: "{{ __maintenance_each.host }}"
+- name: Wait for the routing mesh
+  ansible.builtin.import_tasks: await_mesh.yml
+
+- name: Recreate a docker_gwbridge that has lost its interface
+  ansible.builtin.include_tasks: gwbridge.yml
+  when:
+    - __maintenance_without_gwbridge | length > 0
+    - __maintenance_batch is defined and __maintenance_was_drained
+    - engine_restart | default('') != 'never'
+
+- name: Keep a node without a routing mesh out of service
+  meshwork.swarm._show:
+    error: >-
+      {{ maintenance_host }}: this node is ready, but {{ __maintenance_silent | join(', and ') }}. Its tasks would fail, so it does not return to service.
+      Run the playbook doctor, and correct the cause. The playbook mend then restarts Docker, and returns the node.
   run_once: true
-  delegate_to: "{{ __maintenance_each.host }}"
+  when:
+    - maintenance_mesh.results | map(attribute='lacks_mesh', default=false) is any
+    - __maintenance_was_drained
 
 # A restart can be the first of several repairs. Then only what answered on this node before must answer again.
 - name: Stop if the node does not answer

@@ -16,4 +16,8 @@ __maintenance_storage: "{{ maintenance_mounts.storage | default({}) }}"
 __maintenance_key: "{{ maintenance_key.unlock_key | default('', true) }}"
 __maintenance_allowed: "{{ maintenance_allow_interruption | default(swarm_allow_interruption) | default(none) }}"
 __maintenance_silent: "{{ maintenance_mesh.results | map(attribute='problems') | flatten | unique }}"
+__maintenance_without_gwbridge: >-
+  {{ maintenance_mesh.results | selectattr('lacks_gwbridge', 'defined') | selectattr('lacks_gwbridge') | map(attribute='__maintenance_each.host') }}
+# After a failed drain, tasks need the node as it is.
+__maintenance_was_drained: "{{ not maintenance_undrained | default('') }}"
 __maintenance_missing: "{{ maintenance_running.problems + maintenance_back.results | map(attribute='problems') | flatten }}"

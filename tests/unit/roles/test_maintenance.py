@@ -162,3 +162,16 @@ def test_the_only_manager_is_not_drained_without_permission(play: Play) -> None:
     done, output = play([role("maintenance")], {"nodes": [MANAGER]}, **variables)
     assert done == ["swarm note"], output
     assert "one: Docker must restart for log-driver, but" in text(output)
+
+
+def test_a_node_without_its_mesh_stays_drained(play: Play) -> None:
+    answer = {"nodes": NODES, "steps_by_name": {"mesh": {"problems": ["it has no ingress sandbox"], "lacks_mesh": True}}}
+    done, output = play([role("maintenance", "finish")], answer, **VARIABLES, maintenance_require_traffic=False)
+    assert done == BACK[:2] and "so it does not return to service" in text(output), output
+
+
+def test_a_lost_gwbridge_is_recreated_once_before_the_node_returns(play: Play) -> None:
+    lost = {"problems": ["its network docker_gwbridge has no interface"], "lacks_mesh": True, "lacks_gwbridge": True}
+    done, output = upgrade(play, {"steps_by_name": {"mesh": lost}})
+    assert done == [*OUT, "_upgrade", "daemon_config", *BACK[:2], "gwbridge", *BACK[:2]], output
+    assert "a: docker_gwbridge has no interface" in output and "so it does not return to service" in output

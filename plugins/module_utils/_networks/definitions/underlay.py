@@ -29,7 +29,8 @@ def collect_underlays(hosts: Sequence[Host]) -> list[dict[str, Any]]:
         if limits:
             interface, mtu = min(limits, key=lambda limit: limit[1])
             underlay = {"host": str(host["inventory_hostname"]), "interface": interface, "mtu": mtu}
-            if ":" in address:
+            # the option reserves room for the header, which newer Engines do themselves
+            if ":" in address and not host["live_manager_info"]["addresses"].get("_counts_ipv6_header"):
                 underlay["ipv6"] = True
             underlays.append(underlay)
     return underlays

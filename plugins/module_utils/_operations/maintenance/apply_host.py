@@ -37,7 +37,8 @@ from ..._networks.definitions.model import TASK_LABEL
 from ..._services.spec.read_listeners import read_listeners, with_containers
 from .baseline import HostBaseline, read_service_baselines, show_service_baselines
 from .read_storage import read_storage
-from .send_traffic import answering, has_peers, mesh_problems
+from .send_mesh import Mesh, wait_for_mesh
+from .send_traffic import answering, has_peers
 from .standalone import container_baseline, is_stopped, missing_containers, returns
 
 BASELINE_FILE = "/var/lib/meshwork-swarm/running"
@@ -131,13 +132,12 @@ class HostStep:
         containers_wait = any(container["overlays"] and returns(container, "active") for container in baseline.containers)
         waits = tasks_wait or containers_wait
         if not params["expected"]:
-            return {"problems": [], "waits": waits}
-        expected = dict(params["expected"])
+            return {**asdict(Mesh()), "waits": waits}
+        ports = params["expected"]["ports"]
         if params["only_noted_ports"]:
-            expected["ports"] = [port for port in expected["ports"] if port in baseline.ports]
-        engine = reading_engine(params)
-        problems = look_until(lambda: mesh_problems(engine, expected), lambda found: not found, params["seconds"])
-        return {"problems": problems, "waits": waits}
+            ports = [port for port in ports if port in baseline.ports]
+        found = wait_for_mesh(reading_engine(params), params["expected"], ports, params["seconds"])
+        return {**asdict(found), "waits": waits}
 
     def back(self) -> Mapping[str, Any]:
         """Wait for what the baseline has. Without the option `containers`, it starts the containers that Docker has given up."""

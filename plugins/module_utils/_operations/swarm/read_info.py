@@ -76,6 +76,7 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         host[OVERLAYS]["_ipv6"] = with_services(engine, host[OVERLAYS]["_ipv6"])
     if ADDRESSES in gather:
         host[ADDRESSES]["_paths"] = peer_paths({**cluster, **host})
+        host[ADDRESSES].update(_ipv6_overhead(engine, cluster["membership"]))
     if DATA in gather and cluster["membership"]["live_manager"]:
         cluster[DATA] = read_bound_services(engine)
     if PORTS in gather and cluster["membership"]["live_manager"]:
@@ -93,6 +94,14 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         host["_machine"] = read_machine(engine, context_of(params).sources)
     mask_in_output([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
     return {**cluster, **host}
+
+
+def _ipv6_overhead(engine: client.Engine, membership: Mapping[str, Any]) -> dict[str, bool]:
+    if ":" not in (membership.get("data_path_addr") or membership["node_addr"]):
+        return {}
+    from ..._networks.definitions.read_overhead import counts_ipv6_header
+
+    return {"_counts_ipv6_header": counts_ipv6_header(engine)}
 
 
 def info_options() -> dict[str, Any]:

@@ -1,0 +1,41 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which node counts as one without a routing mesh."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge import read
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.plan import DOCKER_OPTIONS
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_mesh, send_traffic
+
+BRIDGE = {"Name": "docker_gwbridge", "Id": "g1", "Driver": "bridge", "Scope": "local", "Options": DOCKER_OPTIONS}
+
+
+def get(path, query=None):
+    if path == "/info":
+        return {"Swarm": {"NodeAddr": "10.0.0.2"}}
+    return [BRIDGE] if query == {"filters": {"driver": ["bridge"]}} else []
+
+
+@pytest.mark.parametrize(
+    ("interface", "has_sandbox", "answers", "verdict"),
+    [
+        ("docker_gwbridge", True, [80], (0, False, False)),
+        ("docker_gwbridge", False, [80], (0, False, False)),
+        ("docker_gwbridge", True, [], (1, False, False)),
+        ("docker_gwbridge", False, [], (1, True, False)),
+        ("docker0", False, [], (1, True, True)),
+    ],
+)
+def test_traffic_counts_more_than_a_sandbox(interface, has_sandbox, answers, verdict, monkeypatch):
+    monkeypatch.setattr(read, "interface_names", lambda: {interface})
+    for module in (send_mesh, send_traffic):
+        monkeypatch.setattr(module, "has_ingress_sandbox", lambda _engine: has_sandbox)
+        monkeypatch.setattr(module, "answering", lambda _engine, _ports: answers)
+    found = send_mesh.wait_for_mesh(SimpleNamespace(get=get, on_this_host=True), {"ingress": True, "ports": [80], "peers": []}, [80], 0)
+    assert (len(found.problems), found.lacks_mesh, found.lacks_gwbridge) == verdict
