@@ -11,12 +11,11 @@ from dataclasses import asdict
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import NoLeader
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.read_masking import HAS_MASKING
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import NAME as LOCK
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
-from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_queue
+from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_inner, apply_queue
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.needs import Needs
 from fakes.releases import CheckedStack, http_server
@@ -117,17 +116,20 @@ def test_an_election_at_the_release_of_the_locks_repeats_no_step(shop, monkeypat
     assert shop.document()["Spec"]["TaskTemplate"]["ForceUpdate"] == 1
 
 
-@pytest.mark.skipif(HAS_MASKING, reason="Ansible masks its output, and not the result")
-def test_the_secret_of_one_module_is_masked_only_in_its_own_result(shop):
+def test_the_secret_of_one_module_is_masked_only_in_its_own_result(shop, monkeypatch):
+    monkeypatch.setattr(apply_inner, "HAS_MASKING", False)
     secrets = {"secrets": [{"name": "shop_key", "content": "shop"}]}
     first, second, _checks = release(shop, ("secrets", secrets), ("services", web(2)))["outcomes"]
     assert [step["item"] for step in first["steps"]] == ["secret ********_key"]
     assert second["_release"]["updated"] == ["shop_web"]
 
 
-@pytest.mark.skipif(not HAS_MASKING, reason="Ansible masks the result of each module")
-def test_a_password_in_the_name_of_a_service_leaves_its_release_whole(shop):
+def test_a_password_in_the_name_of_a_service_leaves_its_release_whole(shop, monkeypatch):
+    masked_by_ansible = set()
+    monkeypatch.setattr(apply_inner, "HAS_MASKING", True)
+    monkeypatch.setattr(apply_inner, "mask_in_output", masked_by_ansible.update)
     registries = [{"server": "registry.example.org", "username": "ci", "password": "shop_web"}]
     result = release(shop, ("services", web(2, registries=registries, _noted=[])))
     assert result["outcomes"][0]["_release"]["updated"] == ["shop_web"]
+    assert "shop_web" in masked_by_ansible
     assert shop.configs() == ()
