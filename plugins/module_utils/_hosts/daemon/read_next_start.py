@@ -15,6 +15,7 @@ from xml.etree import ElementTree
 from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION
 from ..._base.core.commands import Command
 from ..._base.core.errors import SwarmError
+from ..._base.system.docker_process import docker_pid
 from ..._base.system.host import Host
 from .local_registries import RegistryTrust, insecure_registries
 from .model import DEFAULT_FILE, Settings, argument, read_settings
@@ -23,8 +24,6 @@ from .zones import OWN_ZONE, Zones, parse_active_zones
 
 ZONE_FILES = Path("/etc/firewalld/zones")
 CERTIFICATES = Path("/etc/docker/certs.d")
-PID_FILE = "/run/docker.pid"
-ENGINE_SECONDS = 10
 
 
 def installed_version(host: Host) -> str:
@@ -36,7 +35,7 @@ def installed_version(host: Host) -> str:
 
 def read_configuration(host: Host) -> tuple[Settings, tuple[str, ...]]:
     """Return the settings in daemon.json, and the arguments of the running dockerd."""
-    arguments = process_arguments(host, (host.read(PID_FILE) or "").strip())
+    arguments = process_arguments(host, docker_pid(host))
     file = argument(arguments, "--config-file") or DEFAULT_FILE
     # dockerd accepts some files that the role engine refuses
     with suppress(SwarmError):
@@ -93,12 +92,11 @@ def _of_networks(host: Host, interfaces: Collection[str]) -> set[str]:
     bridges = {name for name in interfaces if host.exists(f"/sys/class/net/{name}/bridge")}
     generated = {name for name in bridges if re.fullmatch("br-[0-9a-f]{12}", name)}
     # a connection to its socket would start a stopped Engine
-    if bridges == generated or not host.exists(PID_FILE):
+    if bridges == generated or not docker_pid(host):
         return generated
-    from ..._base.engine.client import SOCKET
-    from ..._base.engine.plain import reading_engine
+    from ..._base.engine.plain import local_engine
 
-    with suppress(SwarmError):
-        networks = reading_engine({"docker_host": SOCKET, "timeout": ENGINE_SECONDS}).get("/networks") or ()
+    with suppress(SwarmError), local_engine() as engine:
+        networks = engine.get("/networks") or ()
         return generated | bridges.intersection((network.get("Options") or {}).get(NAME_OPTION) for network in networks)
     return generated
