@@ -21,7 +21,6 @@ from .._base.kernel.namespaces import namespace_path
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
-from .backends.nftables_parse import Rule, read_ruleset
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
@@ -31,9 +30,12 @@ from .read_taken_ports import read_taken
 from .rules import guard
 from .rules.model import Desired
 from .rules.user_chain import user_rules
+from .ruleset import docker_rules
+from .ruleset.iptables import from_iptables
+from .ruleset.model import Ruleset
+from .ruleset.nftables import from_nft
+from .ruleset.nftables_parse import read_ruleset
 
-DOCKER_TABLE = "docker-bridges"
-"""The table, for each address family, with the published ports of Engines with `firewall-backend: nftables` (29.0.0 and newer)."""
 GWBRIDGE = "/sys/class/net/docker_gwbridge"
 DAEMON_FILE = "/etc/docker/daemon.json"
 ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
@@ -42,16 +44,8 @@ CHANGE_SECONDS = 3.0
 """Docker completes the change of a tunnel or of a port within this time."""
 Ports = frozenset[tuple[int, str]]
 
-_DNAT = re.compile(r"-A (?:DOCKER|DOCKER-INGRESS) (?P<match>.*)-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j DNAT")
-_LOOPBACK = re.compile(r"-d (127\.|::1/128)")
-_MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK (?P<mark>.*)")
-_JUMPS = tuple(re.compile(rf"^-A {hook} .*-j DOCKER", re.MULTILINE) for hook in ("PREROUTING", "FORWARD"))
-"""Each Engine has such a jump in the table nat, and one in the table filter."""
-_FROM_GWBRIDGE = re.compile(r"^-A (?:DOCKER-)?FORWARD -i docker_gwbridge ", re.MULTILINE)
-"""Rules that a tool saved before the host joined have the jumps, but not this rule."""
+_LOOPBACK = re.compile(r"127\.|::1(/128)?$")
 _WITHOUT_IPTABLES = re.compile(r'--iptables=(?i:f|0)|"iptables"\s*:\s*false')
-_ISOLATION = re.compile(r"^-A DOCKER-ISOLATION-STAGE-2 (?!-j RETURN$)", re.MULTILINE)
-_ISOLATION_CHAIN = ":DOCKER-ISOLATION-STAGE-2 "
 
 
 @dataclass(frozen=True)
@@ -102,21 +96,8 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
 
 
 def _read_nftables(host: Host, family: str) -> Ports:
-    tables = read_ruleset(host.output(Command(("nft", "-j", "list", "table", family, DOCKER_TABLE))))
-    rules = [rule for table in tables.values() for chain in table.chains.values() for rule in chain.rules]
-    return frozenset(port for port in map(_published, rules) if port)
-
-
-def _published(rule: Rule) -> tuple[int, str] | None:
-    """Return the port that a rule forwards to a container. None for other rules, and for ports on the loopback address."""
-    matches = [expression["match"] for expression in rule.expr if "match" in expression]
-    fields = {match["left"]["payload"]["field"]: match for match in matches if match["op"] == "==" and "payload" in match["left"]}
-    address = str(fields["daddr"]["right"]) if "daddr" in fields else ""
-    translates = any("dnat" in expression for expression in rule.expr)
-    if "dport" not in fields or not translates or address.startswith("127.") or address == "::1":
-        return None
-    port = fields["dport"]
-    return int(port["right"]), str(port["left"]["payload"]["protocol"])
+    tables = read_ruleset(host.output(Command(("nft", "-j", "list", "table", family, docker_rules.DOCKER_TABLE))))
+    return _published(from_nft(tables))
 
 
 def _corrections(saved: str, family: int) -> tuple[Correction, ...]:
@@ -135,7 +116,8 @@ def _read_ipv6(host: Host) -> str:
 def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
     writes = not nftables and _must_have_rules(host)
-    forwards = all(jump.search(saved) for jump in _JUMPS)
+    ruleset = from_iptables(saved)
+    forwards = docker_rules.has_jumps(ruleset)
     mesh = _read_mesh(host) if firewalld or writes else None
     found = parse_rules(saved, mesh)
     if found.missing and forwards:
@@ -145,11 +127,12 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     missing = [name for name in found.missing if not any(name in service.closed for service in taken)]
     if writes:
         missing += port_names(read_misdirected(host, saved))
+    # Rules that a tool saved before the host joined have the jumps, but none for docker_gwbridge.
     # Without a routing mesh, the bridge can be a leftover that Docker does not know.
-    lacks_gwbridge = mesh is not None and not _FROM_GWBRIDGE.search(saved)
+    lacks_gwbridge = mesh is not None and not docker_rules.forwards_gwbridge(ruleset)
     if writes and (lacks_gwbridge or not forwards):
         missing.append(FORWARDING)
-    if writes and _has_lost_encryption(host, saved):
+    if writes and not docker_rules.marks_unknown_network(ruleset) and _has_lost_encryption(host, saved):
         missing.append(ENCRYPTION)
     others = found.others if firewalld else ()
     corrections = _corrections(saved, 4)
@@ -206,9 +189,9 @@ def _read_mesh(host: Host) -> str | None:
 
 def _mesh_services(mesh: str) -> list[list[str]]:
     """Return the ports of each service in the routing mesh. They have the same mark."""
-    by_mark: dict[str, list[str]] = {}
-    for match in _MESH.finditer(mesh):
-        by_mark.setdefault(match["mark"], []).append(f"{match['port']}/{match['protocol']}")
+    by_mark: dict[int, list[str]] = {}
+    for port, protocol, rule in docker_rules.mesh_ports(from_iptables(mesh)):
+        by_mark.setdefault(docker_rules.mark_of(rule), []).append(f"{port}/{protocol}")
     return list(by_mark.values())
 
 
@@ -234,11 +217,14 @@ def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:
 
     Each node of a swarm has docker_gwbridge, so its isolation chain has rules.
     """
-    published = parse_published(saved)
+    ruleset = from_iptables(saved)
+    published = _published(ruleset)
+    isolates = docker_rules.isolates(ruleset)
     marks = any(key.table == MARKING for key in encryption_rules(saved, 4))
-    existing = {ENCRYPTION: marks, ISOLATION: bool(_ISOLATION.search(saved))}
-    no_isolation = mesh is not None and _ISOLATION_CHAIN in saved and not existing[ISOLATION]
-    missing = port_names(_ports(_MESH, mesh or "") - published)
+    existing = {ENCRYPTION: marks, ISOLATION: bool(isolates)}
+    no_isolation = mesh is not None and isolates is False
+    of_mesh = {(found.port, found.protocol) for found in docker_rules.mesh_ports(from_iptables(mesh or ""))}
+    missing = port_names(frozenset(port for port in of_mesh - published if not docker_rules.reaches_gwbridge(ruleset, *port)))
     others = tuple(name for name, exists in existing.items() if exists)
     if no_isolation:
         missing.append(ISOLATION)
@@ -250,12 +236,12 @@ def parse_published(saved: str) -> Ports:
 
     Ports on the loopback address are not included, since no other host can reach them.
     """
-    return _ports(_DNAT, "\n".join(line for line in saved.splitlines() if not _LOOPBACK.search(line)))
+    return _published(from_iptables(saved))
 
 
-def _ports(rule: re.Pattern[str], saved: str) -> Ports:
-    found = (rule.match(line) for line in saved.splitlines())
-    return frozenset((int(match["port"]), match["protocol"]) for match in found if match)
+def _published(ruleset: Ruleset) -> Ports:
+    rules = docker_rules.published_ports(ruleset)
+    return frozenset((port, protocol) for port, protocol, rule in rules if not _LOOPBACK.match(rule.value("destination")))
 
 
 def open_to_all(published: Ports, desired: Desired) -> list[str]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -199,6 +200,27 @@ def test_lost_rules_of_docker_are_noticed_with_each_backend(node: Any, firewalld
 def test_rules_that_a_tool_saved_earlier_lack_the_later_ones(node: Any, later: tuple[str, ...], missing: tuple[str, ...]) -> None:
     """The package iptables-persistent saves the rules of Docker when it is installed, and each reload returns to them."""
     node.nat[4] = without(OF_ENGINE_29, *later)
+    assert read_docker_rules(node, False).missing == missing
+
+
+RENAMED = re.sub("DOCKER(?!-USER)", "MOBY", OF_ENGINE_29)
+
+
+@pytest.mark.parametrize(
+    ("saved", "missing"),
+    [
+        (RENAMED, ()),
+        (OF_ENGINE_29.replace("-m tcp --dport 8080 -j DNAT", "-m multiport --dports 8080,8088 -j DNAT"), ()),
+        (OF_ENGINE_29.replace("-m bpf --bytecode", "-m future --code"), ()),
+        (OF_ENGINE_29.replace("-A OUTPUT -p udp", "-A OUTPUT -p udp -m owner ! --socket-exists"), ()),
+        (without(RENAMED, "port 8080"), ("8080/tcp",)),
+        (without(RENAMED, "-A FORWARD"), ("forwarding",)),
+    ],
+    ids=["other chains", "another match for the port", "another match for the VNI", "Engine 29.8.2", "lost port", "lost jumps"],
+)
+def test_rules_of_a_later_docker_count_by_their_effect(node: Any, saved: str, missing: tuple[str, ...]) -> None:
+    assert saved != OF_ENGINE_29
+    node.nat[4] = saved
     assert read_docker_rules(node, False).missing == missing
 
 

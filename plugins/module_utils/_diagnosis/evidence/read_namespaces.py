@@ -18,7 +18,11 @@ from ..._base.kernel import host_network, ipvs, netlink
 from ..._base.kernel.namespaces import in_namespace
 from ..._base.kernel.ports import listening
 from ..._base.system.host import Host
-from ..._firewall.encryption.packet_path import INCOMING, OUTGOING, Packet, Ruleset, parse
+from ..._firewall.ruleset.docker_rules import mark_of, mesh_ports, of_one_port
+from ..._firewall.ruleset.iptables import denying, from_iptables
+from ..._firewall.ruleset.model import Ruleset
+from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
+from ..._firewall.ruleset.walk import translate, walk
 from ..._hosts.settings.read import read_parameter
 from .namespaces import BALANCER, CONTAINER, NETWORK, balancer_of
 
@@ -110,7 +114,7 @@ def _balancer(host: Host, iptables: bool) -> Shown:
 
 def _ruleset(host: Host) -> Ruleset | None:
     try:
-        return parse(host.output(Command(("iptables-save",))))
+        return from_iptables(host.output(Command(("iptables-save",))))
     except CommandFailed:
         return None
 
@@ -119,22 +123,12 @@ def _balancer_rules(rules: Ruleset | None) -> Shown:
     """Return the firewall marks of virtual IPs and published ports, the subnets with a translated source address, and foreign rules."""
     if rules is None:
         return {}
-    marks: dict[str, int] = {}
-    ports: dict[str, int] = {}
-    for chain, key, found in (("INPUT", "-d", marks), ("PREROUTING", "--dport", ports)):
-        for rule in rules.rules.get("mangle", {}).get(chain, ()):
-            matches = {option: value for option, value, _negated in rule.matches}
-            if rule.target == "MARK" and key in matches:
-                value = matches[key].partition("/")[0]
-                found[value if key == "-d" else f"{value}/{matches.get('-p', 'tcp')}"] = rule.mark
-    translated = [
-        value
-        for rule in rules.rules.get("nat", {}).get("POSTROUTING", ())
-        if rule.target == "SNAT"
-        for option, value, _negated in rule.matches
-        if option == "-d" and value != f"{EMBEDDED_DNS}/32"
-    ]
-    return {"marks": marks, "ports": ports, "translated": translated, "denied": rules.denying()}
+    for_addresses = [rule for rule in rules.select("mangle", "INPUT") if rule.value("destination") and mark_of(rule)]
+    marks = {rule.value("destination").partition("/")[0]: mark_of(rule) for rule in for_addresses}
+    ports = {f"{port}/{protocol}": mark_of(rule) for port, protocol, rule in mesh_ports(rules)}
+    subnets = [rule.value("destination") for rule in rules.select("nat", "POSTROUTING", "SNAT")]
+    translated = [subnet for subnet in subnets if subnet not in ("", f"{EMBEDDED_DNS}/32")]
+    return {"marks": marks, "ports": ports, "translated": translated, "denied": denying(rules)}
 
 
 def _container_rules(rules: Ruleset | None, state: Shown) -> Shown:
@@ -143,11 +137,10 @@ def _container_rules(rules: Ruleset | None, state: Shown) -> Shown:
         return {}
     query = Packet("udp", 53, destination=EMBEDDED_DNS, from_host=True)
     redirected = {}
-    for rule in rules.rules.get("nat", {}).get("PREROUTING", ()):
-        matches = {option: value for option, value, _negated in rule.matches}
-        if rule.target == "REDIRECT" and "--dport" in matches:
-            redirected[f"{matches['--dport']}/{matches.get('-p', 'tcp')}"] = int(rule.options.get("--to-ports") or 0)
-    return {"dns": bool(rules.translate(query, "OUTPUT").to), "redirected": redirected, "denied": _denied(rules, state, redirected)}
+    for port, protocol, rule in of_one_port(rules.select("nat", "PREROUTING", "REDIRECT")):
+        redirected[f"{port}/{protocol}"] = int(rule.to.port) if rule.to.port.isdigit() else 0
+    has_dns = bool(translate(rules, query, "OUTPUT").plain.translated_by)
+    return {"dns": has_dns, "redirected": redirected, "denied": _denied(rules, state, redirected)}
 
 
 def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list[str]:
@@ -161,14 +154,14 @@ def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list
         for address in addresses:
             for port, target in redirected.items():
                 published, _slash, protocol = port.partition("/")
-                original = (address, int(published.partition(":")[0]))
+                original = (address, int(published))
                 request = Packet(protocol, target, destination=address, incoming=name, original=original)
-                reply = Packet(protocol, source=address, outgoing=name, from_host=True, source_port=target, established=True)
+                reply = request.reply()
                 for packet, hooks, own in ((request, INCOMING, f"-d {address}/32"), (reply, OUTGOING, f"-s {address}/32")):
-                    verdict = rules.follow(packet, hooks)
+                    place = walk(rules, packet, hooks).denied_by
                     # Docker itself closes the other ports of the address on the ingress network
-                    if verdict.denied and own not in verdict.rule:
-                        found[verdict.rule] = None
+                    if place and own not in str(place):
+                        found[str(place)] = None
     return [*found]
 
 
@@ -176,4 +169,4 @@ def read_denied(host: Host, name: str) -> list[str]:
     """Return the rules that drop packets in a namespace of dockerd."""
     with in_namespace(name):
         rules = _ruleset(host)
-    return rules.denying() if rules else []
+    return denying(rules) if rules else []

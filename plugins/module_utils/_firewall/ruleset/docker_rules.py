@@ -17,6 +17,8 @@ from ..._cluster.membership.ports import IPSEC_MARK
 from .changes import SetMark
 from .matches import inside
 from .model import Chain, Rule, Ruleset
+from .packet import Packet
+from .walk import translate
 
 USER_CHAIN = "DOCKER-USER"
 PREFIX = "DOCKER"
@@ -49,12 +51,18 @@ def port_chains(ruleset: Ruleset) -> list[Chain]:
 
 def published_ports(ruleset: Ruleset) -> Iterator[PortRule]:
     """Yield the rules of the published ports, in their order within each chain."""
-    return _of_one_port([rule for chain in port_chains(ruleset) for rule in chain.rules if rule.target == "DNAT"])
+    return of_one_port([rule for chain in port_chains(ruleset) for rule in chain.rules if rule.target == "DNAT"])
 
 
 def mesh_ports(ruleset: Ruleset) -> Iterator[PortRule]:
     """Yield the rules that select a service for a published port, in the namespace of the routing mesh."""
-    return _of_one_port([rule for rule in ruleset.select("mangle", "PREROUTING") if mark_of(rule)])
+    return of_one_port([rule for rule in ruleset.select("mangle", "PREROUTING") if mark_of(rule)])
+
+
+def reaches_gwbridge(ruleset: Ruleset, port: int, protocol: str) -> bool:
+    """Return whether any rules lead a port of the host to the same port on docker_gwbridge, as the routing mesh needs it."""
+    packet = translate(ruleset, Packet(protocol, port), "PREROUTING").plain.packet
+    return packet.port == port and any(inside(packet.destination, subnet) for subnet in _bridge_subnets(ruleset, (GWBRIDGE,)))
 
 
 def mark_of(rule: Rule) -> int:
@@ -101,16 +109,17 @@ def _chains_for_host(ruleset: Ruleset) -> set[str]:
     return {rule.calls for rule in jumps if rule.value("destination_type") == "LOCAL" and not rule.calls.startswith("MESHWORK")}
 
 
-def _bridge_subnets(ruleset: Ruleset) -> set[str]:
+def _bridge_subnets(ruleset: Ruleset, bridges: tuple[str, ...] = BRIDGES) -> set[str]:
     rules = ruleset.select("nat", target="MASQUERADE") + ruleset.select("nat", target="SNAT")
-    return {rule.value("source") for rule in rules if rule.value("outgoing", negated=True).startswith(BRIDGES)}
+    return {rule.value("source") for rule in rules if rule.value("outgoing", negated=True).startswith(bridges)}
 
 
 def _leads_into(chain: Chain, subnets: set[str]) -> bool:
     return any(inside(rule.to.address, subnet) for rule in chain.rules for subnet in subnets)
 
 
-def _of_one_port(rules: list[Rule]) -> Iterator[PortRule]:
+def of_one_port(rules: list[Rule]) -> Iterator[PortRule]:
+    """Yield the rules that require one protocol and one port."""
     for rule in rules:
         port, protocol = rule.value("port"), rule.value("protocol")
         if port.isdigit() and protocol:

@@ -70,5 +70,5 @@ def test_a_lost_rule_of_the_routing_mesh_is_found(engine: str) -> None:
 @pytest.mark.parametrize(("without", "missing"), [("\n", ()), ("--dport 8080 -j DNAT", ("8080/tcp",))])
 def test_the_module_firewall_knows_the_rules_of_the_routing_mesh(engine: str, without: str, missing: tuple[str, ...]) -> None:
     saved = "\n".join(line for line in (RECORDED / engine / "node1.iptables").read_text().splitlines() if without not in line)
-    found = parse_rules(saved, mesh="-A PREROUTING -p tcp -m tcp --dport 8080 -j MARK --set-xmark 0x100/0xffffffff")
+    found = parse_rules(saved, mesh="*mangle\n-A PREROUTING -p tcp -m tcp --dport 8080 -j MARK --set-xmark 0x100/0xffffffff")
     assert (found.missing, (8080, "tcp") in found.published) == (missing, not missing)

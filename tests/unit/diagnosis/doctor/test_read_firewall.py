@@ -148,7 +148,9 @@ def test_the_routing_mesh_of_engine_29_8_is_in_the_chain_docker() -> None:
     assert "DOCKER-INGRESS" not in rules.saved
     found = read(rules)["published"]["8080/tcp"]
     assert (found["to"], found["denied"]) == ("172.18.0.2:8080", "")
-    for_the_firewall = parse_rules(rules.saved, mesh="-A PREROUTING -p tcp -m tcp --dport 8080 -j MARK --set-xmark 0x100/0xffffffff")
+    for_the_firewall = parse_rules(
+        rules.saved, mesh="*mangle\n-A PREROUTING -p tcp -m tcp --dport 8080 -j MARK --set-xmark 0x100/0xffffffff"
+    )
     assert (for_the_firewall.published, for_the_firewall.missing) == ({(8080, "tcp")}, ())
 
 
