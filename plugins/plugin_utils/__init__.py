@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from ansible.release import __version__ as ansible_version
 
-from ._runtime.startup import flush_each_line, keep_bytecode, require_supported_ansible, wants_caches
+from ._runtime.startup import flush_each_line, keep_bytecode, require_supported_ansible, share_index_of_modules, wants_caches
 
 require_supported_ansible(ansible_version)
 if wants_caches():
+    share_index_of_modules(ansible_version)
     keep_bytecode()
     # from here on, an import has its bytecode
     from ._runtime.ansible_internals import keep_packed_modules

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import inspect
 import io
 import os
 import sys
@@ -21,6 +22,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ...module_utils._base.core.code_cache import MIB, CodeCache
 
 OLDEST_ANSIBLE = (2, 19)
+INSPECTS_ITS_STACK = (2, 21)
 PLUGINS = __name__.rsplit(".", 3)[0]
 PACKAGES = (f"{PLUGINS}.plugin_utils.", f"{PLUGINS}.module_utils.")
 SWITCH = "MESHWORK_SWARM_CACHE"
@@ -32,13 +34,31 @@ def require_supported_ansible(version: str) -> None:
 
     Older versions treat text from a host as a template, and run its expressions on the controller.
     """
-    if tuple(map(int, version.split(".")[:2])) >= OLDEST_ANSIBLE:
+    if _release(version) >= OLDEST_ANSIBLE:
         return
     oldest = ".".join(map(str, OLDEST_ANSIBLE))
     raise AnsibleError(
         f"meshwork.swarm needs ansible-core {oldest} or newer, but this is {version}."
         f" Upgrade it on the controller, for example with: pip install 'ansible-core>={oldest}'"
     )
+
+
+def _release(version: str) -> tuple[int, ...]:
+    return tuple(map(int, version.split(".")[:2]))
+
+
+def share_index_of_modules(version: str) -> None:
+    """Let the workers inherit the index that `inspect` makes of all loaded modules.
+
+    Newer versions of ansible-core inspect their stack for each skipped task. Each worker would resolve the paths of all modules for it.
+    """
+    if _release(version) >= INSPECTS_ITS_STACK:
+        os.register_at_fork(before=_index_modules)
+
+
+@cache
+def _index_modules() -> None:
+    inspect.stack()
 
 
 def flush_each_line() -> None:

@@ -95,3 +95,23 @@ def test_the_oldest_ansible_is_that_of_the_metadata() -> None:
     oldest = ".".join(map(str, _startup.OLDEST_ANSIBLE))
     _startup.require_supported_ansible(f"{oldest}.0rc1")
     assert f'requires_ansible: ">={oldest}.0"' in (CHECKOUT / "meta/runtime.yml").read_text()
+
+
+FORKED_INSPECTION = """
+import inspect, os, sys
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.startup import share_index_of_modules
+share_index_of_modules(sys.argv[1])
+if os.fork():
+    os.wait()
+else:
+    os.path.realpath = print
+    inspect.stack()
+"""
+
+
+@pytest.mark.parametrize(("version", "resolves_paths"), [("2.19.0", True), ("2.22.1", False)])
+def test_a_worker_inherits_the_index_of_modules_if_ansible_needs_it(tmp_path, version, resolves_paths):
+    (tmp_path / "main.py").write_text(FORKED_INSPECTION)
+    environment = {"PYTHONPATH": str(CHECKOUT / ".build/collections"), _startup.SWITCH: "false"}
+    output = subprocess.check_output([sys.executable, tmp_path / "main.py", version], env=environment, timeout=120)
+    assert bool(output) == resolves_paths
