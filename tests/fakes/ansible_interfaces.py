@@ -44,7 +44,12 @@ PROBED = {
         "vars.manager:VariableManager._vars_cache",
         "vars.manager:VariableManager._nonpersistent_fact_cache",
     ),
-    "hide secrets in warnings": ("module_utils._internal._messages:WarningSummary",),
+    "hide secrets in warnings": (
+        "module_utils._internal._messages:WarningSummary",
+        "module_utils._internal._messages:Event",
+        "utils.display:_display_utils",
+        "_internal._display_utils:DeferredWarningContext._warnings",
+    ),
     "run its modules": ("plugins.action:ActionBase._execute_module", "plugins.action:ActionBase._remove_tmp_path"),
     "keep secrets out of the logs": (
         "module_utils.basic:AnsibleModule._load_params",
@@ -97,7 +102,6 @@ OF_OUTPUT = (
     "playbook.task:Task._parent",
     "playbook.task:Task._uuid",
     "utils.display:_DeferredWarningContext",
-    "utils.display:_display_utils",
 )
 RUNNING_INVENTORY = "executor.playbook_executor:PlaybookExecutor._inventory"
 

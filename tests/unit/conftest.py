@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 
 import pytest
@@ -35,6 +36,13 @@ def without_caches() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("MESHWORK_SWARM_CACHE", "false")
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def probed_ansible() -> None:
+    """The first task of a process probes ansible-core. That must not happen in a test that has replaced parts of it."""
+    if boundary := sys.modules.get("ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals"):
+        boundary.require_safeguards()
 
 
 @pytest.fixture

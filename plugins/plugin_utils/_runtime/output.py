@@ -25,6 +25,7 @@ from .ansible_internals import (
     extra_variables,
     handles_failure,
     require_safeguards,
+    revise_warnings,
     short_error,
     task_warnings,
     warning_text,
@@ -59,6 +60,7 @@ def readable(run_action: ActionRun) -> ActionRun:
                 result = _with_censored_error(run_action(action, tmp, task_vars))
         if result.get("warnings"):
             result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
+        revise_warnings(without_positions)
         for warning in task_warnings(result):
             warn(warning)
         if not result.get("failed"):

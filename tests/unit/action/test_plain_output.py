@@ -11,7 +11,6 @@ from types import SimpleNamespace
 
 import pytest
 from ansible.module_utils._internal import _messages
-from ansible.utils import display
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import output
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import short_output
 
@@ -63,12 +62,6 @@ def test_without_the_classes_of_errors_the_result_keeps_its_message(monkeypatch,
 
 def test_without_the_private_attributes_of_a_task_the_result_keeps_its_message():
     assert run(FAILURE, Task())["msg"] == MESSAGE
-
-
-def test_without_the_context_of_warnings_they_stay_in_the_result(monkeypatch):
-    monkeypatch.delattr(display, "_DeferredWarningContext", raising=False)
-    monkeypatch.delattr(display, "_display_utils", raising=False)
-    assert run({"warnings": ["The disk is almost full."]}) == {"warnings": ["The disk is almost full."]}
 
 
 def test_an_error_with_a_traceback_stays():

@@ -11,9 +11,9 @@ from pathlib import Path
 from ansible import constants
 
 from .inventory import probe_inventory
+from .kept_warnings import probe_warnings
 from .module_runs import probe_actions, probe_fork, probe_logs
 from .playbooks import probe_playbooks
-from .short_output import probe_warnings
 from .variables import probe_variables
 from .vault_values import probe_passwords, probe_values
 

@@ -2,10 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Shortens the output of a task. Without these interfaces, Ansible prints its usual output.
-
-Only the text of a warning serves a safeguard, since it can have a secret.
-"""
+"""Shortens the output of a task. Without these interfaces, Ansible prints its usual output."""
 
 from __future__ import annotations
 
@@ -14,9 +11,7 @@ from contextlib import suppress
 from importlib import import_module
 from typing import Any
 
-from ansible.utils import display
-
-from .changes import CHANGED_INTERFACE, expect, needed_to
+from .changes import CHANGED_INTERFACE
 
 MESSAGES = "ansible.module_utils._internal._messages"
 
@@ -61,46 +56,3 @@ def _has_rescue(task: Any) -> bool:
             return True
         child, parent = parent, parent._parent
     return False
-
-
-def task_warnings(result: Mapping[str, Any]) -> list[str]:
-    """Return the warnings of the current task, with those of its filters and of its module. Only callbacks get them in public."""
-    try:
-        return _warning_texts([*_deferred_warnings(), *(result.get("warnings") or ())])
-    except CHANGED_INTERFACE:
-        # Ansible prints them with the result
-        return []
-
-
-def warning_text(warning: Any) -> str:
-    """Return the text of one of the `warnings` in the result of a module. Empty if it is Ansible's own."""
-    with suppress(*CHANGED_INTERFACE):
-        return "".join(_warning_texts([warning]))
-    return ""
-
-
-def _deferred_warnings() -> list[Any]:
-    # the class moved during 2.19
-    deferred = getattr(display, "_DeferredWarningContext", None) or display._display_utils.DeferredWarningContext
-    current = deferred.current(optional=True)
-    return list(current.get_warnings()) if current else []
-
-
-def _warning_texts(warnings: list[Any]) -> list[str]:
-    summary = import_module(MESSAGES).WarningSummary
-    texts = []
-    for warning in warnings:
-        if not isinstance(warning, summary):
-            texts.append(str(warning))
-        # those with further parts are Ansible's own
-        elif not (warning.event.help_text or warning.event.formatted_source_context or warning.event.chain):
-            texts.append(warning.event.msg)
-    return texts
-
-
-@needed_to("hide secrets in warnings")
-def probe_warnings() -> None:
-    """Check that the text of a module's warning can be read."""
-    messages = import_module(MESSAGES)
-    warning = messages.WarningSummary(event=messages.Event(msg="text"))
-    expect(_warning_texts([warning]) == ["text"], "a warning has no text")
