@@ -37,7 +37,16 @@ from ...module_utils._base.core.sensitive import (
 )
 from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, censored, with_censored_messages
 from ...module_utils._base.core.table import Json, dig
-from .ansible_internals import has_ciphertext, loaded_variables, modules_run_by, origin, warning_text, without_connection_output
+from .ansible_internals import (
+    has_ciphertext,
+    loaded_variables,
+    modules_run_by,
+    origin,
+    revise_warnings,
+    task_warnings,
+    warning_text,
+    without_connection_output,
+)
 from .records import without_effects
 from .template_parts import literal_parts
 from .vault import is_vault_file
@@ -166,6 +175,7 @@ def censored_message(message: str) -> str:
 
 def _with_censored_events(result: Json) -> Json:
     """Censor the error and the warnings, which Ansible has wrapped in its own objects."""
+    revise_warnings(without_secrets)
     found = dict(result)
     if "exception" in found and rare_secrets_in(repr(found["exception"])):
         # Ansible then takes its line [ERROR] from `msg`
@@ -202,7 +212,7 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         if module not in MODULES and not any(part in (given.get("gather") or ()) for part in with_texts):
             result = dict(execute(module_name, packed(given), **options))
             # the decryption of all variables takes time
-            if not (result.get("failed") or result.get("warnings") or module in QUOTE_TASKS):
+            if not (result.get("failed") or task_warnings(result) or module in QUOTE_TASKS):
                 return result
             learn_once()
             return _with_censored_events(with_censored_messages(result))

@@ -17,7 +17,7 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._inventory.module_options import long_forms
-from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, warning_text, without_origin
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
@@ -260,6 +260,8 @@ def _is_in_plan(run: Run, warning: Any) -> bool:
 
 def _for_output(action: Any, run: Run, result: Json) -> Json:
     """Return the result of a task without the parts that Ansible must not print."""
+    if run.in_site:
+        revise_warnings(lambda text: "" if _is_in_plan(run, text) else text)
     if run.in_site and result.get("warnings"):
         result["warnings"] = [warning for warning in result["warnings"] if not _is_in_plan(run, warning)]
     if not result.get("failed"):
