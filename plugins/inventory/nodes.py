@@ -89,8 +89,8 @@ from typing import Any
 from ansible.errors import AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError, sentence
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import WINDOWS
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.stale import stale_nodes
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.windows import WINDOWS
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import READERS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import GROUPS, Node, named_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.engine_connections import Access, open_engine, parse_address

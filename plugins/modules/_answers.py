@@ -36,7 +36,7 @@ check_results:
   type: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send_checks import options, run_checks
 
 

@@ -88,7 +88,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_node_steps import options, run_module
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 
 
 def main() -> None:

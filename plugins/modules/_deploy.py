@@ -63,7 +63,7 @@ outcomes:
 
 from typing import cast
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply import deploy_options, serve_deploy
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_inner import OuterModule as AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import DeployRequest

@@ -35,7 +35,7 @@ documents:
   type: str
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import read_packed
 

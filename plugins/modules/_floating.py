@@ -86,7 +86,8 @@ addresses:
   type: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses.apply import FloatingWork, options, settled
 

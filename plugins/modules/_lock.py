@@ -57,7 +57,7 @@ problem:
   version_added: 1.6.0
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.kept_lock import STEPS, keep_lock
 

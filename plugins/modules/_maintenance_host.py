@@ -141,7 +141,7 @@ services:
   type: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.apply_host import HostStep
 

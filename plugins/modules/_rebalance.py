@@ -46,7 +46,8 @@ steps:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec, wait_option
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.apply_rebalance import RebalanceWork
 

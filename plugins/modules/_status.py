@@ -45,7 +45,7 @@ status:
   type: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import options, read_status
 
 

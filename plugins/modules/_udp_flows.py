@@ -37,8 +37,8 @@ deleted:
   type: int
 """
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.apply_udp_flows import forget_earlier_flows
 
 

@@ -45,7 +45,7 @@ state:
   type: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.apply_unrepaired import OPTIONS, note_unrepaired
 

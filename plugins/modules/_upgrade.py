@@ -81,7 +81,8 @@ saved_node_id:
   type: str
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_upgrade import UpgradeWork
 
 

@@ -164,7 +164,8 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.apply import BackupsWork, options
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 
 
 def main() -> None:

@@ -37,7 +37,7 @@ waiting:
   type: list
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec, connect
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.read_tasks import wait_for_tasks
 

@@ -102,9 +102,10 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host

@@ -289,7 +289,7 @@ unlock_key:
 """
 
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import info_options, read_for_task
 
 

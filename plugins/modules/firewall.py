@@ -341,8 +341,9 @@ steps:
   elements: dict
 """
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import build, options
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import build_limits, can_limit, check_limits

@@ -70,7 +70,7 @@ local_networks:
 
 from typing import cast
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import plan_options, serve_plans
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import DeployRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules

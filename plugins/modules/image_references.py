@@ -82,10 +82,10 @@ used:
   elements: str
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.plain import reading_engine
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.images.read import read_references
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.images.read_references import read_references
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.registry import registry_options
 
 

@@ -85,7 +85,7 @@ facts:
 """
 
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import peer_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.read_requirements import read_requirements
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.send_test_packets import exchange_with_firewall

@@ -140,8 +140,8 @@ results:
 """
 
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec, connect
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send import probe_from_outside, probe_node
 

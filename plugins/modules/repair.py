@@ -73,7 +73,8 @@ steps:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.apply import OPTIONS, RepairWork, parse_repairs
 

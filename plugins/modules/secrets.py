@@ -160,7 +160,8 @@ steps:
 
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.apply import ContentsWork, contents_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import SECRET
 

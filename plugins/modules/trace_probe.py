@@ -56,7 +56,7 @@ counters:
 """
 
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.trace.read_counters import read_counters
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.trace.send_requests import send_requests
 

@@ -95,7 +95,8 @@ steps:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.apply import VolumesWork, options
 
 

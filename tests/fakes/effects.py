@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.effects import returned_effects
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import returned_effects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import without_effects
 
 

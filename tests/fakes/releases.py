@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import despite_elections
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.waiting import despite_elections
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 

@@ -20,8 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitio
     VNIS,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.subnets import POOLS
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import root_ca
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.model import SWARM
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.model import CERTIFICATE, EXTERNAL_CAS, SWARM
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import CONFIG, SECRET
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import container
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import _ROWS, MONITOR, PINNED, SERVICE
@@ -172,8 +171,8 @@ BY_KIND: list[tuple[Kind, st.SearchStrategy[Any]]] = [
     (container.TEST, st.sampled_from([[], ["CMD", "true"], ["CMD-SHELL", "wget x || exit 1"]])),
     (container.INTERVAL, st.sampled_from(["0", "10s", "1m30s", "1ms"])),
     (container.PROFILE, st.sampled_from(["", '{"defaultAction": "SCMP_ACT_ALLOW"}'])),
-    (root_ca.CERTIFICATE, CERTIFICATES),
-    (root_ca.EXTERNAL_CAS, signer_lists()),
+    (CERTIFICATE, CERTIFICATES),
+    (EXTERNAL_CAS, signer_lists()),
 ]
 PLAIN_KINDS = {id(row): plain.kind for row, plain in zip(SERVICE, _ROWS, strict=True)}
 """The options of a service that can have a secret wrap their kind."""

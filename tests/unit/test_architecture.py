@@ -118,7 +118,7 @@ def imports_go_down(source: str, folder: str = "_networks.definitions") -> Itera
 
 
 def no_module_exit(source: str) -> Iterator[str]:
-    """Only ``_base/core/reconcile.py`` ends a module."""
+    """Only ``_base/core/reconcile.py`` and ``apply_module.py`` end a module."""
     for node in nodes_of(source):
         if isinstance(node, ast.Attribute) and node.attr in ("exit_json", "fail_json"):
             yield f"line {node.lineno}: uses {node.attr}"
@@ -230,7 +230,7 @@ OTHERS_THAN_RECONCILE = [path for path in ALL_PLUGINS if path != MODULE_UTILS / 
 @pytest.mark.parametrize(
     ("rule", "paths"),
     [
-        (no_module_exit, OTHERS_THAN_RECONCILE),
+        (no_module_exit, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_base.core.apply_module"]]),
         (no_assert, ALL_PLUGINS),
         (no_blind_except, ALL_PLUGINS),
         (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_base.core.waiting"]]),

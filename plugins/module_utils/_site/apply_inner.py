@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from .._base.core import reconcile
+from .._base.core import apply_module, reconcile
 from .._base.core.context import split
 from .._base.core.read_masking import HAS_MASKING, mask_in_output
 from .._base.core.renames import renamed_options
@@ -19,7 +19,7 @@ from .._base.core.work import Module
 MASK = "********"
 
 
-class OuterModule(reconcile.AnsibleModule):
+class OuterModule(apply_module.AnsibleModule):
     """A module whose options are those of other modules. Only these know which of them are secrets."""
 
     def _log_invocation(self) -> None:
@@ -32,7 +32,7 @@ class _Ended(Exception):
         self.outcome = outcome
 
 
-class InnerModule(reconcile.AnsibleModule):
+class InnerModule(apply_module.AnsibleModule):
     """A module that gets its options from the outer one. It raises _Ended with its result, and the process continues."""
 
     def __init__(self, name: str, spec: Mapping[str, Any], options: Document) -> None:

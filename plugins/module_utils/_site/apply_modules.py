@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from .._base.core import reconcile
+from .._base.core import apply_module
 from .._base.core.context import context_of
 from .._base.core.errors import SwarmError
 from .._base.core.progress import Watch
@@ -53,7 +53,7 @@ def run_checks(options: Document) -> Json:
     def start() -> None:
         # the checks have headers
         module = InnerModule(CHECKS, send_checks.options(), {**options, "_ansible_no_log": True})
-        reconcile.run_reading(module, send_checks.run_checks)
+        apply_module.run_reading(module, send_checks.run_checks)
 
     return outcome_of(start)
 

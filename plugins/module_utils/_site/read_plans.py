@@ -15,10 +15,9 @@ from typing import Any, Callable
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._base.core.context import split
-from .._base.core.effects import returned_effects
 from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._base.core.item import Item
-from .._base.core.plan import Step, planned
+from .._base.core.plan import Step, planned, returned_effects
 from .._base.core.read_placeholders import with_current_values
 from .._base.core.renames import renamed_options
 from .._base.core.table import write

@@ -12,10 +12,9 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError, sentence
 from ...module_utils._base.core.table import Json
-from ...module_utils._cluster.membership.addresses import host_part
-from ...module_utils._cluster.nodes.model import DATA_LABELS
+from ...module_utils._base.core.values import host_part
+from ...module_utils._cluster.nodes.model import DATA_LABELS, WINDOWS
 from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes, with_left_nodes_down
-from ...module_utils._cluster.nodes.windows import WINDOWS
 from ...module_utils._networks.definitions.model import SHORT_ID
 from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
 from .._site.model.groups import MANAGERS, SWARM, WORKERS

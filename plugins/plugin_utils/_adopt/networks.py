@@ -16,7 +16,8 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import JOURNAL, Item
 from ...module_utils._base.core.table import Json, Table, dig
 from ...module_utils._cluster.membership.first_bridge import DOCKER_OPTIONS
-from ...module_utils._networks.definitions.model import MTU_OPTION, NETWORK, check_network, read_network
+from ...module_utils._networks.definitions.check import check_network
+from ...module_utils._networks.definitions.model import MTU_OPTION, NETWORK, read_network
 from ...module_utils._networks.definitions.subnets import Pool
 from ...module_utils._networks.gwbridge import plan as gwbridge
 from ...module_utils._operations.ingress import apply as ingress

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
-from ...module_utils._base.core.effects import Effects
+from ...module_utils._base.core.plan import Effects
 from ...module_utils._base.core.table import Document, Json
 from .._runtime.records import effects_of
 from .._site.model.run import Run

@@ -15,8 +15,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from ...module_utils._base.core.effects import ROUTE_LABELS
 from ...module_utils._base.core.errors import InvalidOption, SwarmError
+from ...module_utils._base.core.plan import ROUTE_LABELS
 
 PREFIX = ROUTE_LABELS
 HTTP, TCP = "http", "tcp"

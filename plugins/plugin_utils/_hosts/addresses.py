@@ -12,8 +12,9 @@ from collections.abc import Collection, Mapping, Sequence
 
 from ...module_utils._base.core.docker_names import NEW_VXLAN
 from ...module_utils._base.core.table import Document
+from ...module_utils._base.core.values import host_part
 from ...module_utils._base.core.wording import list_names
-from ...module_utils._cluster.membership.addresses import host_part, is_address, resolved
+from ...module_utils._cluster.membership.addresses import is_address, resolved
 
 NOT_FOR_NODES = ("lo", "docker", "br-", "veth", "virbr", NEW_VXLAN)
 """Interfaces that lead to no other host begin with these letters."""

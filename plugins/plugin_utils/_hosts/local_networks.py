@@ -17,7 +17,7 @@ from itertools import combinations, product
 from typing import Any
 
 from ...module_utils._base.core.item import Item, parse_items
-from ...module_utils._cluster.membership.addresses import overlap
+from ...module_utils._base.core.values import overlap
 from ...module_utils._networks.definitions.model import NETWORK, parent_of
 from ...module_utils._networks.definitions.problems import parent_problems
 from ...module_utils._networks.definitions.subnets import Pool

@@ -13,9 +13,9 @@ from functools import cached_property
 from typing import Any
 
 from ...module_utils._base.core.clocks import usual_clock
-from ...module_utils._cluster.membership.addresses import Interfaces
+from ...module_utils._cluster.membership.addresses import Addresses, Interfaces, read_addresses, read_interfaces
 from ...module_utils._cluster.membership.certificate import Certificate
-from ...module_utils._cluster.membership.model import Addresses, Membership, read_addresses, read_interfaces, read_shown_membership
+from ...module_utils._cluster.membership.model import Membership, read_shown_membership
 
 CLOCK_WARNING = 60.0
 """Seconds of difference for a warning. With NTP, clocks differ by milliseconds, and reading a clock over SSH takes a few seconds."""

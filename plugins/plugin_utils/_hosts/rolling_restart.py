@@ -15,7 +15,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from ...module_utils._base.core.plan import Problem
-from ...module_utils._cluster.membership.quorum import arithmetic, majority, tolerance
+from ...module_utils._cluster.membership.model import majority
+from ...module_utils._cluster.membership.quorum import arithmetic, tolerance
 
 Node = Mapping[str, Any]
 DRAINED = "drained"

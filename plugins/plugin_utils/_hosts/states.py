@@ -10,8 +10,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...module_utils._cluster.membership.addresses import host_part
+from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.certificate import BACKDATED
+from ...module_utils._cluster.membership.model import majority
 from ...module_utils._cluster.membership.problems import (
     FAILED,
     HALF_JOINED,
@@ -26,7 +27,6 @@ from ...module_utils._cluster.membership.problems import (
     leaderless,
     own_problem,
 )
-from ...module_utils._cluster.membership.quorum import majority
 from ...module_utils._cluster.nodes.stale import removal_advice
 from . import address_states
 from .old_nodes import managers_without_vote, old_managers, successors

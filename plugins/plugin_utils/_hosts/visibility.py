@@ -15,7 +15,8 @@ from typing import Any
 
 from ...module_utils._base.core.node_names import Identity, match_names
 from ...module_utils._base.core.table import Document
-from ...module_utils._cluster.membership.addresses import host_part, is_address
+from ...module_utils._base.core.values import host_part
+from ...module_utils._cluster.membership.addresses import is_address
 from .reported import Cluster, ReportedHost, read_host
 from .states import IN_ANOTHER_SWARM, MANAGERS_UNREACHABLE, hosts_of_other_swarms
 

@@ -9,10 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from ...module_utils._cluster.membership.addresses import (
-    host_part,
-)
-from ...module_utils._cluster.membership.model import Addresses
+from ...module_utils._base.core.values import host_part
+from ...module_utils._cluster.membership.addresses import Addresses
 from ...module_utils._operations.swarm.node_addresses import key_problem
 from .._site.model.node_names import named_nodes
 from .._site.model.run import Run

@@ -17,11 +17,12 @@ from typing import Any
 
 from ...module_utils._base.core.formats import read_words, write_words
 from ...module_utils._base.core.plan import Problem
+from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.address_checks import AddressDifference, address_problems, without_interface_names
-from ...module_utils._cluster.membership.addresses import host_part, resolved, with_port
-from ...module_utils._cluster.membership.model import Addresses, read_addresses, read_interfaces, read_shown_membership
+from ...module_utils._cluster.membership.addresses import Addresses, read_addresses, read_interfaces, resolved, with_port
+from ...module_utils._cluster.membership.model import majority, read_shown_membership
 from ...module_utils._cluster.membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
-from ...module_utils._cluster.membership.quorum import arithmetic, majority
+from ...module_utils._cluster.membership.quorum import arithmetic
 from .restarts_in_place import Member, Node, Restart, plan_restarts
 
 RECORD = "io.meshwork.swarm.readdress"

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from ...module_utils._cluster.membership.addresses import host_part
-from ...module_utils._cluster.membership.quorum import majority
+from ...module_utils._base.core.values import host_part
+from ...module_utils._cluster.membership.model import majority
 from .._site.model.node_names import node_names
 from .._site.model.run import Run
 from .readdress import requested_addresses

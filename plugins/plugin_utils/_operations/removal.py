@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from ...module_utils._cluster.membership.addresses import host_part
+from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.leftovers import leftovers
 from ...module_utils._cluster.nodes.stale import own_address
 from ...module_utils._operations.maintenance.data import REMOVAL

@@ -14,14 +14,15 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...module_utils._base.core.plan import Problem
+from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.address_checks import (
     AddressDifference,
     address_differences,
     knows_a_manager,
     without_interface_names,
 )
-from ...module_utils._cluster.membership.addresses import Interfaces, host_part, with_port
-from ...module_utils._cluster.membership.model import Addresses, Membership
+from ...module_utils._cluster.membership.addresses import Addresses, Interfaces, with_port
+from ...module_utils._cluster.membership.model import Membership
 
 Node = Mapping[str, Any]
 INTERRUPTION = "Docker restarts there, and its containers with it"

@@ -13,7 +13,7 @@ from ...module_utils._base.core.clocks import clock_skews
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.ipsec_versions import has_other_spi
 from ...module_utils._base.core.table import Document
-from ...module_utils._cluster.membership.addresses import overlap
+from ...module_utils._base.core.values import overlap
 from ...module_utils._diagnosis.evidence.cluster import engine_version
 from ...module_utils._diagnosis.preflight.peers import DENIED
 from ...module_utils._hosts.settings.model import FEATURES

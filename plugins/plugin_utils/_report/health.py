@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from datetime import datetime, timezone
 
 from ...module_utils._base.core.table import Document
-from ...module_utils._cluster.membership.quorum import arithmetic, majority, spread
+from ...module_utils._cluster.membership.model import majority
+from ...module_utils._cluster.membership.quorum import arithmetic, spread
 from ...module_utils._networks.definitions.capacity import NEARLY_FULL
 from .picture import Network, Picture, natural
 from .sources import BAD, GOOD, UNKNOWN, WARNING, Sources, count

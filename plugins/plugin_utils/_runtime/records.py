@@ -19,7 +19,7 @@ from pathlib import Path
 from ansible import constants
 from cryptography.fernet import Fernet
 
-from ...module_utils._base.core.effects import EFFECTS, Effects, Side
+from ...module_utils._base.core.plan import EFFECTS, Effects, Side
 from ...module_utils._base.core.table import Document, Json
 from ...module_utils._site.model import PLANNED
 

@@ -17,7 +17,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.registries.image_references import with_references
+from ...module_utils._services.spec.image_names import with_references
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized

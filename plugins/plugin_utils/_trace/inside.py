@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from ...module_utils._base.core.table import Document
-from ...module_utils._cluster.membership.addresses import overlap
+from ...module_utils._base.core.values import overlap
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
 from .._doctor.findings.cases import BALANCER, INTERFACE, TASKS
 from .._doctor.findings.repairs import RESTART_FIX

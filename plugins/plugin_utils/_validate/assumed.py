@@ -13,7 +13,7 @@ from typing import Any
 from ...module_utils._base.core.bridge_subnets import GWBRIDGE, ipv4
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from ...module_utils._cluster.membership.addresses import host_part
+from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.model import Membership, show_membership
 from .._site.model.run import HOSTS_RESULT, Hosts, Run
 from .._site.model.site import Site

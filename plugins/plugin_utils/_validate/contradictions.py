@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 
 from ...module_utils._base.core.bridge_subnets import ipv4
-from ...module_utils._cluster.membership.addresses import host_part
+from ...module_utils._base.core.values import host_part
 from ...module_utils._networks.definitions.model import BUILT_IN, is_encrypted
 from .._inventory.source import located, where
 from .._inventory.templates import UNKNOWN

@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.attachments.model import ATTACHMENT
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions import read_containers as read
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.read_overlays import container_name
 from fakes import containers
 from fakes.module import Runner
 
@@ -64,7 +65,7 @@ def connected(swarm: Subject, network: str, run_module: Runner) -> None:
 
 def identity(swarm: Subject, name: str) -> str:
     listed = swarm.get("/containers/json", all="true")
-    return next(str(each["Id"]) for each in listed if read.container_name(each) == name)
+    return next(str(each["Id"]) for each in listed if container_name(each) == name)
 
 
 def attachment(swarm: Subject, network: str, name: str = NAME) -> Any:

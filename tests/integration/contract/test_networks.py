@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import overlap
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.values import overlap
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import VNI_OPTION, is_allocated, read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.subnets import Pool
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.read import read_ingress

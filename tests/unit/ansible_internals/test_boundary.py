@@ -25,7 +25,7 @@ PUBLIC = (
 OF_ACTIONS = (*ACTION_METHODS, "_task", "_templar", "_connection", "_shell")
 OF_PYTHON = ("_replace", "_asdict", "_fields", "_make", "_exit", "_fix_co_filename")
 OF_OUR_CLASSES = ("_plugin", "_strict")
-ON_HOSTS = {"reconcile.py": MODULE_HOOKS, "apply_lock.py": ("_name",)}
+ON_HOSTS = {"apply_module.py": MODULE_HOOKS, "apply_lock.py": ("_name",)}
 """The boundary is not on the hosts. It probes these members of AnsibleModule on the controller."""
 
 

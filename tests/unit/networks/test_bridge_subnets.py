@@ -11,9 +11,9 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses, choose_subnet, needs_choice
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.distribution import parse_distribution
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import local_addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.default_bridge import plan_default_bridge
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.installation import System
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import DEFAULT_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import plan_role
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role

@@ -9,8 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import held
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, held, show_membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import commands, readdress, recovery, removal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run

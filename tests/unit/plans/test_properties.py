@@ -12,20 +12,21 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item, parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import parse
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Addresses, Membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import Addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, majority
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.plan import (
     HostMembership,
     RequestedMembership,
     plan_membership,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.quorum import majority, tolerance
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.quorum import tolerance
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import NODE, Nodes, reachable, read_node, ready
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import RequestedNodes, plan_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.check import check_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import (
     NETWORK,
     Networks,
     RequestedNetworks,
-    check_network,
     read_network,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.plan import (

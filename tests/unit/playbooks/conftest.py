@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.effects import returned_effects
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import returned_effects
 from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]

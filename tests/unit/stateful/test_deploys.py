@@ -10,7 +10,7 @@ import itertools
 from functools import partial
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import despite_elections
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.waiting import despite_elections
 from fakes.module import Runner
 from fakes.releases import CheckedStack, http_server
 from fakes.stateful import Interruption, Outcome, SwarmMachine, broken_promises, explore, interruptions

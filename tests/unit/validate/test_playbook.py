@@ -71,7 +71,7 @@ def play(tmp_path: Path) -> Play:
 def test_without_the_password_the_vault_is_not_checked(play: Play) -> None:
     done = play(VALIDATE)
     assert done.returncode == 0, done.output
-    assert "Not checked: group_vars/all/vault.yml: this file needs its vault password." in done.output
+    assert "Not checked: group_vars/all/vault.yml: this file needs its vault password or its key." in done.output
     assert "swarm.yml:6: count is undefined, unless an encrypted file has it." in done.output
     assert "swarm.yml:9: this value needs the vault password." in done.output
     assert "swarm.yml:11: this value needs the vault password." in done.output

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ..._base.core.reconcile import run, run_reading
+from ..._base.core.apply_module import run_reading
+from ..._base.core.reconcile import run
 from ..._base.core.table import Json
 from ..._base.core.work import Reconciliation
 from ..._services.registries.registry import registry_options

@@ -9,9 +9,10 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Any
 
+from ..._base.core.apply_module import run_reading
 from ..._base.core.plan import Plan, Step
 from ..._base.core.read_inventory import own_name
-from ..._base.core.reconcile import run, run_reading
+from ..._base.core.reconcile import run
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
 from ..restic.job import DRILL, RESTORE

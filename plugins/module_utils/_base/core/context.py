@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the controller tells a module besides the options of the user.
+"""What the controller sends to a module besides the options of the user.
 
 Inside the collection, a field stands among the options, with a leading underscore. Between the controller and the host, all fields
 travel in one record, which is in no argument spec, result or journal. Approved plans cover the names of the fields of `daemon_config`.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The exceptions of this collection. Only `reconcile.py` turns them into `fail_json`."""
+"""The exceptions of this collection. Only `reconcile.py` and `apply_module.py` turn them into `fail_json`."""
 
 from __future__ import annotations
 

@@ -16,6 +16,8 @@ from typing import Any
 from .errors import SwarmError
 
 KEY = "format_version"
+FLOATING_SETTINGS = "/etc/meshwork-swarm-floating/settings.json"
+"""The membership reads this file, too."""
 VERSIONS: Mapping[str, int] = {
     "availability": 1,
     "backup": 1,

@@ -7,12 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from dataclasses import asdict, dataclass, field
+from typing import Any, Generic, TypedDict, TypeVar
 
 from .errors import sentence
 
 State = TypeVar("State")
+EFFECTS = "_effects"
+ROUTE_LABELS = "io.meshwork.edge."
 
 
 @dataclass(frozen=True)
@@ -117,3 +119,51 @@ def planned(steps: Sequence[tuple[str, str]]) -> dict[str, Any]:
     """Return a plan of (action, description) steps, as the module host_plan does."""
     shown = [{"action": action, "description": description} for action, description in steps]
     return {"steps": shown, "problems": [], "warnings": [], "pending": [], "results": {}, "diff": []}
+
+
+class Workload(TypedDict):
+    """The options that decide where a service or a container answers."""
+
+    name: str
+    publish: Sequence[Mapping[str, Any]]
+    labels: Mapping[str, str]
+    placement: Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Side:
+    """The changed objects at one end of a plan. The `peers` are those in force."""
+
+    services: Sequence[Workload] = ()
+    containers: Sequence[Workload] = ()
+    peers: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Effects:
+    """What the controller needs to know of plans. Unlike the diff, it has the real values, so no output may show it."""
+
+    before: Side = Side()
+    after: Side = Side()
+
+
+def returned_effects(module: str, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what a module adds to its result for these changed objects."""
+    effects = Effects(_side(module, before), _side(module, after))
+    return {} if effects == Effects() else {EFFECTS: asdict(effects)}
+
+
+def _side(module: str, objects: Mapping[str, Any]) -> Side:
+    if module == "firewall" and "in force" in objects:
+        return Side(peers=objects["in force"]["peers"])
+    if module == "services":
+        return Side(services=tuple(map(_workload, objects, objects.values())))
+    if module == "containers":
+        return Side(containers=tuple(map(_workload, objects, objects.values())))
+    return Side()
+
+
+def _workload(name: str, options: Mapping[str, Any]) -> Workload:
+    labels = options.get("labels") or {}
+    routes = {label: str(text) for label, text in labels.items() if label.startswith(ROUTE_LABELS)}
+    return Workload(name=name, publish=options.get("publish") or [], labels=routes, placement=options.get("placement") or {})

@@ -2,39 +2,31 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How every module runs: read, plan, then stop or apply and verify. Only this file ends a module."""
+"""How a module changes something: read, plan, then stop or apply and verify."""
 
 from __future__ import annotations
 
 import functools
 import itertools
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from time import monotonic
 from typing import Any, Callable, TypeVar
 
-from ansible.module_utils import basic
-
 from . import sensitive
 from .apply_lock import locked, take_all
-from .context import OPTION, context_of, split
-from .effects import returned_effects
+from .context import context_of
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
-from .plan import Problem, Step
-from .private import hide
+from .plan import Problem, Step, returned_effects
 from .progress import Watch
 from .read_controller import Controller
-from .read_inventory import HOSTS, set_hosts
+from .read_inventory import HOSTS
 from .read_placeholders import with_current_values
-from .renames import renamed_options, with_old_results
-from .sensitive_results import MODULES, censored, logged_options, with_censored_messages
-from .venv import use_venv
-from .waiting import POLL_SECONDS
+from .waiting import POLL_SECONDS, despite_elections
 from .work import Outcome, Reconciliation
 
 State = TypeVar("State")
-Seen = TypeVar("Seen")
 ROUNDS = 5
 REST_FACTOR = 5.0
 MAX_POLL_SECONDS = 3.0
@@ -43,67 +35,11 @@ PAUSE_SHARE = 0.25
 """A pause is no longer than this share of the wait so far, since most changes need only seconds."""
 FULL_READ_SECONDS = 30.0
 """How long a wait relies on `unchanged`, which sees only a part of the state."""
-ELECTION = 60.0
-"""Seconds within which the managers elect a leader. An election starts 10 to 20 s after the leader is lost."""
 PARALLEL_STEPS = 8
 CONFIRM_SECONDS = 10.0
 """How often a stage of many steps reads its locks again. No lock expires sooner."""
 LOCK_SECONDS = 60.0
 """How long a module waits for another run. An abandoned lock expires sooner."""
-
-
-class AnsibleModule(basic.AnsibleModule):
-    """Ansible's module class. It hides possible credentials in the journal and in the return values, and applies the table of renames."""
-
-    params: dict[str, Any]
-    _plugin = ""
-
-    def __init__(self, *positional: Any, **named: Any) -> None:
-        use_venv()
-        self._context: dict[str, Any] = {}
-        super().__init__(*positional, **named)
-        self.params.update(self._context)
-
-    def _load_params(self) -> None:
-        """Take the context out, and give old options today's names, before Ansible validates and logs the options."""
-        super()._load_params()
-        self._context = self.params.pop(OPTION, {})
-        context = context_of(self._context)
-        set_hosts(context.inventory)
-        sensitive.KNOWN.update(context.sensitive)
-        self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]
-        self.params, warnings = renamed_options(self._plugin, self.params)
-        for warning in warnings:
-            self.warn(warning)
-
-    def exit_json(self, **result: Any) -> None:
-        """End the module."""
-        super().exit_json(**self._returned(result))
-
-    def fail_json(self, msg: str, **result: Any) -> None:
-        """End the module with an error. Ansible also calls this for invalid options."""
-        super().fail_json(**self._returned({**result, "msg": msg}))
-
-    def warn(self, warning: str, **more: Any) -> None:
-        """Add a warning to the result."""
-        super().warn(sensitive.without_secrets(warning), **more)
-
-    def log(self, msg: str, log_args: Any = None) -> None:
-        """Write to the journal."""
-        super().log(sensitive.without_secrets(msg), log_args)
-
-    def _returned(self, result: Mapping[str, Any]) -> dict[str, Any]:
-        censor = censored if self._plugin in MODULES else with_censored_messages
-        options, _context = split(self.params)
-        shown = censor(hide({"invocation": {"module_args": options}, **result}))
-        found: dict[str, Any] = with_old_results(self._plugin, shown)
-        return found
-
-    def _log_invocation(self) -> None:
-        """Write the options of the module to the journal, as Ansible does for each module."""
-        given, self.params = self.params, logged_options(hide(self.params))
-        super()._log_invocation()
-        self.params = given
 
 
 class Unfinished(Exception):
@@ -160,22 +96,6 @@ def _attempt(work: Reconciliation[State], checking: bool, outcome: Outcome) -> b
         work.watch.has_applied()
     _verify(work, outcome)
     return True
-
-
-def despite_elections(act: Callable[[], Seen]) -> Seen:
-    """Call `act` again while the swarm has no leader, for up to ELECTION seconds. Raises NoLeader after that.
-
-    The time starts when the leader is lost: `act` can have worked for minutes until then.
-    """
-    until: float | None = None
-    while True:
-        try:
-            return act()
-        except NoLeader:
-            until = monotonic() + ELECTION if until is None else until
-            if monotonic() >= until:
-                raise
-        time.sleep(POLL_SECONDS)
 
 
 def _check(problems: Sequence[Problem], names_options: bool = False) -> None:
@@ -402,13 +322,3 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
     if error is not None:
         module.fail_json(msg=str(error), **outcome.shown(checking=False), **watched)
     module.exit_json(**outcome.shown(module.check_mode), **watched)
-
-
-def run_reading(module: Any, read: Callable[[Any], Mapping[str, Any]]) -> None:
-    """Run a module that only reads. `read` gives its return values."""
-    try:
-        values = despite_elections(functools.partial(read, module))
-    except SwarmError as error:
-        module.fail_json(msg=str(error))
-        return
-    module.exit_json(changed=False, **values)

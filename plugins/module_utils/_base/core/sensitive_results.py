@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from .effects import EFFECTS, ROUTE_LABELS
+from .plan import EFFECTS, ROUTE_LABELS
 from .private import HIDDEN, hide
 from .sensitive import (
     FREE_TEXTS,

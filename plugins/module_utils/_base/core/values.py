@@ -9,7 +9,9 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from decimal import Decimal
+from ipaddress import ip_address
 from typing import Any
 
 from .table import Kind, Unfit
@@ -336,3 +338,26 @@ NAMES = Kind("list", names, list, names, list, same=_same_set, elements="str")
 ENVIRONMENT = Kind("dict", environment, show_environment, environment, list)
 ADDRESSES = Kind("list", lambda value: tuple(address(item) for item in words(value)), list, words, list, elements="str")
 SUBNETS = Kind("list", lambda value: tuple(subnet(item) for item in words(value)), list, words, list, elements="str")
+
+
+def loopback_address(registry: str) -> str:
+    """Return the address of a registry on the host itself, "" for any other."""
+    if registry.startswith("[::1]"):
+        return "::1"
+    name = registry.partition(":")[0]
+    with suppress(ValueError):
+        return name if ip_address(name).is_loopback else ""
+    return "127.0.0.1" if name == "localhost" else ""
+
+
+def overlap(one: str, other: str) -> bool:
+    """Return whether two subnets in CIDR notation have a common address."""
+    first, second = ipaddress.ip_network(one), ipaddress.ip_network(other)
+    return first.version == second.version and first.overlaps(second)
+
+
+def host_part(address: str) -> str:
+    """Return the address or interface name without its port: "10.0.0.1:2377" is "10.0.0.1", "[fd00::1]:2377" is "fd00::1"."""
+    if address.startswith("["):
+        return address[1:].partition("]")[0]
+    return address if address.count(":") > 1 else address.partition(":")[0]

@@ -10,8 +10,12 @@ import time
 from time import monotonic
 from typing import Callable, TypeVar
 
+from .errors import NoLeader
+
 Seen = TypeVar("Seen")
 POLL_SECONDS = 0.5
+ELECTION = 60.0
+"""Seconds within which the managers elect a leader. An election starts 10 to 20 s after the leader is lost."""
 
 
 def look_until(look: Callable[[], Seen], holds: Callable[[Seen], bool], seconds: float, pause: float = POLL_SECONDS) -> Seen:
@@ -27,3 +31,19 @@ def look_until(look: Callable[[], Seen], holds: Callable[[Seen], bool], seconds:
 def pause_for(seconds: float) -> None:
     """Wait for something that cannot be read."""
     time.sleep(seconds)
+
+
+def despite_elections(act: Callable[[], Seen]) -> Seen:
+    """Call `act` again while the swarm has no leader, for up to ELECTION seconds. Raises NoLeader after that.
+
+    The time starts when the leader is lost: `act` can have worked for minutes until then.
+    """
+    until: float | None = None
+    while True:
+        try:
+            return act()
+        except NoLeader:
+            until = monotonic() + ELECTION if until is None else until
+            if monotonic() >= until:
+                raise
+        time.sleep(POLL_SECONDS)

@@ -20,9 +20,9 @@ from ..core.context import context_of
 from ..core.errors import EngineError, EngineUnreachable, Interrupted, NotReady, SwarmError, sentence
 from ..core.lock_holder import HELD, LOST, RENEWAL_SECONDS, Holder, LockLost
 from ..core.read_controller import Controller
-from ..core.reconcile import LOCK_SECONDS, despite_elections
+from ..core.reconcile import LOCK_SECONDS
 from ..core.table import Json
-from ..core.waiting import look_until
+from ..core.waiting import despite_elections, look_until
 from .client import Engine
 from .lock import UPDATE_SECONDS, SwarmLock
 from .plain import reading_engine

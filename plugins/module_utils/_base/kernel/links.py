@@ -9,16 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from . import netlink, routes
-from .namespaces import Namespace, in_namespace
-
-
-def mtu_by_address(namespace: Namespace) -> dict[str, int]:
-    """Return the MTU of each address's interface in a namespace.
-
-    The socket option IP_MTU does not replace this: it returns the path MTU that the kernel has learned, and this is what the probe tests.
-    """
-    with namespace.entered():
-        return {address.partition("/")[0]: link["mtu"] for link in netlink.links().values() for address in link["addresses"]}
+from .namespaces import in_namespace
 
 
 def egress_interfaces(addresses: Iterable[str]) -> dict[str, str]:

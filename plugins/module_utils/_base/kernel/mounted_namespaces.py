@@ -16,7 +16,7 @@ from ..core.docker_names import NAMESPACE_FOLDER, PID_FILE
 from ..core.errors import SwarmError
 from ..core.overlay_links import Links, is_overlay, vnis_of
 from . import netlink
-from .namespaces import OWN, in_namespace
+from .namespaces import OWN, Namespace, in_namespace
 
 MOUNTS = "/proc/thread-self/mountinfo"
 _NAMESPACE = re.compile(r"^\S+ \S+ \S+ (net:\[\d+\]) (\S+) ", re.MULTILINE)
@@ -55,3 +55,12 @@ def read_links(names: Iterable[str]) -> dict[str, Links]:
 def overlay_namespaces(namespaces: dict[str, Links]) -> dict[int, str]:
     """Return the namespace of each VNI."""
     return {vni: name for name, links in namespaces.items() if is_overlay(links) for vni in vnis_of(links)}
+
+
+def mtu_by_address(namespace: Namespace) -> dict[str, int]:
+    """Return the MTU of each address's interface in a namespace.
+
+    The socket option IP_MTU does not replace this: it returns the path MTU that the kernel has learned, and this is what the probe tests.
+    """
+    with namespace.entered():
+        return {address.partition("/")[0]: link["mtu"] for link in netlink.links().values() for address in link["addresses"]}

@@ -13,9 +13,9 @@ from ..._base.core.bridge_subnets import LocalAddresses
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..membership.first_bridge import with_first_bridge
-from ..membership.model import Membership
+from ..membership.model import Membership, majority
 from ..membership.problems import not_a_live_manager
-from ..membership.quorum import arithmetic, majority
+from ..membership.quorum import arithmetic
 from ..nodes.model import leader, manager, reachable
 from .model import Manifest
 

@@ -11,8 +11,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ..._base.core.plan import Problem
-from .addresses import Interfaces, host_part, port_part, resolved, usable_addresses, with_port
-from .model import Addresses, Membership
+from ..._base.core.values import host_part
+from .addresses import Addresses, Interfaces, port_part, resolved, usable_addresses, with_port
+from .model import Membership
 
 IPV6_DATA_PATH = (25, 0)
 """The first Engine version with VXLAN over IPv6 (moby/moby#46790)."""

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from dataclasses import dataclass
+from typing import Any, NamedTuple
 
+from ..._base.core.values import host_part
 from .ports import MANAGEMENT_PORT
 
 Interfaces = Mapping[str, tuple[str, ...]]
@@ -24,19 +26,6 @@ class _Range(NamedTuple):
     last: int
     owner: str
     subnet: str
-
-
-def overlap(one: str, other: str) -> bool:
-    """Return whether two subnets in CIDR notation have a common address."""
-    first, second = ipaddress.ip_network(one), ipaddress.ip_network(other)
-    return first.version == second.version and first.overlaps(second)
-
-
-def host_part(address: str) -> str:
-    """Return the address or interface name without its port: "10.0.0.1:2377" is "10.0.0.1", "[fd00::1]:2377" is "fd00::1"."""
-    if address.startswith("["):
-        return address[1:].partition("]")[0]
-    return address if address.count(":") > 1 else address.partition(":")[0]
 
 
 def is_address(text: str) -> bool:
@@ -99,3 +88,28 @@ def port_part(address: str) -> str:
     """Return the port at the end of an address, or an empty string."""
     last = address.rpartition(":")[2]
     return last if last.isdigit() and (address.count(":") == 1 or "]:" in address) else ""
+
+
+@dataclass(frozen=True)
+class Addresses:
+    """The addresses of a node: address, address:port or interface name, as `docker swarm init` accepts them."""
+
+    advertise_addr: str | None = None
+    listen_addr: str | None = None
+    data_path_addr: str | None = None
+
+    def body(self) -> dict[str, str]:
+        """Return the fields of POST /swarm/init and /swarm/join. The Engine requires the listen address."""
+        optional = {"AdvertiseAddr": self.advertise_addr, "DataPathAddr": self.data_path_addr}
+        given = {name: value for name, value in optional.items() if value}
+        return {"ListenAddr": self.listen_addr or "0.0.0.0:2377", **given}
+
+
+def read_addresses(options: Mapping[str, Any]) -> Addresses:
+    """Return the addresses from the options with these names. An address that is not set is None."""
+    return Addresses(*(str(options.get(name) or "") or None for name in ("advertise_addr", "listen_addr", "data_path_addr")))
+
+
+def read_interfaces(shown: Mapping[str, Any] | None) -> Interfaces:
+    """Return the interfaces from the result of meshwork.swarm.cluster_info; empty if it did not gather them."""
+    return {str(name): tuple(str(address) for address in addresses) for name, addresses in (shown or {}).items()}

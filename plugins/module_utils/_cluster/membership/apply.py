@@ -22,9 +22,10 @@ from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.kernel.ports import listens, tcp_port_free
 from ..._hosts.daemon.apply_service import control
 from . import apply_manager as manager
+from .addresses import read_addresses
 from .apply_unlock import unlock, unlock_after_restart
 from .leftovers import RESTART
-from .model import Membership, read_addresses, show_membership
+from .model import Membership, show_membership
 from .plan import HostMembership, RequestedMembership, manager_addresses, plan_membership
 from .ports import GOSSIP_PORT
 from .read import left_state, own_membership, read_held

@@ -11,7 +11,6 @@ these networks, but a restart of Docker does.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Any
 
 from ..._base.core.commands import Command
@@ -21,21 +20,6 @@ from .ports import GOSSIP_PORT
 
 RESTART = Command(("systemctl", "restart", "docker.service"))
 NEVER = "With engine_restart: never, the collection does not restart it"
-NODE_LABEL, TASK_LABEL = "com.docker.swarm.node.id", "com.docker.swarm.task.id"
-
-
-def held(node_id: str, networks: Sequence[Document], containers: Sequence[Document]) -> dict[str, Any]:
-    """Return what an Engine holds, from GET /networks and GET /containers/json. `node_id` is empty outside a swarm."""
-    labels = {str(container["Names"][0]).lstrip("/"): container.get("Labels") or {} for container in containers if container.get("Names")}
-    # an image that was committed from a task passes its labels on, but only the name of a task ends with its ID
-    tasks = {name: own.get(NODE_LABEL) for name, own in labels.items() if name.endswith(f".{own.get(TASK_LABEL)}")}
-    shared = [network for network in networks if network.get("Scope") == "swarm"]
-    return {
-        "member": bool(node_id),
-        "networks": [{"id": network["Id"], "name": network["Name"], "ingress": bool(network.get("Ingress"))} for network in shared],
-        "old_tasks": sorted(name for name, node in tasks.items() if node != node_id),
-        "standalone": sorted(labels.keys() - tasks.keys()),
-    }
 
 
 def leftovers(own: Document | None, manager: Document | None = None) -> str:

@@ -7,17 +7,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
-from .addresses import Interfaces
+from ..._base.core.table import Document
 from .certificate import Certificate
 from .ports import DATA_PATH_PORT
 
 UNKNOWN = "unknown"
 """The state of a host that has the files of a swarm, but no Engine that answers."""
+NODE_LABEL, TASK_LABEL = "com.docker.swarm.node.id", "com.docker.swarm.task.id"
 
 
 @dataclass(frozen=True)
@@ -167,26 +168,20 @@ def read_shown_membership(shown: Mapping[str, Any], clock: float | None = None, 
     )
 
 
-@dataclass(frozen=True)
-class Addresses:
-    """The addresses of a node: address, address:port or interface name, as `docker swarm init` accepts them."""
-
-    advertise_addr: str | None = None
-    listen_addr: str | None = None
-    data_path_addr: str | None = None
-
-    def body(self) -> dict[str, str]:
-        """Return the fields of POST /swarm/init and /swarm/join. The Engine requires the listen address."""
-        optional = {"AdvertiseAddr": self.advertise_addr, "DataPathAddr": self.data_path_addr}
-        given = {name: value for name, value in optional.items() if value}
-        return {"ListenAddr": self.listen_addr or "0.0.0.0:2377", **given}
+def majority(managers: int) -> int:
+    """Return how many of N managers must agree: N/2 + 1."""
+    return managers // 2 + 1
 
 
-def read_addresses(options: Mapping[str, Any]) -> Addresses:
-    """Return the addresses from the options with these names. An address that is not set is None."""
-    return Addresses(*(str(options.get(name) or "") or None for name in ("advertise_addr", "listen_addr", "data_path_addr")))
-
-
-def read_interfaces(shown: Mapping[str, Any] | None) -> Interfaces:
-    """Return the interfaces from the result of meshwork.swarm.cluster_info; empty if it did not gather them."""
-    return {str(name): tuple(str(address) for address in addresses) for name, addresses in (shown or {}).items()}
+def held(node_id: str, networks: Sequence[Document], containers: Sequence[Document]) -> dict[str, Any]:
+    """Return what an Engine holds, from GET /networks and GET /containers/json. `node_id` is empty outside a swarm."""
+    labels = {str(container["Names"][0]).lstrip("/"): container.get("Labels") or {} for container in containers if container.get("Names")}
+    # an image that was committed from a task passes its labels on, but only the name of a task ends with its ID
+    tasks = {name: own.get(NODE_LABEL) for name, own in labels.items() if name.endswith(f".{own.get(TASK_LABEL)}")}
+    shared = [network for network in networks if network.get("Scope") == "swarm"]
+    return {
+        "member": bool(node_id),
+        "networks": [{"id": network["Id"], "name": network["Name"], "ingress": bool(network.get("Ingress"))} for network in shared],
+        "old_tasks": sorted(name for name, node in tasks.items() if node != node_id),
+        "standalone": sorted(labels.keys() - tasks.keys()),
+    }

@@ -12,11 +12,12 @@ from typing import Any
 
 from ..._base.core.bridge_subnets import LocalAddresses, ipv4
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
+from ..._base.core.values import host_part
 from .address_checks import READDRESS, address_differences, address_problems, without_interface_names
-from .addresses import Interfaces, host_part, resolved
+from .addresses import Addresses, Interfaces, resolved
 from .first_bridge import with_first_bridge
 from .leftovers import plan_restart
-from .model import Addresses, Membership
+from .model import Membership
 from .ports import GOSSIP_PORT
 from .problems import LEAVE, left_state_problems, own_problem
 from .replaced_managers import demotion_steps

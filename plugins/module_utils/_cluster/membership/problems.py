@@ -10,8 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timezone
 
 from ..._base.core.plan import Problem
-from .model import Membership
-from .quorum import majority
+from .model import Membership, majority
 
 HALF_JOINED = "half_joined"
 LOCKED = "locked"

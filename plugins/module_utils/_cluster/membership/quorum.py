@@ -9,12 +9,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
+from .model import majority
+
 RECOMMENDED_MAXIMUM = 7
-
-
-def majority(managers: int) -> int:
-    """Return how many of N managers must agree: N/2 + 1."""
-    return managers // 2 + 1
 
 
 def tolerance(managers: int) -> int:

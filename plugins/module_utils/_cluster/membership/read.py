@@ -13,14 +13,12 @@ from pathlib import Path
 from typing import Any
 
 from ..._base.core.docker_names import MANAGERS_FILE, RAFT_FOLDER, STATE_FILE
-from ..._base.core.reconcile import ELECTION
 from ..._base.core.table import Document
-from ..._base.core.waiting import look_until
+from ..._base.core.waiting import ELECTION, look_until
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import answering
 from .certificate import FILE, Certificate, read_certificate
-from .leftovers import held
-from .model import Membership, read_membership
+from .model import Membership, held, read_membership
 from .problems import can_elect, leaderless, restarts
 
 DETACHED = "docker-state.json.before"

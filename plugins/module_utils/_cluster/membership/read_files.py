@@ -10,10 +10,8 @@ from typing import Any
 
 from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
-from ..._hosts.daemon.data_folder import STATE
-from ..._hosts.daemon.model import DEFAULT_FILE, read_settings
-from ..._hosts.daemon.read_data_folder import configured_folder
-from ..._hosts.daemon.read_service import read_service
+from ..._hosts.daemon.config_file import DEFAULT_FILE, STATE, read_settings
+from ..._hosts.daemon.read_service import configured_folder, read_service
 from .certificate import FILE, read_certificate, show_certificate
 from .model import UNKNOWN, Membership, show_membership
 

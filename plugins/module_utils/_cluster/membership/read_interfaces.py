@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import json
 
+from ..._base.core.formats import FLOATING_SETTINGS as SETTINGS
 from ..._base.kernel import host_network
-from ..._hosts.floating_addresses.model import SETTINGS
 
 
 def interfaces() -> dict[str, tuple[str, ...]]:

@@ -14,8 +14,8 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Plan, Step
 from ..._base.core.read_inventory import HOSTS
-from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import argument_spec, show
+from ..._base.core.waiting import despite_elections
 from ..._base.engine import client
 from ..membership.apply_manager import ManagerWork
 from .model import NODE, Nodes, hostname, is_stale, manager, node_name, reachable, running_tasks

@@ -31,6 +31,7 @@ SUCCESSOR = "Successor"
 """The key that `list_nodes` adds to the document of a stale node."""
 REJOINED_AS = "RejoinedAs"
 """The key that `list_nodes` adds to the document of a stale node whose successor is the same host."""
+WINDOWS = "windows"
 
 
 def read_node(document: Mapping[str, Any]) -> Item:

@@ -14,7 +14,8 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Difference, differences, merged, read, write
-from ..membership.quorum import arithmetic, majority, spread
+from ..membership.model import majority
+from ..membership.quorum import arithmetic, spread
 from .model import (
     DATA_LABELS,
     INVENTORY_NAME,

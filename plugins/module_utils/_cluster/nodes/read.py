@@ -14,9 +14,9 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
+from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
-from ..membership.addresses import host_part
 from ..membership.replaced_managers import replaced_managers
 from .model import INVENTORY_NAME, REJOINED_AS, SUCCESSOR, Nodes, hostname, read_node, ready
 from .stale import MANAGER_ADDRESS, rejoined_nodes, stale_nodes

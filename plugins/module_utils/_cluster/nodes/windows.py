@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from .model import WINDOWS
 from .stale import without_stale
 
-WINDOWS = "windows"
 WINDOWS_REASON = "it is a Windows node, and the tests run only on Linux"
 
 

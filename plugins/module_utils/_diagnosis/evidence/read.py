@@ -14,6 +14,7 @@ from typing import Any
 
 from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
+from ..._base.core.values import host_part
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import host_network, netlink
 from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
@@ -22,10 +23,9 @@ from ..._base.kernel.ports import listening
 from ..._base.system.distribution import lacks_apparmor_parser
 from ..._base.system.docker_process import OF_MEND, read_unrepaired
 from ..._base.system.host import Host
-from ..._cluster.membership.addresses import host_part
 from ..._cluster.membership.ports import DATA_PATH_PORT
 from ..._cluster.membership.read_files import read_cluster_files
-from ..._cluster.nodes.windows import WINDOWS
+from ..._cluster.nodes.model import WINDOWS
 from ..._hosts.daemon.read_data_folder import stranded_folder
 from ..._hosts.floating_addresses.read import read_floating
 from ..._hosts.settings.read import files_against_forwarding

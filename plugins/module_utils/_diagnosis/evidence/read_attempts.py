@@ -16,7 +16,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import ExitStack, suppress
 
-from ..._base.kernel import netlink
+from ..._base.kernel import conntrack, netlink
 from ..._base.kernel.namespaces import Namespace
 from ..._base.kernel.ports import SOCKETS
 from ..._base.kernel.socket_load import used_source_ports
@@ -117,7 +117,7 @@ def read_unanswered() -> list[FailedConnection]:
     ages: dict[tuple[str, int], list[int]] = {}
     lifetime = _lifetime("tcp_timeout_syn_sent")
     local = _local_addresses()
-    for flow in netlink.unanswered_flows(socket.IPPROTO_TCP):
+    for flow in conntrack.unanswered_flows(socket.IPPROTO_TCP):
         # the playbook verify tries from the containers what must not work
         if flow.source in local and flow.source_port not in CONTAINED_PORTS:
             ages.setdefault((flow.address, flow.port), []).append(lifetime - flow.seconds_left)
@@ -144,7 +144,7 @@ def read_udp_flows(ports: Collection[int]) -> list[UdpFlow]:
     newest = {}
     lifetime = _lifetime("udp_timeout")
     local = _local_addresses()
-    for flow in sorted(netlink.unanswered_flows(socket.IPPROTO_UDP), key=lambda flow: flow.seconds_left):
+    for flow in sorted(conntrack.unanswered_flows(socket.IPPROTO_UDP), key=lambda flow: flow.seconds_left):
         if flow.port in ports and flow.address in local:
             age = lifetime - flow.seconds_left
             newest[flow.port, flow.receiver] = UdpFlow(flow.source, flow.address, flow.port, flow.receiver, age)

@@ -20,7 +20,7 @@ from ..._base.core.docker_names import PROXY
 from ..._base.core.errors import SwarmError
 from ..._base.core.private import hide
 from ..._base.system.host import SEARCH_PATH, Host
-from ..._hosts.daemon.model import DEFAULT_FILE, read_settings
+from ..._hosts.daemon.config_file import DEFAULT_FILE, read_settings
 from . import read_network_state as network
 from .errors import distinct_errors
 from .read_disks import DATA_ROOT

@@ -16,8 +16,8 @@ from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed, MissingLibrary, SwarmError
 from ..._base.kernel import host_network, netlink, routing
 from ..._base.system.host import Host
-from ..._hosts.daemon.model import DEFAULT_FILE
-from ..._hosts.daemon.model import read_settings as daemon_settings
+from ..._hosts.daemon.config_file import DEFAULT_FILE
+from ..._hosts.daemon.config_file import read_settings as daemon_settings
 from ..._hosts.settings.read import read_parameter
 from .journal import classify, failed_lookups
 from .read_namespaces import read_shaped

@@ -19,7 +19,7 @@ from contextlib import ExitStack, closing, suppress
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..._base.kernel.links import mtu_by_address
+from ..._base.kernel.mounted_namespaces import mtu_by_address
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._networks.connectivity import read_capture as capture
 from ..._networks.connectivity.packets import ETH_P_IP, SNAP_LENGTH

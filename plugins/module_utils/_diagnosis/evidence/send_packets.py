@@ -16,7 +16,7 @@ from contextlib import ExitStack, closing, suppress
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..._base.kernel import host_network, netlink
+from ..._base.kernel import conntrack, host_network, netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..._networks.connectivity.dns import MAX_SIGNATURES
@@ -209,6 +209,6 @@ def resolve_services(
 def esp_seen(peers: Iterable[str], own: str) -> dict[str, float] | None:
     """Return the seconds since the last ESP packet from each peer. None if the kernel does not show it."""
     try:
-        return netlink.esp_received([peer for peer in peers if ":" not in peer], own)
+        return conntrack.esp_received([peer for peer in peers if ":" not in peer], own)
     except (OSError, ValueError):
         return None

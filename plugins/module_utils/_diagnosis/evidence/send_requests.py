@@ -15,7 +15,7 @@ from typing import Any
 
 from ..._base.core.table import Document
 from ..._base.kernel.namespaces import Namespace
-from ..._cluster.nodes.windows import WINDOWS
+from ..._cluster.nodes.model import WINDOWS
 from ..._networks.connectivity import dns
 from ..._networks.connectivity.results import ANSWERED
 from ..._networks.connectivity.send_loop import Request

@@ -17,7 +17,7 @@ from contextlib import suppress
 from typing import Any
 
 from ..._base.core.context import context_of
-from ..._base.kernel import netlink
+from ..._base.kernel import conntrack
 from ..._base.kernel.host_network import IP_MTU
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
@@ -119,14 +119,14 @@ def _captured(capture: socket.socket) -> Iterator[Arrival]:
 def _send_esp(source: str, address: str) -> dict[str, Any]:
     """Send ESP, and leave no new entry in conntrack. For ten minutes, a firewall would accept all ESP of the other host as replies."""
     try:
-        tracked = bool(netlink.esp_received([address], source))
+        tracked = bool(conntrack.esp_received([address], source))
     except OSError:
         # without conntrack, there is no entry
         return _send(ESP, source, address)
     sent = _send(ESP, source, address)
     if not tracked:
         with suppress(OSError):
-            netlink.forget([netlink.esp_flow(source, address)])
+            conntrack.forget([conntrack.esp_flow(source, address)])
     return sent
 
 

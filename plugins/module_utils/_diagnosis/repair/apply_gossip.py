@@ -22,7 +22,8 @@ from ..._base.core.errors import CommandFailed
 from ..._base.core.waiting import look_until
 from ..._base.system.host import Host
 from ..._hosts.daemon.apply import write_settings
-from ..._hosts.daemon.model import DEFAULT_FILE, read_settings, render
+from ..._hosts.daemon.config_file import DEFAULT_FILE, read_settings
+from ..._hosts.daemon.model import render
 
 KEY = "network-diagnostic-port"
 LOOPBACK = "127.0.0.1"

@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..._cluster.membership.addresses import host_part, is_address, resolved
+from ..._base.core.values import host_part
+from ..._cluster.membership.addresses import is_address, resolved
 from ..._cluster.nodes.stale import with_stale_names
 
 

@@ -26,27 +26,19 @@ from ..._base.system.host import Host
 from ..._base.system.packages import installed, libraries
 from .apply_start import RolledBack, find_reason, has_credentials, previous_file, remove_previous, restart_or_roll_back, save_previous
 from .certificates import certificate_files
+from .config_file import DEFAULT_FILE, read_settings
 from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
 from .first_engine import follow_swarm
 from .image_store import read_choice
-from .model import DEFAULT_FILE, effects, known_keys, merge, read_settings, render, same_settings
+from .model import effects, known_keys, merge, render, same_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results, starts_engine
-from .read_data_folder import (
-    configured_folder,
-    open_folder,
-    process_arguments,
-    read_containers,
-    read_copy,
-    read_folder,
-    same_folder,
-    stranded_folder,
-)
+from .read_data_folder import open_folder, process_arguments, read_containers, read_copy, read_folder, same_folder, stranded_folder
 from .read_next_start import read_trust, read_zones
 from .read_saved_availability import read_saved_availability
-from .read_service import read_service
+from .read_service import configured_folder, read_service
 from .read_start_order import read_start_order, read_unit_files
 from .read_system import read_candidate, read_repositories, read_system
 from .role import SwarmEngines, parse_role

@@ -18,7 +18,8 @@ from ..._base.core.errors import CommandFailed, SwarmError, sentence
 from ..._base.core.private import mask
 from ..._base.core.renames import stored_name, stored_names
 from ..._base.system.host import Host
-from .model import changes, read_settings, same_settings
+from .config_file import read_settings
+from .model import changes, same_settings
 
 PREVIOUS = "/var/lib/meshwork-swarm/daemon.json.previous"
 """A copy of the file that the running Engine has read, empty if there was none. It can contain the passwords of proxies."""

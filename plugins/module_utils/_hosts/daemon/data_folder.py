@@ -14,14 +14,9 @@ import posixpath
 import re
 from dataclasses import dataclass
 
-from ..._base.core.docker_names import STATE_FILE
 from ..._base.core.plan import Problem
+from .config_file import DATA_ROOT, NEW_IDS
 
-DATA_ROOT = "/var/lib/docker"
-STATE = f"swarm/{STATE_FILE}"
-"""With this file, the Engine starts as a node (moby daemon/cluster: loadPersistentState)."""
-NEW_IDS = "UID.GID"
-"""Stands for the subfolder of userns-remap, until Docker has created its user."""
 _IDS = re.compile(rf"\d+\.\d+|{NEW_IDS}")
 
 

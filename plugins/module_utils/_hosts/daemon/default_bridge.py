@@ -22,7 +22,8 @@ from ..._base.core.bridge_subnets import (
     parse_pools,
 )
 from ..._base.core.plan import Problem
-from .model import Settings, flag_keys, merge
+from .config_file import Settings
+from .model import flag_keys, merge
 
 SUBNET_KEYS = ("bip", "fixed-cidr")
 KEYS = (*SUBNET_KEYS, "bridge", POOLS_SETTING)

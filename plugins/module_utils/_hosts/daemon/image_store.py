@@ -14,8 +14,8 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from ..._base.core.plan import Problem
+from .config_file import Settings
 from .data_folder import Container, DataFolder
-from .model import Settings
 
 SNAPSHOTTERS = ("overlayfs", "native")
 GRAPH_DRIVERS = ("overlay2", "fuse-overlayfs", "vfs")

@@ -11,7 +11,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from ipaddress import ip_address, ip_network
 
-from .model import Settings
+from ..._base.core.values import loopback_address
+from .config_file import Settings
 
 FLAG = "--insecure-registry"
 
@@ -37,16 +38,6 @@ def insecure_registries(settings: Settings, arguments: Sequence[str]) -> list[st
         return [str(entry) for entry in listed]
     words = [part for word in arguments for part in word.split("=", 1)]
     return [value for flag, value in zip(words, words[1:]) if flag == FLAG] or None
-
-
-def loopback_address(registry: str) -> str:
-    """Return the address of a registry on the host itself, "" for any other."""
-    if registry.startswith("[::1]"):
-        return "::1"
-    name = registry.partition(":")[0]
-    with suppress(ValueError):
-        return name if ip_address(name).is_loopback else ""
-    return "127.0.0.1" if name == "localhost" else ""
 
 
 def _covers(entry: str, registry: str) -> bool:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The Engine's configuration file (daemon.json): how it is parsed and merged, and which changes need a reload or a restart."""
+"""The Engine's configuration file (daemon.json): how it is merged, and which changes need a reload or a restart."""
 
 from __future__ import annotations
 
@@ -11,13 +11,10 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..._base.core.errors import SwarmError
 from ..._base.core.private import hide, mask
 from ..._base.core.wording import value_text
+from .config_file import Settings
 
-Settings = Mapping[str, Any]
-
-DEFAULT_FILE = "/etc/docker/daemon.json"
 RELOADED = frozenset(
     {
         "allow-nondistributable-artifacts",
@@ -58,48 +55,6 @@ _SHORT = {
 _IRREGULAR = {"add-runtime": "runtimes"}
 WITHOUT_FLAG = frozenset({"builder", "features", "network-diagnostic-port"})
 """The keys without a flag in an Engine before 23.0 (moby daemon/config: fields without a flag)."""
-
-
-def read_settings(text: str | None, path: str) -> dict[str, Any] | None:
-    """Return the settings in the text of the file, None without a file. An empty file has no settings, as for dockerd.
-
-    Raises SwarmError, with line and column if the text is not valid JSON. A duplicate key is an error, too: dockerd uses the last one, and
-    a merge would lose the others.
-    """
-    if text is None:
-        return None
-    # dockerd accepts a byte order mark since 23.0
-    text = text.removeprefix("\ufeff")
-    if not text.strip():
-        return {}
-    try:
-        found = json.loads(text, object_pairs_hook=_unique)
-    except json.JSONDecodeError as error:
-        where = f"{path}, line {error.lineno}, column {error.colno}"
-        raise SwarmError(f"{where}: {_shown(text, error.lineno)} is not valid JSON ({error.msg}). Correct the file.") from None
-    except _DuplicateKey as error:
-        raise SwarmError(f"{path}: the key {error} is in the file twice. Remove one of them.") from None
-    if not isinstance(found, dict):
-        raise SwarmError(f"{path}: the file contains a {type(found).__name__}, not a JSON object ({{...}}). Correct the file.")
-    return found
-
-
-class _DuplicateKey(ValueError):
-    pass
-
-
-def _unique(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
-    result: dict[str, Any] = {}
-    for name, value in pairs:
-        if name in result:
-            raise _DuplicateKey(repr(name))
-        result[name] = value
-    return result
-
-
-def _shown(text: str, line: int) -> str:
-    lines = text.splitlines()
-    return repr(mask(lines[min(line, len(lines)) - 1].strip())[:60])
 
 
 def merge(found: Settings, requested: Settings) -> dict[str, Any]:
@@ -215,13 +170,3 @@ def known_keys(help_text: str) -> frozenset[str]:
     """Return the keys that dockerd supports, from the output of `dockerd --help`."""
     flags = re.findall(r"^\s+(?:-\w, )?--([a-z0-9-]+)", help_text, flags=re.MULTILINE)
     return WITHOUT_FLAG | {key for flag in flags for key in _keys_of(flag)}
-
-
-def argument(arguments: tuple[str, ...], flag: str) -> str:
-    """Return the value of a flag, from --flag value or --flag=value. "" if the flag is not set."""
-    for index, word in enumerate(arguments):
-        if word == flag and index + 1 < len(arguments):
-            return arguments[index + 1]
-        if word.startswith(f"{flag}="):
-            return word.partition("=")[2]
-    return ""

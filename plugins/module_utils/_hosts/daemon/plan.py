@@ -12,12 +12,13 @@ from typing import Any
 
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
+from .config_file import DEFAULT_FILE, Settings, argument
 from .data_folder import Container, DataFolder, move_problem
 from .default_bridge import DefaultBridge
 from .image_store import check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
-from .model import DEFAULT_FILE, Settings, argument, changes, effects, flag_keys, merge, same_settings
+from .model import changes, effects, flag_keys, merge, same_settings
 from .packages import Versions, missing_libraries, missing_packages
 from .series import NEWEST_TESTED
 from .start_order import StartOrder

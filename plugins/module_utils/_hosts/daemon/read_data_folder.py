@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import os
-import pwd
 import re
 import stat
 import time
@@ -20,48 +19,15 @@ from ..._base.core.docker_names import NODE_CERTIFICATE, RAFT_FOLDER
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Problem
 from ..._base.system.host import Host
-from .data_folder import DATA_ROOT, NEW_IDS, STATE, Container, DataFolder, base_folder, move_problem
-from .model import DEFAULT_FILE, Settings, argument, read_settings
+from .config_file import DATA_ROOT, DEFAULT_FILE, STATE, argument, read_settings
+from .data_folder import Container, DataFolder, base_folder, move_problem
+from .read_service import configured_folder
 
 VOLUME_DATABASE = "/volumes/metadata.db"
 """dockerd keeps this file of its data folder open (moby daemon/volume/service/store.go)."""
 COMPARISON_SECONDS = 30.0
 """Limits the comparison of a copy, since volumes can have millions of files."""
 _ANONYMOUS = re.compile(r"[0-9a-f]{64}")
-
-
-def configured_folder(host: Host, arguments: tuple[str, ...], settings: Settings) -> str:
-    """Return the folder in which dockerd starts with these arguments and settings."""
-    # -g and graph are the names of Engine 20.10
-    roots = [argument(arguments, flag) for flag in ("--data-root", "--graph", "-g")]
-    roots += [str(settings.get(key) or "") for key in ("data-root", "graph")]
-    root = next(filter(None, roots), DATA_ROOT)
-    remap = argument(arguments, "--userns-remap") or str(settings.get("userns-remap") or "")
-    return os.path.realpath(os.path.join("/", root, _remapped_ids(host, remap)))
-
-
-def _remapped_ids(host: Host, remap: str) -> str:
-    """Return the subfolder for a value of userns-remap (moby: setupRemappedRoot)."""
-    user = remap.partition(":")[0]
-    if user in ("", "root", "0"):
-        return ""
-    if user == "default":
-        user = "dockremap"
-    names = {user}
-    with suppress(KeyError):
-        account = pwd.getpwuid(int(user)) if user.isdecimal() else pwd.getpwnam(user)
-        names = {account.pw_name, str(account.pw_uid)}
-    uid = _first_id(host.read("/etc/subuid") or "", names)
-    gid = _first_id(host.read("/etc/subgid") or "", names)
-    return f"{uid}.{gid}" if uid and gid else NEW_IDS
-
-
-def _first_id(ranges: str, names: set[str]) -> str:
-    for line in ranges.splitlines():
-        fields = line.strip().split(":")
-        if len(fields) == 3 and fields[0] in names:
-            return fields[1]
-    return ""
 
 
 def open_folder(pid: str) -> str:

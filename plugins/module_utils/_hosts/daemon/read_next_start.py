@@ -17,8 +17,8 @@ from ..._base.core.commands import Command
 from ..._base.core.errors import SwarmError
 from ..._base.system.docker_process import docker_pid
 from ..._base.system.host import Host
+from .config_file import DEFAULT_FILE, Settings, argument, read_settings
 from .local_registries import RegistryTrust, insecure_registries
-from .model import DEFAULT_FILE, Settings, argument, read_settings
 from .read_data_folder import process_arguments
 from .zones import OWN_ZONE, Zones, parse_active_zones
 

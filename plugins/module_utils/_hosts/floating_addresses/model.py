@@ -9,14 +9,16 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Mapping
 from dataclasses import dataclass
+from posixpath import dirname
 from typing import Any
 
 from ..._base.core.errors import InvalidOption
+from ..._base.core.formats import FLOATING_SETTINGS
 
 VARIABLE = "swarm_floating_addresses"
 UNIT = "meshwork-swarm-floating.service"
-FOLDER = "/etc/meshwork-swarm-floating"
-SETTINGS = f"{FOLDER}/settings.json"
+SETTINGS = FLOATING_SETTINGS
+FOLDER = dirname(SETTINGS)
 CONFIGURATION = f"{FOLDER}/keepalived.conf"
 PROGRAM = f"{FOLDER}/floating.py"
 UNIT_FILE = f"/etc/systemd/system/{UNIT}"

@@ -19,8 +19,8 @@ from ..._base.core.docker_names import NEW_VXLAN, PID_FILE
 from ..._base.core.errors import SwarmError
 from ..._base.system.distribution import lacks_extra_modules, lacks_memory_cgroup
 from ..._base.system.host import Host
-from ..daemon.model import DEFAULT_FILE
-from ..daemon.model import read_settings as daemon_settings
+from ..daemon.config_file import DEFAULT_FILE
+from ..daemon.config_file import read_settings as daemon_settings
 from . import blocked_modules
 from .disk import logs_unlimited
 from .files import (

@@ -21,7 +21,8 @@ from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.engine.client import Engine, connect
 from ..definitions.model import TASK_LABEL
-from ..definitions.read_containers import container_name, show_attachments, without_automatic_addresses
+from ..definitions.read_containers import show_attachments, without_automatic_addresses
+from ..definitions.read_overlays import container_name
 from .model import ATTACHMENT, Container, attachment_name, parse_attachments, read_attachment, read_container
 from .move import moved_attachments
 from .plan import NEW, Attachments, Connect, plan_attachments

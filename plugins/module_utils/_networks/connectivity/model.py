@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..._cluster.nodes.windows import WINDOWS
+from ..._cluster.nodes.model import WINDOWS
 from .untested_ports import LABEL, untested_reasons
 
 REQUIRED = ("membership", "nodes", "networks", "services", "tasks")

@@ -20,8 +20,8 @@ from ..._base.engine.balancers import find_balancer
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interfaces
 from ..._base.kernel.ipvs import Endpoint, backends
-from ..._base.kernel.links import egress_interfaces, mtu_by_address, vteps
-from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
+from ..._base.kernel.links import egress_interfaces, vteps
+from ..._base.kernel.mounted_namespaces import mtu_by_address, namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._base.system.host import Host
 from ..._cluster.membership.ingress_sandbox import sandbox_problem

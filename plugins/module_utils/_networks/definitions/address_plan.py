@@ -21,9 +21,9 @@ from ..._base.core.context import context_of
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._base.core.values import subnet
+from ..._base.core.values import overlap, subnet
 from ..._base.core.wording import list_names
-from ..._cluster.membership.addresses import is_address, overlap
+from ..._cluster.membership.addresses import is_address
 from .model import DEFAULT_MTU, container_mtu, is_encrypted, requested_driver, subnets_of, underlay_mtu
 from .pools import DefaultPools
 from .underlay import collect_underlays

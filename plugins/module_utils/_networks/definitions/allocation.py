@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 
 from ..._base.core.item import Item
-from ..._cluster.membership.addresses import overlap
+from ..._base.core.values import overlap
 from .model import shared_vnis, subnets_of
 from .pools import DefaultPools
 

@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._cluster.membership.addresses import overlap
+from ..._base.core.values import overlap
 from .address_plan import HostAddresses, UsedSubnet
 from .model import requested_driver, subnets_of
 from .pools import DefaultPools

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from ..._cluster.membership.addresses import overlap
+from ..._base.core.values import overlap
 
 DEFAULT = "10.0.0.0/8"
 """The pool of a swarm that was created without one. The Engine does not return it."""

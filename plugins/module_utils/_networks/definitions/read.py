@@ -15,7 +15,8 @@ from ..._cluster.nodes.read import list_nodes
 from .model import Networks, networks_of, read_network
 from .pools import read_default_pools
 from .read_config_only import with_stored_subnets
-from .read_containers import attached_containers, container_name, network_ids
+from .read_containers import attached_containers, network_ids
+from .read_overlays import container_name
 
 NOT_FOUND = 404
 

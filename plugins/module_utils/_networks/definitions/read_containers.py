@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -16,15 +16,7 @@ from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
 from ..._cluster.nodes.read import list_nodes
 from .model import SHORT_ID, TASK_LABEL
-
-ATTACHMENTS = {"runtime": ["attachment"]}
-"""The filter of GET /tasks for the attachments of containers. Without it, the list omits them (moby daemon/cluster/tasks.go)."""
-
-
-def attachments(engine: Engine) -> Sequence[Document]:
-    """Return the attachments of standalone containers to swarm-wide networks, on all nodes. The swarm manages them as tasks."""
-    found = engine.get("/tasks", {"filters": ATTACHMENTS}) or ()
-    return [task for task in found if task["Spec"].get("NetworkAttachmentSpec") and task.get("DesiredState") == "running"]
+from .read_overlays import attachments, container_name
 
 
 def _container_id(attachment: Document) -> str:
@@ -102,8 +94,3 @@ def network_ids(container: Document) -> list[str]:
     """Return the IDs of the networks of a container, from an entry of GET /containers/json."""
     networks = ((container.get("NetworkSettings") or {}).get("Networks") or {}).values()
     return [str((endpoint or {}).get("NetworkID") or "") for endpoint in networks]
-
-
-def container_name(container: Document) -> str:
-    """Return the name of a container from an entry of GET /containers/json."""
-    return str((container.get("Names") or [container["Id"]])[0]).lstrip("/")

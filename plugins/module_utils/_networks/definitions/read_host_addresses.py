@@ -13,11 +13,11 @@ from typing import Any
 
 from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION
 from ..._base.core.context import context_of
+from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
 from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.kernel import host_network
 from ..._base.kernel.routes import paths
-from ..._cluster.membership.addresses import host_part
 from .address_plan import HostAddresses
 from .model import read_network, subnets_of
 

@@ -10,11 +10,11 @@ from contextlib import closing, suppress
 
 from ..._base.core.docker_names import INGRESS_SANDBOX
 from ..._base.core.errors import SwarmError
+from ..._base.core.values import overlap
 from ..._base.engine.balancers import OVERLAYS, find_balancer
 from ..._base.engine.client import Engine
-from ..._base.kernel.links import mtu_by_address
+from ..._base.kernel.mounted_namespaces import mtu_by_address
 from ..._base.kernel.namespaces import docker_namespace
-from ..._cluster.membership.addresses import overlap
 from .address_plan import IPV6_HEADER
 from .model import read_network, subnets_of
 

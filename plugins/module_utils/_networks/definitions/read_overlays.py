@@ -17,6 +17,8 @@ from ..._base.engine.client import Engine
 from .model import networks_of, read_network, subnets_of
 
 NOT_FOUND = 404
+ATTACHMENTS = {"runtime": ["attachment"]}
+"""The filter of GET /tasks for the attachments of containers. Without it, the list omits them (moby daemon/cluster/tasks.go)."""
 
 
 def overlays(engine: Engine) -> dict[str, Any]:
@@ -109,3 +111,14 @@ def network_names(engine: Engine, listed: Sequence[Document], services: Sequence
             if error.status != NOT_FOUND:
                 raise
     return names
+
+
+def attachments(engine: Engine) -> Sequence[Document]:
+    """Return the attachments of standalone containers to swarm-wide networks, on all nodes. The swarm manages them as tasks."""
+    found = engine.get("/tasks", {"filters": ATTACHMENTS}) or ()
+    return [task for task in found if task["Spec"].get("NetworkAttachmentSpec") and task.get("DesiredState") == "running"]
+
+
+def container_name(container: Document) -> str:
+    """Return the name of a container from an entry of GET /containers/json."""
+    return str((container.get("Names") or [container["Id"]])[0]).lstrip("/")

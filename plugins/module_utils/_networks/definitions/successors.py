@@ -12,7 +12,8 @@ from typing import Any
 from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.core.item import Item
 from ..._base.core.table import Json
-from .model import MTU_OPTION, changes_of, check_network, hides_subnets, subnets_of
+from .check import check_network
+from .model import MTU_OPTION, changes_of, hides_subnets, subnets_of
 from .steps import network_body
 from .subnets import complete_pools
 

@@ -10,7 +10,8 @@ import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..._cluster.membership.addresses import host_part, is_address, resolved
+from ..._base.core.values import host_part
+from ..._cluster.membership.addresses import is_address, resolved
 
 Host = Mapping[str, Any]
 

@@ -22,15 +22,16 @@ from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, Table, differences, parse
-from ..._cluster.membership.addresses import overlap
+from ..._base.core.values import overlap
 from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, SUBNET_OPTION
-from ..._cluster.membership.model import Membership
+from ..._cluster.membership.model import Membership, majority
 from ..._cluster.membership.problems import own_problem
-from ..._cluster.membership.quorum import arithmetic, majority
+from ..._cluster.membership.quorum import arithmetic
 from ..._hosts.daemon.zones import Zones
 from ..definitions.address_plan import overlap_problem
 from ..definitions.bridges import place_bridge
-from ..definitions.model import MTU_OPTION, NETWORK, check_network, subnets_of
+from ..definitions.check import check_network
+from ..definitions.model import MTU_OPTION, NETWORK, subnets_of
 from ..definitions.steps import create_step, network_body, predicted_network, remove_step
 
 NAME = GWBRIDGE

@@ -22,8 +22,8 @@ from ..._cluster.nodes.read import list_nodes
 from ..._hosts.daemon.read_saved_availability import read_saved_availability
 from ..definitions.address_plan import DEFAULT_ROUTE_PREFIX
 from ..definitions.model import TASK_LABEL, read_network, subnets_of
-from ..definitions.read_containers import container_name
 from ..definitions.read_host_addresses import bridge_interface
+from ..definitions.read_overlays import container_name
 from .plan import NAME, RESTART_MARKER, GatewayBridge
 
 

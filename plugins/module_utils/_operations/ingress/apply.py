@@ -20,7 +20,8 @@ from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._cluster.membership.apply_manager import ManagerWork
 from ..._networks.definitions.address_plan import HostAddresses, parse_host_addresses
-from ..._networks.definitions.model import NETWORK, Networks, check_network, is_allocated
+from ..._networks.definitions.check import check_network
+from ..._networks.definitions.model import NETWORK, Networks, is_allocated
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._networks.definitions.subnets import SWARM_POOLS

@@ -20,7 +20,7 @@ from ..._base.core.plan import Call, Plan, Step
 from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
-from ..._base.kernel import netlink
+from ..._base.kernel import conntrack, netlink
 from ..._base.kernel.namespaces import in_namespace
 from ..._base.system.host import Host
 from ..._cluster.membership.apply_manager import apply_call
@@ -243,17 +243,17 @@ def _answers(address: str, port: int) -> bool:
     return True
 
 
-def _busy(address: str, protocol: int) -> list[netlink.Connection]:
-    return [connection for connection in netlink.connections(address) if connection.protocol == protocol and connection.busy]
+def _busy(address: str, protocol: int) -> list[conntrack.Connection]:
+    return [connection for connection in conntrack.connections(address) if connection.protocol == protocol and connection.busy]
 
 
 def _move_udp_flows(address: str) -> None:
     """Delete the conntrack entries of UDP clients. One that keeps its source port would stay on the previous path as long as it sends."""
     look_until(lambda: _busy(address, socket.IPPROTO_UDP), _is_empty, UDP_SECONDS)
 
-    def forget() -> list[netlink.Connection]:
-        flows = [flow for flow in netlink.connections(address) if flow.protocol == socket.IPPROTO_UDP]
-        netlink.forget(flows)
+    def forget() -> list[conntrack.Connection]:
+        flows = [flow for flow in conntrack.connections(address) if flow.protocol == socket.IPPROTO_UDP]
+        conntrack.forget(flows)
         return flows
 
     # a reply that was on its way creates the entry again

@@ -18,8 +18,8 @@ from typing import Any, Callable
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Json, differences
+from ..._base.core.values import overlap
 from ..._base.core.wording import value_text
-from ..._cluster.membership.addresses import overlap
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import has_rejoined, held_by_paused, is_stale, node_name, ready
 from ..._networks.definitions.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu

@@ -12,9 +12,8 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
 from ..._base.core.errors import NotReady, OutOfSequence
-from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import Document
-from ..._base.core.waiting import look_until
+from ..._base.core.waiting import despite_elections, look_until
 from ..._base.engine.client import Engine
 from ..._services.spec.writes import write_service
 from .move import (

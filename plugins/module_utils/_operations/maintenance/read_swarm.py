@@ -13,8 +13,7 @@ from typing import Any
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._base.core.reconcile import despite_elections
-from ..._base.core.waiting import look_until
+from ..._base.core.waiting import despite_elections, look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import reading_engine
 from ..._cluster.nodes.model import node_name, reachable, ready

@@ -24,7 +24,8 @@ from ..._base.kernel.host_network import interface_names
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._networks.definitions.address_plan import parse_host_addresses
 from ..._networks.definitions.allocation import describe_missing_subnet
-from ..._networks.definitions.model import NETWORK, POLICY, Networks, RequestedNetworks, check_network, is_allocated, requested_driver
+from ..._networks.definitions.check import check_network
+from ..._networks.definitions.model import NETWORK, POLICY, Networks, RequestedNetworks, is_allocated, requested_driver
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
 from ..._networks.definitions.read_host_addresses import with_own_host

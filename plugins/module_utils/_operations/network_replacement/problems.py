@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import differences
-from ..._cluster.membership.addresses import overlap
+from ..._base.core.values import overlap
 from ..._cluster.nodes.model import held_by_paused
 from ..._networks.definitions.address_plan import HostAddresses, overlap_problem
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of

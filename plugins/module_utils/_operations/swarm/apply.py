@@ -24,8 +24,9 @@ from ..._base.system.host import Host
 from ..._cluster.archives.apply import state_on_disk
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership import apply_manager as manager
+from ..._cluster.membership.addresses import read_addresses
 from ..._cluster.membership.leftovers import RESTART
-from ..._cluster.membership.model import read_addresses, show_membership
+from ..._cluster.membership.model import show_membership
 from ..._cluster.membership.ports import GOSSIP_PORT
 from ..._cluster.membership.read import left_state, own_membership, read_held, state_folder
 from ..._cluster.membership.read_interfaces import interfaces

@@ -19,9 +19,9 @@ from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.system.host import Host
 from ..._cluster.archives.apply_key import locked
+from ..._cluster.membership.addresses import read_addresses
 from ..._cluster.membership.apply_unlock import unlock_after_restart
-from ..._cluster.membership.leftovers import held
-from ..._cluster.membership.model import read_addresses
+from ..._cluster.membership.model import held
 from ..._cluster.membership.read import joined_with, own_membership, state_folder
 from ..._hosts.daemon.apply_service import START, STOP, control
 from .node_addresses import RaftAddress, RequestedAddresses, Restart, StoredNode, plan_node_addresses

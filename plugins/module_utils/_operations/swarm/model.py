@@ -6,14 +6,104 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+import ssl
+from collections.abc import Mapping, Sequence
 from typing import Any
+from urllib.parse import urlsplit
 
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
-from ..._base.core.table import Row, Table, read
-from ..._base.core.values import BOOLEAN, DURATION, INTEGER, LABELS, SUBNETS
-from .root_ca import CERTIFICATE, EXTERNAL_CAS, put_signing_cert
+from ..._base.core.table import Json, Kind, Row, Table, Unfit, read
+from ..._base.core.values import BOOLEAN, DURATION, INTEGER, LABELS, SUBNETS, labels
+
+_CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
+ExternalCA = tuple[str, str, tuple[tuple[str, str], ...], str]
+"""Protocol, URL, options, and the root certificate for which the CA signs (empty: the current root certificate of the swarm)."""
+EXTERNAL_OPTIONS: dict[str, Any] = {
+    "url": {"type": "str", "required": True},
+    "protocol": {"type": "str", "choices": ["cfssl"], "default": "cfssl"},
+    "options": {"type": "dict"},
+    "ca_cert": {"type": "str"},
+}
+
+
+def certificate(value: Any) -> str:
+    """Return one PEM certificate in the form that the Engine returns: without other text, in lines of 64 characters."""
+    blocks = _CERTIFICATE.findall(str(value))
+    if len(blocks) != 1:
+        raise Unfit("one certificate in PEM format", "", f"{len(blocks)} certificates" if blocks else _excerpt(value))
+    try:
+        return ssl.DER_cert_to_PEM_cert(ssl.PEM_cert_to_DER_cert(blocks[0]))
+    except ValueError:
+        raise Unfit("one certificate in PEM format", "", _excerpt(value)) from None
+
+
+def _excerpt(value: Any) -> str:
+    """Return the start of an invalid value, such as the path of a file. A key is not shown."""
+    text = str(value).strip()
+    return "a key" if "KEY" in text else text[:40]
+
+
+def _read_certificate(value: Any) -> str:
+    """Return the certificate of an external CA. The Engine also stores text that is not a certificate."""
+    try:
+        return certificate(value)
+    except Unfit:
+        return str(value)
+
+
+def put_signing_cert(document: Json, value: str) -> None:
+    """Set the root certificate. The Engine accepts it in the spec, but returns it only in TLSInfo."""
+    document.setdefault("Spec", {}).setdefault("CAConfig", {})["SigningCACert"] = value
+    document["TLSInfo"] = {**(document.get("TLSInfo") or {}), "TrustRoot": value}
+
+
+def parse_external(value: Any) -> tuple[ExternalCA, ...]:
+    """Return the external CAs, in the order in which the managers use them."""
+    return tuple(_external(entry, f"[{index}]") for index, entry in enumerate(value))
+
+
+def _external(entry: Any, place: str) -> ExternalCA:
+    if not isinstance(entry, Mapping):
+        return (entry[0], entry[1], entry[2], entry[3])
+    url = str(entry["url"])
+    parts = urlsplit(url)
+    if parts.scheme not in ("http", "https") or not parts.netloc:
+        raise Unfit("a URL such as https://ca.example.org:8888/api/v1/cfssl/sign", f"{place}.url", url)
+    try:
+        root = certificate(entry["ca_cert"]) if entry.get("ca_cert") else ""
+    except Unfit as error:
+        raise Unfit(str(error), f"{place}.ca_cert", error.found) from None
+    return (str(entry.get("protocol") or "cfssl"), url, tuple(sorted(labels(entry.get("options") or {}).items())), root)
+
+
+def show_external(value: Sequence[ExternalCA]) -> list[dict[str, Any]]:
+    """Return the external CAs as users write them."""
+    shown = []
+    for protocol, url, options, root in value:
+        entry: dict[str, Any] = {"url": url, "protocol": protocol, "options": dict(options), "ca_cert": root}
+        shown.append({name: part for name, part in entry.items() if part})
+    return shown
+
+
+def _read_external(value: Any) -> tuple[ExternalCA, ...]:
+    return tuple(_read_external_ca(entry) for entry in value)
+
+
+def _read_external_ca(entry: Mapping[str, Any]) -> ExternalCA:
+    protocol = str(entry.get("Protocol") or "cfssl")
+    options = tuple(sorted((entry.get("Options") or {}).items()))
+    return protocol, str(entry.get("URL") or ""), options, _read_certificate(entry.get("CACert") or "")
+
+
+def _write_external(value: Sequence[ExternalCA]) -> list[Json]:
+    return [{"Protocol": protocol, "URL": url, "Options": dict(options), "CACert": root} for protocol, url, options, root in value]
+
+
+CERTIFICATE = Kind("str", certificate, read=_read_certificate)
+
+EXTERNAL_CAS = Kind("list", parse_external, show_external, _read_external, _write_external, elements="dict", options=EXTERNAL_OPTIONS)
 
 SECOND = 10**9
 DATA_PATH_PORTS = range(1024, 49152)

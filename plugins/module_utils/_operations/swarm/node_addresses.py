@@ -16,8 +16,9 @@ from typing import Any
 
 from ..._base.core.docker_names import MANAGERS_FILE, STATE_FILE
 from ..._base.core.plan import Call, Plan, Problem, Step
-from ..._cluster.membership.addresses import host_part, with_port
-from ..._cluster.membership.model import Addresses, Membership
+from ..._base.core.values import host_part
+from ..._cluster.membership.addresses import Addresses, with_port
+from ..._cluster.membership.model import Membership
 
 ITEM = "node"
 ACTIVE = "active"

@@ -17,10 +17,10 @@ from ..._base.core.table import Difference, differences, merged, write
 from ..._base.core.wording import describe_change
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership.address_checks import READDRESS, address_differences, address_problems, without_interface_names
-from ..._cluster.membership.addresses import Interfaces, resolved
+from ..._cluster.membership.addresses import Addresses, Interfaces, resolved
 from ..._cluster.membership.first_bridge import with_first_bridge
 from ..._cluster.membership.leftovers import plan_restart
-from ..._cluster.membership.model import Addresses, Membership
+from ..._cluster.membership.model import Membership
 from ..._cluster.membership.plan import wait_for_gossip_port
 from ..._cluster.membership.problems import left_state_problems, not_a_live_manager
 from ..._networks.definitions.pools import DEFAULT

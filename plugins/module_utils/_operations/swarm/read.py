@@ -11,10 +11,10 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
+from ..._base.core.values import host_part
 from ..._base.engine.balancers import has_ingress_sandbox
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_of, is_here
-from ..._cluster.membership.addresses import host_part
 from ..._cluster.membership.certificate import show_certificate
 from ..._cluster.membership.model import Membership, show_membership
 from ..._cluster.membership.read import RESTORE_NOTE, own_membership, read_held

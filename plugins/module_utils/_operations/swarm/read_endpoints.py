@@ -16,7 +16,7 @@ from ..._base.core.table import Document, Json
 from ..._base.engine.client import Engine
 from ..._base.kernel.namespaces import Namespace
 from ..._base.kernel.ports import listening
-from ..._networks.definitions.read_containers import container_name
+from ..._networks.definitions.read_overlays import container_name
 
 SERVICE_LABEL = "com.docker.swarm.service.name"
 GATEWAY = "docker_gwbridge"

@@ -17,8 +17,8 @@ from ..._base.engine.client import Engine
 from ..._base.engine.tasks import down_nodes, list_tasks, without_lost_tasks
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import NETWORK, read_network
-from ..._networks.definitions.read_containers import attachments, show_attachments
-from ..._networks.definitions.read_overlays import network_names
+from ..._networks.definitions.read_containers import show_attachments
+from ..._networks.definitions.read_overlays import attachments, network_names
 from ..._services.secrets.model import CONFIG, SECRET, Family, generations, newest_objects, read_content, show_content
 from ..._services.spec.completion import can_complete, completed_tasks
 from ..._services.spec.model import SERVICE, named_networks, read_service

@@ -12,8 +12,8 @@ from typing import Any
 from ..._base.core.plan import Call, Problem, Step
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership.address_checks import address_problems, without_interface_names
-from ..._cluster.membership.addresses import Interfaces, resolved
-from ..._cluster.membership.model import Addresses, Membership
+from ..._cluster.membership.addresses import Addresses, Interfaces, resolved
+from ..._cluster.membership.model import Membership
 
 ITEM = "swarm"
 

@@ -19,8 +19,8 @@ from pathlib import Path
 
 from ..._base.core.docker_names import ROOT_CERTIFICATE
 from ..._base.core.errors import SwarmError
+from ..._base.core.values import host_part
 from ..._cluster.archives.apply_key import KEY_FILE, key_bytes
-from ..._cluster.membership.addresses import host_part
 from ..._cluster.membership.certificate import FILE
 
 JOIN = "/docker.swarmkit.v1.RaftMembership/Join"

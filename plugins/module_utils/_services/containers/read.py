@@ -17,7 +17,8 @@ from ..._base.engine.client import Engine
 from ..._base.system.host import Host
 from ..._networks.attachments.aside import entry_name
 from ..._networks.definitions.read import NOT_FOUND
-from ..._networks.definitions.read_containers import container_name, without_automatic_addresses
+from ..._networks.definitions.read_containers import without_automatic_addresses
+from ..._networks.definitions.read_overlays import container_name
 from ..images.read import read_images
 from . import boot
 from .plan import Containers, is_running

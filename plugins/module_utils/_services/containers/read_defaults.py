@@ -9,7 +9,7 @@ from __future__ import annotations
 from ..._base.core.errors import SwarmError
 from ..._base.core.table import Json
 from ..._base.system.host import Host
-from ..._hosts.daemon.model import DEFAULT_FILE, read_settings
+from ..._hosts.daemon.config_file import DEFAULT_FILE, read_settings
 
 DEFAULTS = "daemon defaults"
 """The key of the result among the documents of a host."""

@@ -13,9 +13,8 @@ from ..._base.core.table import Document
 from ..._base.engine.balancers import find_balancers
 from ..._base.engine.client import Engine
 from ..._base.kernel.namespaces import has_namespace
-from ..._cluster.nodes.model import node_name, platform, ready
+from ..._cluster.nodes.model import WINDOWS, node_name, platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
-from ..._cluster.nodes.windows import WINDOWS
 from .targets import Node, Swarm, overlay_addresses
 
 

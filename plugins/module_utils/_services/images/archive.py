@@ -9,23 +9,13 @@ Docker reads a layer from the archive only if the host does not have it (moby im
 
 from __future__ import annotations
 
-import hashlib
 import json
 import posixpath
 import tarfile
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection
 from typing import Any
 
-
-def chain_ids(layers: Iterable[str]) -> Iterator[str]:
-    """Yield the IDs under which Docker stores the layers of an image.
-
-    They depend on the layers below (OCI image specification, ChainID).
-    """
-    chain = ""
-    for layer in layers:
-        chain = f"sha256:{hashlib.sha256(f'{chain} {layer}'.encode()).hexdigest()}" if chain else layer
-        yield chain
+from .plan import chain_ids
 
 
 def copy_missing(source: tarfile.TarFile, target: tarfile.TarFile, present: Collection[str]) -> int:

@@ -6,14 +6,14 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..registries.architectures import architecture_of, runs_on
-from ..registries.image_references import ID_LENGTH
-from ..spec.image_names import familiar, registry_of, repository
+from ..spec.image_names import ID_LENGTH, familiar, registry_of, repository
 
 DEPLOYED = re.compile(f":.*-([0-9a-f]{{{ID_LENGTH}}})$")
 """The tag under which services use a copied image."""
@@ -147,3 +147,14 @@ def _deployed(names: Sequence[str], identity: str, image: Image, found: Images) 
     endings = [match[1] for match in map(DEPLOYED.search, names) if match]
     only_copies = bool(image.id) and found.ids.get(familiar(image.name), image.id) != image.id
     return any(only_copies or identity.rpartition(":")[2].startswith(ending) for ending in endings)
+
+
+def chain_ids(layers: Iterable[str]) -> Iterator[str]:
+    """Yield the IDs under which Docker stores the layers of an image.
+
+    They depend on the layers below (OCI image specification, ChainID).
+    """
+    chain = ""
+    for layer in layers:
+        chain = f"sha256:{hashlib.sha256(f'{chain} {layer}'.encode()).hexdigest()}" if chain else layer
+        yield chain

@@ -10,24 +10,16 @@ import os
 import shutil
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from itertools import zip_longest
-from typing import Any, Callable
+from typing import Any
 
-from ..._base.core.errors import EngineError, EngineUnreachable, OptionErrors, SwarmError
+from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
 from ..._base.core.plan import Call
 from ..._base.core.reconcile import PARALLEL_STEPS
 from ..._base.core.table import dig
 from ..._base.engine.client import Engine
-from ..._cluster.nodes.read import list_nodes
-from ..registries.image_references import reference
-from ..registries.registry import credentials
-from ..spec.image_names import familiar, registry_of
-from ..spec.scheduling import Candidates
-from .archive import chain_ids
-from .plan import Images, listed_as
+from ..spec.image_names import registry_of
+from .plan import Images, chain_ids, listed_as
 
-KEEP, DIFFER = "services keep the digest that they have", "the nodes can run different versions"
-IMAGE = ("TaskTemplate", "ContainerSpec", "Image")
 CONTAINERD_ROOT = "/var/lib/containerd"
 
 
@@ -60,36 +52,6 @@ def read_layers(engine: Engine, info: Mapping[str, Any]) -> list[str]:
         layers = dig(engine.get(f"/images/{image['Id']}/json"), ("RootFS", "Layers")) or ()
         found.update(dict.fromkeys(chain_ids(layers)))
     return list(found)
-
-
-def read_references(engine: Engine, options: Mapping[str, Any], warn: Callable[[str], None]) -> dict[str, Any]:
-    """Return the results of the module `image_references`. Call `warn` for each image whose digest a registry did not return."""
-    control = bool((engine.get("/info").get("Swarm") or {}).get("ControlAvailable"))
-    services = []
-    if control:
-        services = sorted(engine.get("/services") or (), key=lambda service: int(service["Version"]["Index"]))
-    of_specs = [dig(service, (spec, *IMAGE)) for service in services for spec in ("PreviousSpec", "Spec")]
-    used = [str(name) for name in of_specs if name]
-    candidates = Candidates(list_nodes(engine) if control else ())
-    tags = [image["name"] for image in options["images"] if options["digests"] and not image["copied"] and "@" not in image["name"]]
-    digests, failures = read_digests(engine, tags, credentials(options["registries"]))
-    current = [str(dig(service, ("Spec", *IMAGE))) for service in services]
-    pinned = {familiar(name.partition("@")[0]) for name in current if "@" in name}
-    kept = [name for name in failures if familiar(name) in pinned]
-    for name, error in failures.items():
-        warn(f"image {name}: its digest is unknown, so {KEEP if name in kept else DIFFER}. {error}")
-    images = []
-    errors = OptionErrors()
-    for image in options["images"]:
-        placements = [*zip_longest(image["constraints"], image["platforms"], fillvalue=())]
-        suitable = [candidates.suitable({"placement.constraints": one, "placement.platforms": other}) for one, other in placements]
-        nodes = dict.fromkeys(node.id for group in suitable for node in group)
-        with errors.collect():
-            known = {name: image[name] for name in ("name", "copied", "id")}
-            known.update(pull=image["name"] not in kept, constrained=bool(placements) and all(map(any, placements)))
-            images.append({**known, "reference": reference(image, digests, used), "nodes": [*nodes]})
-    errors.check()
-    return {"images": images, "used": [*dict.fromkeys(used)]}
 
 
 def read_digests(engine: Engine, names: Sequence[str], auth: Mapping[str, str]) -> tuple[dict[str, str], dict[str, SwarmError]]:

@@ -6,20 +6,22 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.table import Values, differences, dig
+from ..._cluster.nodes.model import is_stale
 from ..spec.model import JOBS, SERVICE, has_completed, own_options
 from ..spec.schedule import SCHEDULE_LABEL, schedule_of
 from ..spec.spec import all_options
-from .reservations import counts_completed_tasks
 
 NO_HEALTHCHECK = "healthcheck.disable"
 RESERVATIONS = ("reservations.memory", "reservations.cpus")
 CONSTRAINTS = "placement.constraints"
+FIXED_IN = (29, 6)
 
 
 @dataclass
@@ -114,3 +116,13 @@ def _own_placement(values: Values) -> tuple[bool, list[str]]:
     """Return `pinned` and the constraints without an automatic pin."""
     own = own_options(values)
     return bool(own.get("pinned")), list(own.get(CONSTRAINTS) or ())
+
+
+def counts_completed_tasks(nodes: Sequence[Item]) -> bool:
+    """Return whether a manager still counts the reservations of completed tasks. Each one can become the leader."""
+    for node in nodes:
+        text = str(dig(node.document, ("Description", "Engine", "EngineVersion")) or "")
+        version = tuple(map(int, re.findall(r"\d+", text)[:2]))
+        if node.values["role"] == "manager" and not is_stale(node) and version and version < FIXED_IN:
+            return True
+    return False

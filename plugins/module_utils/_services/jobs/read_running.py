@@ -9,9 +9,8 @@ from __future__ import annotations
 from functools import partial
 
 from ..._base.core.errors import NotReady
-from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import Document
-from ..._base.core.waiting import look_until
+from ..._base.core.waiting import despite_elections, look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.read import is_up, list_nodes

@@ -10,15 +10,14 @@ At each election and each update of a node, the leader adds them up, and stops t
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import is_stale, node_name
+from ..._cluster.nodes.model import node_name
+from .entries import counts_completed_tasks
 
-FIXED_IN = (29, 6)
 RESOURCES = {"MemoryBytes": "memory", "NanoCPUs": "CPUs"}
 COUNTED_STATES = ("ready", "running", "complete")
 
@@ -32,16 +31,6 @@ class Leftover:
     jobs: Sequence[str]
     percent: int
     total_percent: int
-
-
-def counts_completed_tasks(nodes: Sequence[Item]) -> bool:
-    """Return whether a manager has such an Engine. Each one can become the leader."""
-    for node in nodes:
-        text = str(dig(node.document, ("Description", "Engine", "EngineVersion")) or "")
-        version = tuple(map(int, re.findall(r"\d+", text)[:2]))
-        if node.values["role"] == "manager" and not is_stale(node) and version and version < FIXED_IN:
-            return True
-    return False
 
 
 def leftovers(nodes: Sequence[Item], tasks: Sequence[Document], specs: Mapping[str, Document]) -> Iterator[Leftover]:

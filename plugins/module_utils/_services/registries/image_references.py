@@ -16,11 +16,7 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..spec.image_names import familiar, repository
-
-Json = dict[str, Any]
-ID_LENGTH = 12
-"""The length of an ID in the output of `docker image ls`."""
+from ..spec.image_names import ID_LENGTH, Json, familiar, repository
 
 
 def requested_images(services: Iterable[Mapping[str, Any]], copied: Sequence[str], source: Iterable[str]) -> list[Json]:
@@ -61,18 +57,3 @@ def reference(image: Mapping[str, Any], digests: Mapping[str, str], current: Seq
     if not used:
         raise SwarmError(f"image {name}: it does not exist on the host from which it is copied. Build it there, or correct its name.")
     return used[-1]
-
-
-def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[str, str]) -> list[Json]:
-    """Return the services with the references of their images."""
-    entries = []
-    for service in services:
-        entry = dict(service)
-        image = str(entry.get("image") or "")
-        if image in references and references[image] != image:
-            entry["image"] = references[image]
-            # no registry has an image that is copied to the nodes
-            if entry["image"].startswith(f"{familiar(image)}-"):
-                entry["check_image"] = False
-        entries.append(entry)
-    return entries

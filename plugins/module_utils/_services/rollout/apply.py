@@ -30,12 +30,12 @@ from ..endpoints.port_order import PortRelease
 from ..endpoints.taken_ports import with_taken_ports
 from ..http_checks.answers import Answer
 from ..local_data.read_data import DataReader
-from ..registries.image_references import with_references
 from ..registries.logins import NewCredentials
 from ..registries.pulls import deployed_digest
 from ..registries.read_pulls import PullTests
 from ..secrets.digest import SALT_BYTES
 from ..spec.completion import is_periodic
+from ..spec.image_names import with_references
 from ..spec.model import SERVICE, forced_updates, own_options
 from ..spec.mounts import without_defaults
 from ..spec.ports import read_ports, show_ports

@@ -20,8 +20,7 @@ from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes, show_node
 from ..._networks.definitions.capacity import PLANNED_SUBNETS, NetworkSpace
 from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
 from ..._networks.definitions.parallel import temporary_networks
-from ..._networks.definitions.read_containers import attachments
-from ..._networks.definitions.read_overlays import read_endpoints
+from ..._networks.definitions.read_overlays import attachments, read_endpoints
 from ..endpoints.conflicts import blocking_tasks
 from ..endpoints.port_change import has_old_ports, skipped_tasks
 from ..secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content

@@ -6,10 +6,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
+from typing import Any
+
 from ..._base.core.table import Document, dig
 
 HUB = "docker.io"
 _HUB_NAMES = (HUB, "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com")
+Json = dict[str, Any]
+ID_LENGTH = 12
+"""The length of an ID in the output of `docker image ls`."""
 
 
 def image_of(spec: Document) -> str:
@@ -44,3 +50,18 @@ def familiar(name: str) -> str:
 def repository(image: str) -> str:
     """Return the name of an image without its tag."""
     return familiar(image).rpartition(":")[0]
+
+
+def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[str, str]) -> list[Json]:
+    """Return the services with the references of their images."""
+    entries = []
+    for service in services:
+        entry = dict(service)
+        image = str(entry.get("image") or "")
+        if image in references and references[image] != image:
+            entry["image"] = references[image]
+            # no registry has an image that is copied to the nodes
+            if entry["image"].startswith(f"{familiar(image)}-"):
+                entry["check_image"] = False
+        entries.append(entry)
+    return entries

@@ -10,13 +10,13 @@ from collections.abc import Sequence
 
 from ..._base.core.docker_names import PORT_HOLDERS
 from ..._base.core.table import Json, dig
+from ..._base.core.values import loopback_address
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listening, programs
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
-from ..._hosts.daemon.local_registries import loopback_address
 from ..._networks.definitions.model import SHORT_ID, TASK_LABEL
-from ..._networks.definitions.read_containers import container_name
+from ..._networks.definitions.read_overlays import container_name
 from .image_names import registry_of
 from .listeners import Listeners, OpenPorts
 

@@ -14,8 +14,7 @@ from collections.abc import Collection, Mapping, Sequence
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.wording import list_names
-from ..._cluster.nodes.model import node_name, platform
-from ..._cluster.nodes.windows import WINDOWS
+from ..._cluster.nodes.model import WINDOWS, node_name, platform
 from .scheduling import Candidates
 
 DECIDING = ("networks", "publish", "placement.constraints", "placement.platforms")

@@ -20,7 +20,7 @@ from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import read, show
 from ..._base.engine.client import Engine
 from ..._networks.attachments.aside import entry_name
-from ..._networks.definitions.read_containers import container_name
+from ..._networks.definitions.read_overlays import container_name
 from ..spec.placement import has_platform, meets
 from .model import OF_USER, User, parse_users, read_volume, service_user
 from .plan import Folder, Holder, RequestedVolumes, Volumes

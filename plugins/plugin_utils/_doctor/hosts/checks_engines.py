@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from ....module_utils._cluster.nodes.windows import WINDOWS
+from ....module_utils._cluster.nodes.model import WINDOWS
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ..findings.cases import EVERYTHING, NODE, TASKS, Case
 from ..findings.model import UNKNOWN, Finding, Repair, observed

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ..._hosts.uplink import DEFAULT_ROUTES, gwbridge_mtu_fix, uplink
 from ..findings.cases import BALANCER, INTERFACE, PORT, SIZE, TASKS, Case

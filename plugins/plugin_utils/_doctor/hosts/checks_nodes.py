@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership import problems
-from ....module_utils._cluster.membership.addresses import host_part
 from ....module_utils._cluster.nodes.stale import stale_nodes
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ....module_utils._hosts.daemon.data_folder import stranded_problem

@@ -11,7 +11,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
 from ..findings.cases import BALANCER, NAMES, NETWORK, TUNNEL, UNDERLAY, Case
 from ..findings.model import Finding, Repair, observed

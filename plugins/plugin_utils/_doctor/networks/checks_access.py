@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ....module_utils._base.core.plan import Problem
 from ....module_utils._diagnosis.evidence.cluster import Cluster
-from ....module_utils._networks.definitions.access import labeled_user, refused
+from ....module_utils._networks.definitions.access_rules import labeled_user, refused
 from ....module_utils._operations.ingress.names import NAME as BYPASS
 from ..._site.model.run import Run
 from ..._site.options.networks.access import host_rules, swarm_rules, with_attachment_team

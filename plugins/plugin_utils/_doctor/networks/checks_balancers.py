@@ -12,7 +12,7 @@ from typing import Any
 
 from ....module_utils._base.core.docker_names import INGRESS_SANDBOX
 from ....module_utils._base.core.table import Document
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, WAITING_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.evidence.namespaces import is_balancer_hidden
 from ....module_utils._services.secrets.use import IN_PROGRESS

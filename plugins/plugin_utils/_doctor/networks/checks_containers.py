@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import ip_interface
 
 from ....module_utils._base.core.table import Document
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from ..findings.model import Finding, Repair, observed

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ipaddress import ip_address
 
 from ....module_utils._base.core.table import Document
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.activity import UdpFlow
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ..findings.cases import BALANCER, CHECK, PORT, Case

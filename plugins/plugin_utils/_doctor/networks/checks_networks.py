@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....module_utils._base.core.table import Document
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._cluster.membership.leftovers import leftovers
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState, engine_version
 from ....module_utils._networks.definitions.address_plan import collect_host_addresses

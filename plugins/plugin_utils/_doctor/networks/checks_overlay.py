@@ -12,7 +12,7 @@ from typing import Any
 from ....module_utils._base.core.docker_names import NEW_VXLAN
 from ....module_utils._base.core.overlay_links import bridges_of, vxlan_of
 from ....module_utils._base.core.table import Document
-from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import Cluster, Endpoint, HostState
 from ....module_utils._diagnosis.evidence.namespaces import is_hidden, is_overlay_hidden
 from ..findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case

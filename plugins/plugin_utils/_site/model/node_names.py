@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from ....module_utils._base.core.node_names import match_names, read_identities
 from ....module_utils._base.core.table import Json
-from ....module_utils._cluster.membership.addresses import host_part
+from ....module_utils._base.core.values import host_part
 from ..._hosts.visibility import identity_of
 from .run import Run
 

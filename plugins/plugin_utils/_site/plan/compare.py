@@ -13,7 +13,8 @@ from typing import Any
 
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
-from ....module_utils._cluster.membership.addresses import host_part, is_address
+from ....module_utils._base.core.values import host_part
+from ....module_utils._cluster.membership.addresses import is_address
 from ....module_utils._cluster.membership.ports import DATA_PATH_PORT
 from ....module_utils._diagnosis.preflight.peers import list_peers
 from ....module_utils._firewall.rules.peers import members, peers

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError, NoLeader
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import ELECTION, despite_elections
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.waiting import ELECTION, despite_elections
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read as read_membership
 from fakes.engine import FakeEngine

@@ -10,6 +10,7 @@ import json
 import subprocess
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import host_network, links
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.mounted_namespaces import mtu_by_address
 
 
 class OwnNamespace:
@@ -21,7 +22,7 @@ def test_addresses_and_mtus_are_those_that_ip_shows() -> None:
     listed = json.loads(subprocess.run(["ip", "-json", "address", "show", "lo"], check=True, capture_output=True, timeout=30).stdout)[0]
     addresses = tuple(each["local"] for each in listed["addr_info"])
     assert host_network.interfaces()["lo"] == addresses
-    assert links.mtu_by_address(OwnNamespace()).items() >= dict.fromkeys(addresses, listed["mtu"]).items()
+    assert mtu_by_address(OwnNamespace()).items() >= dict.fromkeys(addresses, listed["mtu"]).items()
 
 
 def test_the_interface_of_a_route() -> None:

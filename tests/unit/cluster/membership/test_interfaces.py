@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read_interfaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.address_checks import address_problems
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import Addresses
 
 
 def test_the_holder_of_a_floating_address_can_advertise_its_interface(tmp_path, monkeypatch):

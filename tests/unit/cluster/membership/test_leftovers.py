@@ -14,14 +14,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.ports import listens
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import (
-    NODE_LABEL,
-    RESTART,
-    TASK_LABEL,
-    held,
-    leftovers,
-)
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import RESTART, leftovers
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import NODE_LABEL, TASK_LABEL, Membership, held
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.plan import (
     HostMembership,
     RequestedMembership,

@@ -8,7 +8,8 @@ from __future__ import annotations
 import ipaddress
 from itertools import combinations
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import overlap, overlaps
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.values import overlap
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import overlaps
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import held, plan_restart
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import plan_restart
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import held
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer, read_offer, simulation, upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, describe, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.engine_versions import broken_encryption

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import held
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import held
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply, apply_start, read_data_folder
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply, apply_start, read_data_folder, read_service
 
 OLD = '{"log-driver": "local"}\n'
 GRAPH = "failed to start daemon: error initializing graphdriver: driver not supported: nope\n"
@@ -62,7 +62,8 @@ class EngineHost(Host):
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> EngineHost:
     monkeypatch.setattr(apply_start, "PREVIOUS", str(tmp_path / "previous"))
     monkeypatch.setattr(apply, "MARKER", str(tmp_path / "marker"))
-    monkeypatch.setattr(read_data_folder, "DATA_ROOT", str(tmp_path / "docker"))
+    for reader in (read_data_folder, read_service):
+        monkeypatch.setattr(reader, "DATA_ROOT", str(tmp_path / "docker"))
     monkeypatch.setattr(apply, "open_folder", lambda _pid: "")
     return EngineHost(tmp_path)
 

@@ -13,9 +13,10 @@ from dataclasses import replace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_data_folder as reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.data_folder import STATE, Container, DataFolder, stranded_problem
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import DEFAULT_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE, STATE
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.data_folder import Container, DataFolder, stranded_problem
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_service import configured_folder
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, not_back
 
@@ -47,7 +48,7 @@ def plan(requested, folder=WORKER, next_folder=WORKER, running=True, **state):
     ],
 )
 def test_the_folder_follows_from_flags_and_settings(arguments, settings, folder):
-    assert reading.configured_folder(RemappingHost(), arguments, settings) == folder
+    assert configured_folder(RemappingHost(), arguments, settings) == folder
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import read_settings
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import (
     changes,
     effects,
@@ -17,7 +18,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model
     known_keys,
     mask,
     merge,
-    read_settings,
     render,
     same_settings,
 )

@@ -13,8 +13,8 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.distribution import parse_distribution
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.installation import Python, System, relevant_packages
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import DEFAULT_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import plan_role, role_results

@@ -9,7 +9,8 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Addresses, Membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import Addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.node_addresses import (
     RequestedAddresses,
     StoredNode,

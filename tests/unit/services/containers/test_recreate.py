@@ -9,9 +9,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.apply import ContainersWork
 from fakes import containers
 from fakes.container_host import WEB, Host

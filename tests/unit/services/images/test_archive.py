@@ -10,7 +10,8 @@ import json
 import tarfile
 from collections.abc import Mapping
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.images.archive import chain_ids, copy_missing
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.images.archive import copy_missing
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.images.plan import chain_ids
 
 BASE, FIRST, SECOND = "sha256:base", "sha256:first", "sha256:second"
 FILES = {

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.access import labeled_user, network_rules, refused
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.access_rules import labeled_user, network_rules, refused
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import access
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import TASKS
 from fakes.site import run_of

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from .....module_utils._base.core.table import Document
-from .....module_utils._cluster.membership.addresses import host_part
+from .....module_utils._base.core.values import host_part
 from ...._hosts.address_states import DIFFERS, ON_EVERY_HOST
 from ...._hosts.addresses import is_loopback, is_missing
 from ...model.run import Run

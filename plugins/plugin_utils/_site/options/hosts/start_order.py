@@ -9,7 +9,7 @@ from __future__ import annotations
 import posixpath
 
 from .....module_utils._base.core.table import Json
-from .....module_utils._cluster.membership.addresses import host_part
+from .....module_utils._base.core.values import host_part
 from .....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ...model.run import Run
 from ..data.volumes import mounting_services

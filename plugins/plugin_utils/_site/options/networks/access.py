@@ -12,7 +12,7 @@ from typing import Any
 
 from .....module_utils._base.core.item import STACK_LABEL
 from .....module_utils._base.core.table import Json
-from .....module_utils._networks.definitions.access import Rule, User, network_rules, refused
+from .....module_utils._networks.definitions.access_rules import Rule, User, network_rules, refused
 from ...._inventory.variables import locate
 from ...._stacks.request import load_stacks
 from ...model.run import Run

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import socket
 
-from .....module_utils._cluster.membership.addresses import host_part, is_address
+from .....module_utils._base.core.values import host_part
+from .....module_utils._cluster.membership.addresses import is_address
 from ...model.run import Run
 from .answers import defined_stacks, settings, url_checks
 
