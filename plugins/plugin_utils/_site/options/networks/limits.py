@@ -171,8 +171,7 @@ def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
 
 def misplaced_limits(run: Run, manager: str) -> list[str]:
     """Return a problem for each new port whose only limit is in a file that Ansible does not apply."""
-    deploys = _is_role(run) if run.own_play else run.selection or run.selects("services") or run.selects("stacks")
-    if not (manager and deploys) or "firewall" in run.skipped_tags:
+    if not (manager and deploys_services(run)) or "firewall" in run.skipped_tags:
         return []
     own, report = run.site[manager], run.info_of(manager)
     return unapplied_limits(own, lambda: _new_open_ports(own, report).values())
