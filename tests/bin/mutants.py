@@ -130,6 +130,7 @@ AREAS = {
         (
             "cluster/membership",
             "cluster/nodes/test_quorum.py",
+            "operations/swarm/test_compare_hosts.py",
         ),
         plans="membership",
     ),
