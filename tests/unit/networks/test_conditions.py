@@ -7,6 +7,13 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.address_plan import (
+    HostAddresses,
+    Underlay,
+    collect_host_addresses,
+)
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.problems import parent_problems
 from fakes.engine import FakeEngine
 
 
@@ -30,3 +37,23 @@ def test_the_removal_of_a_network_is_refused_if_one_of_its_services_stays(run):
     run("services", services=[{"name": name, "image": "app:1", "networks": [{"name": "back"}]} for name in ("web", "api")])
     result = run("networks", networks=[{"name": "back", "state": "absent"}], planned_services={"web": []})
     assert "in use by" in result["msg"]
+
+
+@pytest.mark.parametrize(("vlan", "is_valid"), [(0, False), (1, True), (4094, True), (4095, False)])
+def test_the_parent_can_be_each_valid_vlan(vlan, is_valid):
+    network = Item("wire", {"driver": "macvlan", "driver_opts": {"parent": f"eth1.{vlan}"}})
+    assert bool(parent_problems(network, frozenset({"eth1"}))) != is_valid
+
+
+@pytest.mark.parametrize(("underlay", "mtu"), [(1280, 1210), (1450, 1380), (1500, 1430)])
+def test_the_chosen_mtu_has_room_for_the_header_of_ipv6(underlay, mtu):
+    hosts = HostAddresses(underlays=(Underlay("node1", "eth0", underlay, ipv6=True),))
+    assert hosts.chosen_mtu({}) == {"mtu": mtu}
+
+
+@pytest.mark.parametrize(("route", "address"), [("2001:db8::/64", "192.0.2.7/32"), ("192.0.2.0/24", "2001:db8::7/128")])
+def test_an_address_is_in_use_beside_a_route_of_the_other_family(route, address):
+    routes = [{"subnet": route, "interface": "eth0"}]
+    report = {"networks": [], "routes": routes, "addresses": [address.partition("/")[0]], "nameservers": [], "mtus": {}}
+    found = collect_host_addresses([{"inventory_hostname": "node1", "live_manager_info": {"addresses": report}}])
+    assert [used["subnet"] for used in found["used_subnets"]] == [route, address]
