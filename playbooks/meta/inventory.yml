@@ -114,5 +114,6 @@ options:
     description: How many seconds each step can take. It is the default of each C(*_wait_timeout), which otherwise is 120 to 300.
   swarm_allow_interruption:
     description: >-
-      Allow work during which the swarm has no majority, as with one or two managers, and changes of publishing modes that stop all tasks of a service.
+      Allow work during which the swarm has no majority, as with one or two managers, changes of publishing modes that stop all tasks of a service,
+      and the replacement of a full overlay network.
       It is the default of each C(*_allow_interruption).
