@@ -173,7 +173,7 @@ def test_the_note_of_a_node_and_the_labels_of_a_pinned_service(stored: Stored, t
     monkeypatch.setattr(apply_host, "BASELINE_FILE", str(tmp_path / "running"))
     for node, waits in (("n1", True), ("n2", False)):
         step = apply_host.HostStep(SimpleNamespace(params={"node_id": node, "expected": {}}, check_mode=True))
-        assert step.mesh() == {"problems": [], "waits": waits}
+        assert step.mesh() == {"problems": (), "lacks_gwbridge": False, "lacks_mesh": False, "waits": waits}
     assert is_pinned({"Labels": {stored["pinned"]["service_label"]: "true"}})
     assert node_label("db") == stored["pinned"]["node_label"]
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import balancers
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from fakes.evidence import balancer, container, recorded
 
@@ -81,9 +82,11 @@ def test_a_task_whose_bridge_docker_has_removed_needs_a_restart_of_docker(hosts)
     assert "the bridge of network front" in finding.seen
 
 
-def test_a_network_that_has_lost_its_namespace_is_still_read():
+def test_a_network_that_has_lost_its_namespace_is_still_read(monkeypatch):
     listed = {"Id": "yh5m2tsiktrj3by0enk3k6321", "Name": "front", "Driver": "overlay", "Scope": "swarm"}
     inspected = {**listed, "Containers": {"a": {"Name": "web.1", "IPv4Address": "10.0.1.3/24", "MacAddress": "02:42:0a:00:01:03"}}}
     engine = SimpleNamespace(get=lambda path, *_query: [listed] if path == "/networks" else inspected)
-    assert list(read_networks(engine, ["lb_yh5m2tsik"])["front"]["endpoints"]) == ["10.0.1.3"]
-    assert read_networks(engine, [])["front"]["endpoints"] == {}
+    assert read_networks(engine, (), ())["front"]["endpoints"] == {}
+    assert list(read_networks(engine, (), [{"networks": ["front"]}])["front"]["endpoints"]) == ["10.0.1.3"]
+    monkeypatch.setattr(balancers, "has_namespace", lambda name: name == "lb_yh5m2tsik")
+    assert list(read_networks(engine, (), ())["front"]["endpoints"]) == ["10.0.1.3"]

@@ -13,6 +13,7 @@ from dataclasses import replace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_data_folder as reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE, STATE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.data_folder import Container, DataFolder, stranded_problem
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
@@ -122,7 +123,8 @@ def root(tmp_path, monkeypatch):
     for name, text in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text)
-    monkeypatch.setattr(reading, "DATA_ROOT", str(folder))
+    for reader in (reading, read_service):
+        monkeypatch.setattr(reader, "DATA_ROOT", str(folder))
     return folder
 
 

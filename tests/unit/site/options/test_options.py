@@ -172,3 +172,9 @@ def test_the_swarm_gets_every_setting():
 def test_a_host_with_an_empty_list_is_compared_with_the_local_networks_of_the_others():
     read = [compare.read_options(run_of({"m1": own}))["gather"] for own in ({}, {"swarm_local_networks": []})]
     assert ["local_networks" in gather for gather in read] == [False, True]
+
+
+@pytest.mark.parametrize(("faults", "restarts"), [({}, ["m1"]), ({"firewall": ["IPsec"]}, ["m1"]), ({"cluster": ["routing mesh"]}, [])])
+def test_a_restart_for_the_routing_mesh_that_did_not_help_is_not_repeated(faults, restarts):
+    results = {"cluster_mesh": {"host": {"routing_mesh": False}}, "__cluster_process": {"state": {"faults": faults}}}
+    assert list(cluster.mesh_restarts(run_of({"m1": {**MANAGER, **results}}))["restarts"]) == restarts
