@@ -10,7 +10,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import parse_items
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.port_change import forced
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.port_change import forced, has_old_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.taken_ports import with_taken_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
@@ -55,3 +55,11 @@ def test_an_exchange_of_ports_is_refused_with_the_services_of_the_circle(swarm):
 
 def test_a_forced_update_counts_upward_since_docker_refuses_a_negative_count():
     assert forced({"TaskTemplate": {}})["TaskTemplate"]["ForceUpdate"] == 1
+
+
+@pytest.mark.parametrize("previous", [79, 80, 81])
+def test_a_skipped_task_has_old_ports_only_after_a_change_of_them(previous):
+    def spec(port):
+        return {"EndpointSpec": {"Ports": [{"Protocol": "tcp", "TargetPort": 80, "PublishedPort": port, "PublishMode": "host"}]}}
+
+    assert has_old_ports({"Spec": spec(80), "PreviousSpec": spec(previous)}, {}, None) == (previous != 80)

@@ -34,6 +34,11 @@ def test_a_lost_mtu_has_room_for_the_encryption(ingress, run_module):
     assert "loses these options: mtu 1324." in run_module.warnings[0]
 
 
+def test_an_unchanged_network_that_is_too_large_for_the_hosts_gets_a_warning(ingress, run_module):
+    assert not ingress(underlay=[UNDERLAY[0] | {"mtu": 1400}])["changed"]
+    assert "Recreate the network with `mtu: 1350`" in run_module.warnings[0]
+
+
 def test_the_proposed_mtu_fits(ingress):
     assert "such as 1424" in ingress(encrypted=True, mtu=1450)["msg"]
     assert ingress(encrypted=True, mtu=1424)["changed"]
