@@ -12,11 +12,11 @@ from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
-from ..core.docker_names import NAMESPACE_FOLDER, PID_FILE
+from ..core.docker_names import NAMESPACE_FOLDER
 from ..core.errors import SwarmError
 from ..core.overlay_links import Links, is_overlay, vnis_of
 from . import netlink
-from .namespaces import OWN, Namespace, in_namespace
+from .namespaces import OWN, Namespace, docker_with_own_mounts, in_namespace
 
 MOUNTS = "/proc/thread-self/mountinfo"
 _NAMESPACE = re.compile(r"^\S+ \S+ \S+ (net:\[\d+\]) (\S+) ", re.MULTILINE)
@@ -26,10 +26,8 @@ _ESCAPE = re.compile(r"\\([0-7]{3})")
 def namespace_names() -> list[str]:
     """Return one name for each mounted network namespace, without that of the host."""
     paths = _mounts(MOUNTS)
-    # With PrivateMounts or MountFlags in its unit, only dockerd sees what it mounts.
-    with suppress(OSError, ValueError):
-        process = f"/proc/{int(Path(PID_FILE).read_bytes())}"
-        if os.readlink(f"{process}/ns/mnt") != os.readlink("/proc/thread-self/ns/mnt"):
+    if process := docker_with_own_mounts():
+        with suppress(OSError):
             for namespace, path in _mounts(f"{process}/mountinfo").items():
                 paths.setdefault(namespace, f"{process}/root{path}")
     paths.pop(os.readlink(OWN), None)

@@ -14,9 +14,10 @@ import ctypes
 import os
 import socket
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
+from pathlib import Path
 
-from ..core.docker_names import NAMESPACE_FOLDER
+from ..core.docker_names import NAMESPACE_FOLDER, PID_FILE
 from ..core.errors import SwarmError
 
 OWN = "/proc/thread-self/ns/net"
@@ -30,6 +31,8 @@ class Namespace:
         """Raise SwarmError if there is no namespace at the path."""
         self.path = path
         self.is_own = path == OWN
+        if not self.is_own and not has_namespace(path) and (process := docker_with_own_mounts()):
+            path = f"{process}/root{os.path.realpath(path)}"
         try:
             self._handle = os.open(path, os.O_RDONLY | os.O_CLOEXEC)
         except OSError as error:
@@ -68,6 +71,15 @@ class Namespace:
             opened = socket.socket(family, kind, protocol)
         opened.setblocking(False)
         return opened
+
+
+def docker_with_own_mounts() -> str:
+    """Return the folder of dockerd in /proc if only it sees what it mounts, as with PrivateMounts in its unit. Otherwise ""."""
+    with suppress(OSError, ValueError):
+        process = f"/proc/{int(Path(PID_FILE).read_bytes())}"
+        if os.readlink(f"{process}/ns/mnt") != os.readlink("/proc/thread-self/ns/mnt"):
+            return process
+    return ""
 
 
 def namespace_path(name: str) -> str:

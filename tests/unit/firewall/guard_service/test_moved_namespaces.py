@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ctypes
 import functools
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from pathlib import Path
@@ -181,3 +182,13 @@ def test_only_the_api_shows_that_the_ingress_sandbox_is_missing(api: Any, key: s
     api[f"/networks/{ID}"]["Containers"] = {key: {}}
     with balancers.local_engine() as engine:
         assert balancers.has_ingress_sandbox(engine) is exists
+
+
+@isolated
+def test_namespaces_that_only_dockerd_sees_are_found_and_entered(api: Any) -> None:
+    script = f"echo $$ >/run/docker.pid; touch /run/private; unshare --net=/run/private sh -ec '{OVERLAY}'; echo; cat"
+    with subprocess.Popen(["unshare", "--mount", "sh", "-ec", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as dockerd:
+        dockerd.stdout.readline()
+        found = overlay_namespaces(read_links(namespace_names()))[4099]
+        # the API has the path of a container as dockerd sees it
+        assert vteps(found) == vteps("/run/private") == {"10.0.1.5": "192.0.2.2"}
