@@ -15,7 +15,7 @@ from ansible import constants
 
 from .source import short_path
 
-SETTING = "inventory_ignore_patterns in ansible.cfg"
+SETTING = "inventory_ignore_patterns in [defaults] of ansible.cfg"
 ALL_PORTS = tuple(("1-65535", protocol) for protocol in ("tcp", "udp", "sctp"))
 
 
@@ -30,6 +30,7 @@ class Gap(NamedTuple):
     """The file only needs its vault password or its key."""
     limited: Sequence[tuple[str, str]] = ()
     """The ports and protocols that a run must not open without a limit."""
+    is_executed: bool = False
 
     @property
     def place(self) -> str:
@@ -44,7 +45,11 @@ class Gap(NamedTuple):
     def way_around(self) -> str:
         # the name alone could also hide a file of another folder from Ansible
         path = re.sub(r"^(\.\./|/)*", "/", short_path(self.path))
-        return f"If this is intended, add `{pattern_for(path)}$` to {SETTING}."
+        pattern = pattern_for(path)
+        if self.is_executed:
+            # Ansible compares only names, and would run the file again
+            pattern = f"^{pattern_for(os.path.basename(path))}"
+        return f"If this is intended, add `{pattern}$` to {SETTING}."
 
 
 def pattern_for(path: str) -> str:

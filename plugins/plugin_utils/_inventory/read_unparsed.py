@@ -29,7 +29,7 @@ from .names import one_typo
 from .source import short_path
 
 PARSERS = {".yml": "yaml", ".yaml": "yaml", ".json": "yaml", ".toml": "toml"}
-FAILED_SCRIPT = "Ansible ran this file as an inventory script, and it failed. Correct it."
+FAILED_SCRIPT = "Ansible ran this file as an inventory script, and it failed. Correct it, or move it if it is none."
 _FOR_SWARM = re.compile(r"\bswarm_\w+|\ball\W+vars\b")
 
 
@@ -92,7 +92,7 @@ def _refused(inventory: LoadedInventory, path: str, swarm: set[str]) -> Iterator
     parser = meant_parser(path, text, swarm)
     # on some file systems, each file is executable
     if os.access(path, os.X_OK) and text.startswith(("#!", "\x7fELF")):
-        yield Gap(path, FAILED_SCRIPT, stops=is_direct or parser == "script")
+        yield Gap(path, FAILED_SCRIPT, stops=is_direct or parser == "script", is_executed=True)
     elif parser == "script":
         yield Gap(path, "this can be an inventory script, and Ansible did not run it. Check whether the swarm needs it.", is_named)
     elif parser == "auto":

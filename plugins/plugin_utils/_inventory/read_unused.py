@@ -21,6 +21,7 @@ from .names import one_typo
 from .source import where
 
 GROUP_VARS, HOST_VARS = "group_vars", "host_vars"
+LIMITS = ("swarm_published", "firewall_published")
 MISSING_TARGET = "the target of this link is missing, so Ansible skips its variables. Correct or remove the link."
 
 
@@ -40,7 +41,7 @@ def misspelled_groups(inventory: LoadedInventory, playbook_dir: str) -> Iterator
         places += [(name, Path(where(group.vars, key).partition(":")[0])) for key in group.vars if where(group.vars, key)]
     with_hosts = _groups_with_hosts(inventory)
     for name, entry in dict.fromkeys(places):
-        if name in with_hosts or not (fix := _fix_of_name(name)):
+        if name in with_hosts or not (fix := _fix_of_name(name, _children(entry.parent) if entry in entries else ())):
             continue
         for file in _files(entry):
             gap = Gap(os.path.abspath(file), f"no host is in the group {name}. {fix}", limited=_limited_ports(_text(file)))
@@ -59,25 +60,41 @@ def unused_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tupl
             yield str(file), _names(file)
 
 
-def _fix_of_name(name: str) -> str:
+def _fix_of_name(name: str, siblings: Sequence[Path]) -> str:
     """Return the fix if a name stands for one of our groups. With a number, as in swarm2, it is that of another swarm."""
     if name == "swarm":
         return "Make the groups of the managers and the workers its children."
     if name in OUR_GROUPS or re.search(r"\d", name):
         return ""
     typed = name.lower().replace("-", "_")
-    return next((f"Rename it to {ours}." for ours in OUR_GROUPS if typed == ours or one_typo(typed, ours)), "")
+    meant = next((ours for ours in OUR_GROUPS if _is_misspelling(typed, ours)), "")
+    # Ansible reads only one file or folder for a group
+    existing = [path for path in siblings if path.stem == meant and path.suffix in YAML_SUFFIXES]
+    if existing:
+        return f"Move its variables into {GROUP_VARS}/{existing[0].name}."
+    return f"Rename it to {meant}." if meant else ""
+
+
+def _is_misspelling(typed: str, ours: str) -> bool:
+    wrong_letters = sum(one != other for one, other in zip(typed, ours))
+    return one_typo(typed, ours) or (len(typed) == len(ours) and wrong_letters <= 1)
 
 
 def _limited_ports(text: str) -> Sequence[tuple[str, str]]:
-    """Return the ports of the limits in any list of a file. No template is evaluated."""
+    """Return the ports of the limits in any list of a file. A template can stand for any port."""
     root = yaml_root(text)
     if root is None:
         return ALL_PORTS if "sources" in text else ()
     sections = [section for _name, group in yaml_groups(root) for _key, section in pairs(group)]
-    lists = [value for node in (root, *sections) for _key, value in pairs(node) if value.id == "sequence"]
-    entries = [{key.value: value.value for key, value in pairs(entry)} for node in lists for entry in node.value]
-    return [(entry["port"], entry.get("protocol", "tcp")) for entry in entries if entry.keys() >= {"port", "sources"}]
+    ports: list[tuple[str, str]] = []
+    for name, value in (pair for node in (root, *sections) for pair in pairs(node)):
+        for item in value.value if value.id == "sequence" else [value]:
+            entry = {key.value: field.value for key, field in pairs(item)}
+            if entry.keys() >= {"port", "sources"}:
+                ports.append((entry["port"], entry.get("protocol", "tcp")))
+            elif name.value in LIMITS and item.id == "scalar" and "{" in item.value:
+                return ALL_PORTS
+    return ALL_PORTS if "{" in str(ports) else ports
 
 
 def _homes(inventory: LoadedInventory, *others: str) -> list[Path]:

@@ -77,6 +77,7 @@ def test_a_broken_file_is_named_with_its_reason(name: str, text: str, words: str
         ("outputs.json", '{"swarm_workers": {"value": {"w1": "192.0.2.12"}}}', "skips value"),
         ("hosts.old", "[swarm_workers]\nw2 ansible_host=192.0.2.99", "reads this copy"),
         ("group_vars/swram.yml", NETWORKS, "Rename it to swarm."),
+        ("group_vars/swarn.yml", NETWORKS, "Rename it to swarm."),
         ("group_vars/Swarm-Manager/main.yml", NETWORKS, "Rename it to swarm_managers."),
         ("team.yml", "swram: {vars: {swarm_published: []}}", "Rename it to swarm."),
     ],
@@ -204,3 +205,26 @@ def test_other_roles_and_other_inventories_get_no_warning() -> None:
     }
     own = ("swarm_name: prod", "swarm_join_timeout: 5", "swarm_overlay_networks: []", "swarm_networks: '{{ swarm_overlay_networks }}'")
     assert project(*own, "swarm_autolock: true", "swarm_ignored_variables: [swarm_autolock]", files=files).warnings == []
+
+
+@pytest.mark.parametrize(
+    ("limits", "is_refused"),
+    [
+        ('[{port: "{{ shop_port }}", sources: [peers]}]', True),
+        ('"{{ shared_limits }}"', True),
+        ('["{{ shop_limit }}"]', True),
+        ('[{port: 9000, sources: "{{ office }}"}]', False),
+    ],
+)
+def test_a_template_in_a_misspelled_file_can_limit_any_port(limits: str, is_refused: bool) -> None:
+    write({"inventory/group_vars/swarm/shop.yml": "swarm_services: [{name: shop, image: 'shop:1', publish: ['8100:80']}]"})
+    report = folder_with("group_vars/swram.yml", f"swarm_published: {limits}")
+    assert ("would open 8100/tcp" in str(report.problems)) == is_refused
+    # the folder would hide a file swarm.yml
+    assert "Move its variables into group_vars/swarm." in str([*report.problems, *report.warnings])
+
+
+def test_the_pattern_for_a_script_keeps_ansible_from_running_it() -> None:
+    (problem,) = folder_with("deploy.sh", "#!/bin/sh\nexit 1").problems
+    (pattern,) = re.findall("add `(.*)` to", problem)
+    assert re.search(pattern, "deploy.sh")

@@ -126,6 +126,8 @@ def _read(where: str, source: str, value: str, limit: int) -> bytes:
             raise SwarmError(f"{where}: {reason}. For a file on the Ansible controller, use `content` with the lookup `file`.") from None
     try:
         return base64.b64decode(value, validate=True) if source == "content_base64" else value.encode()
+    except UnicodeEncodeError:
+        raise SwarmError(f"{where}: the value is no text. Use `content_base64`, or unlock its file if git-crypt encrypts it.") from None
     except (binascii.Error, ValueError):
         raise SwarmError(f"{where}: the value is not valid base64. For plain text, use `content`.") from None
 

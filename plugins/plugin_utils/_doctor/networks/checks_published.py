@@ -9,8 +9,9 @@ from __future__ import annotations
 import ipaddress
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState
 from ....module_utils._networks.connectivity.untested_ports import in_range
@@ -34,7 +35,8 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
             continue
         listening = host.evidence.get("listening") or ()
         # Engine 29.8 then creates neither the rules nor the IPVS service for the port
-        causes = frozenset((TASKS, RULES, BALANCER) if host.version >= (29, 8) else (TASKS,))
+        closes_all = host.version >= BINDS_MESH_PORTS
+        causes = frozenset((TASKS, RULES, BALANCER) if closes_all else (TASKS,))
         for port in found["values"]:
             if port in published and (f"{port}/tcp" in listening or f"{port}/udp" in listening):
                 finding = Finding(
@@ -45,8 +47,12 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
                     expected="no other program uses it",
                     cause="another program listens on this port",
                     impact=f"connections to this host can reach the other program, and not {published[port]}",
-                    fix=f"Stop the program that `ss -ltnp 'sport = :{port}'` shows, or publish another port",
+                    fix=f"Stop the program that `ss -ltunp 'sport = :{port}'` shows, or publish another port",
                 )
+                if closes_all:
+                    impact = f"the routing mesh serves no port of {published[port]} on this host"
+                    retry = f"Docker tries again with the next task, so then run the playbook restart with `-e service={published[port]}`"
+                    finding = replace(finding, impact=impact, fix=f"{finding.fix}. {retry}")
                 yield Case(finding, TASKS, frozenset((host.name,)), causes=causes)
 
 

@@ -821,6 +821,7 @@ def test_a_port_in_use_explains_its_missing_rule_from_29_8_on(hosts: Hosts, vers
     host["listening"] = ["8080/tcp"]
     host["firewall"]["published"]["8080/tcp"]["to"] = ""
     assert [each.id for each in diagnose(hosts)] == found
+    assert ("restart with `-e service=web`" in diagnose(hosts)[0].fix) == (found == ["F55"])
 
 
 @pytest.mark.parametrize(("network_id", "found"), [("current", []), ("earlier", [("F117", "node3", True)])])
