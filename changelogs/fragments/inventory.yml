@@ -8,5 +8,6 @@ bugfixes:
     ``exclusive`` removes nothing, and all port limits stay. ``inventory_ignore_patterns`` also applies to named sources and links.
   - inventory - An empty folder as a source, and a source whose plugin is not enabled, stop a run.
   - secrets, configs, stacks - A new content that is one encrypted value of SOPS, or a locked file of git-crypt, is refused.
+  - services, stacks - A new value in ``env`` that SOPS still encrypts is refused.
   - validate - Like ``site``, it refuses an open port whose limit can be in a misspelled file or behind a link without a target.
   - validate - ``${NAME:+value}`` is accepted if an encrypted ``.env`` can set the variable.

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ...module_utils._base.core.overlay_links import bridge_of
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import HostState, addresses_of
+from ...module_utils._diagnosis.evidence.namespaces import bridge_of
 from .._doctor.findings.cases import INTERFACE
 from .._doctor.findings.repairs import RESTART_FIX
 from .model import Hop, Steps, ends, ends_without

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from ...module_utils._base.core.overlay_links import bridge_of, bridges_of, vxlan_of
+from ...module_utils._base.core.overlay_links import vxlan_of
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from ...module_utils._diagnosis.evidence.namespaces import bridge_of, bridges_of
 from .._doctor.findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TUNNEL
 from .._doctor.findings.repairs import RESTART_FIX
 from .._doctor.hosts.checks_hosts import arrives

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from ...module_utils._services.secret_rotation.vault import STILL_ENCRYPTED
+from ...module_utils._services.secrets.model import STILL_ENCRYPTED
 from .._inventory.templates import UNKNOWN
 from .._runtime.vault import PASSWORD_OPTIONS
 

@@ -55,3 +55,15 @@ def test_validate_lists_a_ciphertext_as_not_checked() -> None:
     report = project(secrets, "swarm_stacks: [{name: shop, files: [compose.yml]}]", files=files)
     assert (report.problems, report.warnings) == ([], [])
     assert_messages(report.not_checked, ("swarm.yml:1", "SOPS"), ("compose.yml:2", "git-crypt"))
+
+
+@pytest.mark.parametrize("exists", [False, True])
+def test_a_ciphertext_becomes_no_variable_of_a_service(run_module: Runner, engine: FakeEngine, exists: bool) -> None:
+    def deploy(password: str) -> dict[str, Any]:
+        return run_module("services", engine, {"services": [{"name": "web", "image": "app:1", "env": {"PASSWORD": password}}]})
+
+    if exists:
+        assert deploy("plain")["changed"]
+    result = deploy(SOPS)
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert "env.PASSWORD: the content is still encrypted with SOPS" in result["msg"]

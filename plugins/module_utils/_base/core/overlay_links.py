@@ -29,17 +29,6 @@ def vnis_of(links: Links) -> frozenset[int]:
     return frozenset(link["vni"] for link in links.values() if link["kind"] == "vxlan")
 
 
-def bridges_of(links: Links) -> dict[int, str]:
-    """Return the names of the bridges by their index. dockerd creates one for each subnet."""
-    return {link["index"]: name for name, link in links.items() if link["kind"] == "bridge"}
-
-
 def vxlan_of(links: Links) -> str:
     """Return the name of the first VXLAN interface, "" if there is none."""
     return next((name for name, link in links.items() if link["kind"] == "vxlan"), "")
-
-
-def bridge_of(links: Links, port: str) -> str:
-    """Return the name of the bridge that has this port, or else of the first one. "" if there is none."""
-    bridges = bridges_of(links)
-    return bridges.get(links.get(port, {}).get("master", 0)) or min(bridges.values(), default="")

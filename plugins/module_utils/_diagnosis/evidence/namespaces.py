@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from ..._base.core.docker_names import INGRESS_SANDBOX, balancer_name
-from ..._base.core.overlay_links import vnis_of
+from ..._base.core.overlay_links import Links, vnis_of
 from ..._base.core.table import Document
 
 NETWORK, BALANCER, CONTAINER = "network", "balancer", "container"
@@ -68,6 +68,17 @@ def is_balancer_hidden(network: Document, namespaces: Namespaces) -> bool:
 def is_hidden(network: Document, namespaces: Namespaces) -> bool:
     """Return whether the evidence lacks a namespace of a network that probably works."""
     return is_overlay_hidden(network, namespaces) or is_balancer_hidden(network, namespaces)
+
+
+def bridges_of(links: Links) -> dict[int, str]:
+    """Return the names of the bridges by their index. dockerd creates one for each subnet."""
+    return {link["index"]: name for name, link in links.items() if link["kind"] == "bridge"}
+
+
+def bridge_of(links: Links, port: str) -> str:
+    """Return the name of the bridge that has this port, or else of the first one. "" if there is none."""
+    bridges = bridges_of(links)
+    return bridges.get(links.get(port, {}).get("master", 0)) or min(bridges.values(), default="")
 
 
 def _links_with(state: Document, addresses: Collection[str]) -> list[Document]:

@@ -25,6 +25,7 @@ from ..local_data.auto_pins import KEEPS_TASKS, AutoPins
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
+from ..secrets.model import sops_problems
 from ..spec.host_network import check_host_network
 from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
@@ -175,12 +176,22 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     draft.note(of_changes.problems, of_changes.warnings)
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
+    for item in changed:
+        _check_env(draft, item, by_name.get(item.name))
     draft.note(*check_host_network(changed, by_name, draft.after))
     draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
     if waits and not requested.only_possible:
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
+
+
+def _check_env(draft: _Draft, item: Item, current: Item | None) -> None:
+    old = set(current.values["env"] if current else ())
+    for variable in item.values.get("env") or ():
+        if variable not in old:
+            name, _sign, value = variable.partition("=")
+            draft.problems += sops_problems(f"{item.where}.env.{name}", value.encode(errors="replace"))
 
 
 def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Services) -> None:

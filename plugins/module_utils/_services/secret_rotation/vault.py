@@ -5,27 +5,20 @@
 
 from __future__ import annotations
 
-import re
-
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..secrets.digest import same_content
-from ..secrets.model import DIGEST_LABEL, VAULT_HEADER, Family, config_data, labels_of
+from ..secrets.model import DIGEST_LABEL, SOPS_VALUE, STILL_ENCRYPTED, VAULT_HEADER, Family, config_data, labels_of, sops_problems
 from .model import RequestedContents
 
 GIT_CRYPT_HEADER = b"\0GITCRYPT\0"
-STILL_ENCRYPTED = "the content is still encrypted with"
-_SOPS_VALUE = re.compile(rb"ENC\[AES256_GCM,[^\[\]]*\]")
 
 
 def ciphertext_problems(item: Item, content: bytes) -> list[Problem]:
     """Return a problem if a new object would get a ciphertext in place of its content. A container cannot decrypt these."""
     if content.startswith(GIT_CRYPT_HEADER):
         return [Problem(item.where, f"{STILL_ENCRYPTED} git-crypt", "run `git-crypt unlock` in the checkout that has its file")]
-    if _SOPS_VALUE.fullmatch(content.strip(b" \t\r\n\"'")):
-        fix = "add community.sops.sops to vars_plugins_enabled in ansible.cfg, or use the lookup of that name"
-        return [Problem(item.where, f"{STILL_ENCRYPTED} SOPS", fix)]
-    return []
+    return sops_problems(item.where, content)
 
 
 def vault_warnings(family: Family, name: str, current: Item | None, requested: RequestedContents) -> list[str]:
@@ -37,7 +30,7 @@ def vault_warnings(family: Family, name: str, current: Item | None, requested: R
     if content.startswith(VAULT_HEADER):
         fix = "Ansible decrypts only files on the controller: use the lookup `file`, or the `file` of a Compose file."
         return [f"{subject}: {STILL_ENCRYPTED} Ansible Vault, and containers get it that way. {fix}"]
-    if _SOPS_VALUE.search(content) and not ciphertext_problems(Item(name), content):
+    if SOPS_VALUE.search(content) and not ciphertext_problems(Item(name), content):
         fix = "Unless they decrypt it, use the lookup or the vars plugin community.sops.sops."
         return [f"{subject}: the content has values that SOPS encrypted, and containers get it that way. {fix}"]
     if current is None or not _has_vault_text(family, current, requested.vault_texts.get(name)):

@@ -20,6 +20,7 @@ from typing import Any
 
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.item import OUR_LABELS, Item
+from ..._base.core.plan import Problem
 from ..._base.core.stack import labels_row
 from ..._base.core.table import Json, Row, Table, read, show
 from ..._base.core.values import LABELS, TEXT, choice
@@ -32,6 +33,8 @@ LONGEST_NAME = 64
 Named = tuple[str, str]
 """The ID and the name of an object."""
 _NAME = re.compile(r"[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?")
+STILL_ENCRYPTED = "the content is still encrypted with"
+SOPS_VALUE = re.compile(rb"ENC\[AES256_GCM,[^\[\]]*\]")
 VAULT_HEADER = b"$ANSIBLE_VAULT;"
 SOURCES = ("content", "content_base64", "src")
 
@@ -212,3 +215,11 @@ def config_data(item: Item) -> bytes:
 def without_content(document: Mapping[str, Any]) -> Json:
     """Return the spec of an object for an update. The Engine refuses a changed content, and accepts a missing one."""
     return {key: value for key, value in document["Spec"].items() if key != "Data"}
+
+
+def sops_problems(where: str, content: bytes) -> list[Problem]:
+    """Refuse one encrypted value, which no container can decrypt."""
+    if not SOPS_VALUE.fullmatch(content.strip(b" \t\r\n\"'")):
+        return []
+    fix = "add community.sops.sops to vars_plugins_enabled in ansible.cfg, or use the lookup of that name"
+    return [Problem(where, f"{STILL_ENCRYPTED} SOPS", fix)]

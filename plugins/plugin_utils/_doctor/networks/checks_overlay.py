@@ -10,11 +10,11 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ....module_utils._base.core.docker_names import NEW_VXLAN
-from ....module_utils._base.core.overlay_links import bridges_of, vxlan_of
+from ....module_utils._base.core.overlay_links import vxlan_of
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import Cluster, Endpoint, HostState
-from ....module_utils._diagnosis.evidence.namespaces import is_hidden, is_overlay_hidden
+from ....module_utils._diagnosis.evidence.namespaces import bridges_of, is_hidden, is_overlay_hidden
 from ..findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
 from ..findings.model import NOT_CHECKED, Finding, Note, listed, observed
 from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, rule_removal, text
