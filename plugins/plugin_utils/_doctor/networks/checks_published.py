@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 
 from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
 from ....module_utils._base.core.table import Document
-from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState
+from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._networks.connectivity.untested_ports import in_range
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ..findings.cases import BALANCER, CHECK, REQUEST, RULES, TASKS, Case
@@ -38,6 +38,9 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
         closes_all = host.version >= BINDS_MESH_PORTS
         causes = frozenset((TASKS, RULES, BALANCER) if closes_all else (TASKS,))
         for port in found["values"]:
+            if closes_all and _reaches_sandbox(host, port):
+                # Docker has tried again, and now listens itself
+                continue
             if port in published and (f"{port}/tcp" in listening or f"{port}/udp" in listening):
                 finding = Finding(
                     id="F55",
@@ -54,6 +57,14 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
                     retry = f"Docker tries again with the next task, so then run the playbook restart with `-e service={published[port]}`"
                     finding = replace(finding, impact=impact, fix=f"{finding.fix}. {retry}")
                 yield Case(finding, TASKS, frozenset((host.name,)), causes=causes)
+
+
+def _reaches_sandbox(host: HostState, port: str) -> bool:
+    """Return whether the rules of the host lead this port into the routing mesh."""
+    links = host.sandbox["links"].values() if host.sandbox else ()
+    targets = {f"{address}:{port}" for link in links for address in addresses_of(link)}
+    rules = [rule for name, rule in host.firewall.get("published", {}).items() if name.startswith(f"{port}/")]
+    return any(rule["to"] in targets for rule in rules)
 
 
 def check_programs(cluster: Cluster) -> Iterator[Case]:

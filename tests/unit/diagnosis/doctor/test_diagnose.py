@@ -819,6 +819,8 @@ def test_a_port_in_use_explains_its_missing_rule_from_29_8_on(hosts: Hosts, vers
     host["engine"]["version"] = version
     host["journal"]["port_in_use"] = {"count": 1, "last": host["clock"], "values": ["8080"]}
     host["listening"] = ["8080/tcp"]
+    # with the rule, a new Engine has tried again and succeeded
+    assert [each.id for each in diagnose(hosts)] == ([] if version == "29.8.0" else ["F55"])
     host["firewall"]["published"]["8080/tcp"]["to"] = ""
     assert [each.id for each in diagnose(hosts)] == found
     assert ("restart with `-e service=web`" in diagnose(hosts)[0].fix) == (found == ["F55"])
