@@ -54,7 +54,7 @@
     - name: Read the routing mesh, also after a failure
       meshwork.swarm.cluster_info:
       register: __cluster_restarted
-      when: inventory_hostname in cluster_without_mesh.restarts
+      when: inventory_hostname in cluster_without_mesh.restarts and not ansible_check_mode
 
     - name: Note that the restart has not restored the routing mesh
       meshwork.swarm._unrepaired:

@@ -121,6 +121,9 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
     (modules / "_drain_impact.py").write_text(MODULE.format(log=os.devnull, name="", answer=impact, fails=False, logged=()))
     results = json.dumps({"check_results": {"answers": [], "remote_checks": [], "fingerprints": {}, "warnings": []}})
     (modules / "_answers.py").write_text(MODULE.format(log=os.devnull, name="", answer=results, fails=False, logged=()))
+    state = json.dumps({"state": {"process": "7", "faults": answer.get("unrepaired", {})}})
+    text = MODULE.format(log=str(folder / "unrepaired"), name="", answer=state, fails=False, logged=("faults",))
+    (modules / "_unrepaired.py").write_text(text)
     systemctl = folder / "bin" / "systemctl"
     systemctl.parent.mkdir(exist_ok=True)
     systemctl.write_text(SYSTEMCTL.format(log=log))

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -50,17 +51,23 @@ def answer(mesh: bool | None) -> dict[str, Any]:
     return {**read, **engine}
 
 
-def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play) -> None:
+def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play, tmp_path: Path) -> None:
     done, output = play(TASKS, answer(False), HERE, **VARIABLES)
     assert done == [
         *PLANNED,
         *("swarm note", "host save", "nodes", "swarm services", "cluster_info unlock_key", "daemon_config", "membership manager"),
         *("swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false"),
-        *("swarm services", "cluster_info"),
+        *("swarm services", "cluster_info", "cluster_info"),
     ], output
+    assert (tmp_path / "unrepaired").read_text().splitlines() == ["cluster", 'cluster faults=["routing mesh"]']
     text = " ".join(output.split())
     assert "one (manager, active): restart the Engine for its missing routing mesh" in text
     assert "one: this node has no ingress sandbox" in text and "failed=1" in text, "the run fails if the restart does not help"
+
+
+def test_a_restart_that_did_not_help_is_not_repeated(play: Play) -> None:
+    done, output = play(TASKS, {**answer(False), "unrepaired": {"cluster": ["routing mesh"]}}, HERE, **VARIABLES)
+    assert (done, "failed=1" in output) == (["ingress_network", "cluster_info", "cluster_info"], True), output
 
 
 def test_check_mode_shows_the_restart(play: Play) -> None:
@@ -71,7 +78,7 @@ def test_check_mode_shows_the_restart(play: Play) -> None:
 
 def test_the_only_manager_is_restarted_only_if_interruptions_are_allowed(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, **{**VARIABLES, "engine_allow_interruption": False})
-    assert done == PLANNED
+    assert done == [*PLANNED, "cluster_info"]
     assert "one: its Engine must be restarted for its missing routing mesh" in " ".join(output.split())
 
 

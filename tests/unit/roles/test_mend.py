@@ -63,7 +63,7 @@ def test_a_repair_that_failed_is_not_reverted_twice(play: Play) -> None:
     assert failure in " ".join(output.split())
 
 
-def test_docker_restarts_only_if_it_can_help_and_is_allowed(play: Play) -> None:
+def test_docker_restarts_only_if_it_can_help_and_is_allowed(play: Play, tmp_path: Path) -> None:
     """F105 is about state that dockerd creates when it starts, F63 is not."""
     options = {"cluster_managers_group": "swarm", "mend_allow_interruption": True}
     restarts = {
@@ -71,6 +71,7 @@ def test_docker_restarts_only_if_it_can_help_and_is_allowed(play: Play) -> None:
         for identity, method in (("F105", "direct"), ("F105", "never"), ("F63", "direct"))
     }
     assert restarts == {("F105", "direct"): True, ("F105", "never"): False, ("F63", "direct"): False}
+    assert (tmp_path / "unrepaired").read_text().splitlines() == ["mend", 'mend faults=["F105: eth9"]']
 
 
 def test_check_mode_only_shows_the_plan(play: Play) -> None:
