@@ -56,7 +56,7 @@ class ActionModule(ActionBase):
 def _report(hosts: EdgeHosts) -> dict[str, Any]:
     report = hosts.report()
     for line in report.lines:
-        Display().display(line)
+        Display().display(censored_message(line))
     warn_once(report.warnings)
     # only the last report of a run counts
     take(FOLLOWING)

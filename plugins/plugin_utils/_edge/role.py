@@ -14,6 +14,7 @@ from typing import Any
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int, check_type_list
 
 from ...module_utils._hosts.haproxy.model import FILE, FOLDER, UNIT, completed
+from .._runtime.known_secrets import censored_message
 from .haproxy import Settings, configuration
 from .plan import Backend, addresses_by_hostname, plan_edge, shared_ports, valid_backends
 from .ports import used_ports
@@ -60,7 +61,8 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     backends = valid_backends(current, addresses, occupied)
     warnings = [*_unused_addresses(addresses, swarm["nodes"]), *shared_ports(current, backends)]
     warnings += [f"Another program answers at {place}, so HAProxy does not use it. Stop it, or publish another port." for place in occupied]
-    written = {"files": files, "links": links, "configuration": text, "routes": sorted(map(_route_line, backends))}
+    lines = [censored_message(line) for line in sorted(map(_route_line, backends))]
+    written = {"files": files, "links": links, "configuration": text, "routes": lines, "has_secret": censored_message(text) != text}
     swarm_id = swarm.get("membership", {}).get("cluster_id", "")
     problems = routes["problems"] or _routes_of_other_swarm(host.get("configured") or {}, swarm_id, routes)
     return {"problems": problems, "warnings": warnings, "ports": ports, **written}

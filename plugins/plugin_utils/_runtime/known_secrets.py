@@ -13,6 +13,7 @@ import base64
 import functools
 import json
 import math
+import re
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
@@ -76,6 +77,8 @@ def learn(secrets: Iterable[str]) -> None:
         KNOWN.update((secret.replace("$$", "$"), secret.replace("$", "$$")))
         if len(secret) >= SHORT and not secret.isalpha():
             KNOWN.update((secret.lower(), secret.upper()))
+        # the firewall writes a single address without its prefix length
+        KNOWN.add(re.sub(r"^([\da-f.:]{7,})/(32|128)$", r"\1", secret))
         # Ansible splits a text at its commas if the option is a list, and the search joins a list with spaces
         KNOWN.add(secret.replace(",", " "))
         # a command as one text loses its quotes and backslashes

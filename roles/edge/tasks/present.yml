@@ -93,6 +93,7 @@
         dest: /etc/meshwork-swarm-edge/haproxy.cfg
         mode: "0640"
         validate: haproxy -c -f %s
+      diff: "{{ ansible_diff_mode and not __edge_plan.has_secret }}"
       register: edge_config_file
   rescue:
     - name: Show why HAProxy refuses the configuration

@@ -13,7 +13,7 @@ import sys
 import pytest
 import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn_definitions
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message, learn, learn_definitions
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.template_parts import literal_parts
 from fakes.served import served
 
@@ -62,3 +62,8 @@ def test_a_definition_with_a_template_is_hidden(run_module, engine, template, re
 @pytest.mark.parametrize("template", ["https://{{ domain }}/", "host={{ hostvars['node1'].address }}", "{{ lookup('env', 'HOME') }}"])
 def test_the_syntax_of_a_template_is_no_secret(template):
     assert list(literal_parts(template)) == []
+
+
+def test_an_address_is_also_hidden_without_its_prefix_length():
+    learn(["192.0.2.77/32"])
+    assert censored_message("limit 8100/tcp to 192.0.2.77 and peers") == "limit 8100/tcp to (hidden) and peers"

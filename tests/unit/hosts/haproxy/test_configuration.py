@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host, refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn
 
 ROLE = Path(__file__).resolve().parents[4] / "roles" / "edge"
 NODE = {"id": "n1", "hostname": "node1", "address": "fd00::1", "state": "ready", "availability": "active"}
@@ -125,3 +126,12 @@ def test_the_reason_of_haproxy_is_shown() -> None:
     lines = refusal({"msg": "failed to validate", "exit_status": 1, "stdout": "", "stderr": errors}).splitlines()
     assert lines[1:] == ["parsing line 40 : unknown keyword 'bnid' in 'listen' section"]
     assert refusal({"msg": "No space left on device"}) == "No space left on device"
+
+
+def test_a_domain_from_the_vault_is_only_in_the_configuration() -> None:
+    shop = service("shop", host="Zebra.example.org")
+    assert not planned(shop)["has_secret"]
+    learn(["Zebra.example.org"])
+    plan = planned(shop)
+    assert plan["has_secret"] and "zebra.example.org" in plan["configuration"]
+    assert plan["routes"] == ["  (hidden) -> service shop, port 8000 on node1"]
