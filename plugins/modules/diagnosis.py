@@ -105,6 +105,11 @@ findings:
     fix:
       description: A command for the host, or an option of this collection.
       type: str
+    commands:
+      description: The commands of the fix, in their order. Each has a C(line) for a shell, and its C(hosts), or none for the controller.
+      type: list
+      elements: dict
+      version_added: 1.9.0
     repair:
       description: The C(commands) of the fix and of its C(undo). Null if no command is safe. Without commands, restart Docker.
       type: dict

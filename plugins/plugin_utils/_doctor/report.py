@@ -13,7 +13,7 @@ from ...module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
 from ...module_utils._services.http_checks.answers import Answer
 from .._preflight.model import Result
 from .._runtime.text_table import Line, text_table, wrapped
-from .findings.model import NOT_CHECKED, Finding, Note
+from .findings.model import NOT_CHECKED, Finding, Note, by_place
 from .investigation import FIRST_LINES
 from .services.checks_applications import sent_checks
 
@@ -68,26 +68,35 @@ def _count(number: int, name: str) -> str:
 
 def _finding(finding: Finding, details: bool) -> list[Line]:
     seen = f"{finding.seen}. Expected: {finding.expected}" if finding.expected else finding.seen
-    rows = [("found", seen), ("cause", finding.cause), ("impact", finding.impact), ("fix", finding.fix)]
+    rows = [("found", seen), ("cause", finding.cause), ("impact", finding.impact)]
+    lines = [*_rows(rows), *fix_lines(finding)]
     shown = finding.evidence if details else finding.evidence[:FIRST_LINES]
-    rows += [("" if index else "evidence", f"- {text}") for index, text in enumerate(shown)]
+    rows = [("" if index else "evidence", f"- {text}") for index, text in enumerate(shown)]
     if len(shown) < len(finding.evidence):
         rows.append(("", f"and {len(finding.evidence) - len(shown)} more (-v lists them)"))
     if finding.explains and details:
         rows += [("explains", text) for text in finding.explains]
     elif finding.explains:
         rows.append(("explains", f"{_count(len(finding.explains), 'other observation')} (-v lists them)"))
-    lines = [(f"{finding.id} {finding.host}: {finding.subject}", "red")]
-    for name, text in rows:
-        lines += [(line, "") for line in _wrapped(name, text)]
+    lines += _rows(rows)
+    return [(f"{finding.id} {finding.host}: {finding.subject}", "red"), *((line, "") for line in lines)]
+
+
+def fix_lines(finding: Finding) -> list[str]:
+    """Return the fix. Each command stays on one line below a comment with its hosts, so that users can paste it."""
+    lines = _rows([("fix", finding.advice)]) if finding.advice else []
+    for place, commands in by_place(finding.steps):
+        for text in (f"# on {place}", *commands):
+            lines.append(_label("" if lines else "fix") + text)
     return lines
 
 
-def _wrapped(name: str, text: str) -> list[str]:
-    """Wrap a text. Commands stay on one line, so that users can copy them."""
-    sentence, colon, commands = text.partition("Run on this host: ")
-    command_lines = [f"{'':<11}{command}" for command in commands.split("; ") if command]
-    return [*wrapped(sentence + colon, WIDTH, f"  {name:<9}"), *command_lines]
+def _rows(rows: Sequence[tuple[str, str]]) -> list[str]:
+    return [line for name, text in rows for line in wrapped(text, WIDTH, _label(name))]
+
+
+def _label(name: str) -> str:
+    return f"  {name:<9}"
 
 
 PREFLIGHT_COLORS = {"ok": "green", "untested": "cyan", "warning": "purple", "ignored": "purple", "error": "red"}

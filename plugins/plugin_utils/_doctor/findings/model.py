@@ -9,6 +9,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from itertools import groupby
 from typing import Any
 
 Arguments = tuple[str, ...]
@@ -18,6 +19,7 @@ UNKNOWN = "not known"
 ORIGIN_UNKNOWN = f"How this came about is {UNKNOWN}"
 NOT_CHECKED, HINT = "not_checked", "hint"
 LISTED = 5
+ON_THIS_HOST = "Run on this host: "
 LIMIT = "F140"
 BLOCKED = "F141"
 MOUNT = "F142"
@@ -48,11 +50,43 @@ class Repair:
 
 
 @dataclass(frozen=True)
+class Command:
+    """A line that the user pastes into a shell of root on each of the `hosts`. Without hosts, it is for the controller.
+
+    It has no placeholder, and each value from a host is quoted. Unlike a repair, no playbook runs it.
+    """
+
+    hosts: tuple[str, ...]
+    line: str
+
+    @property
+    def place(self) -> str:
+        return ", ".join(self.hosts) or "the controller"
+
+
+def run_on(hosts: str | Sequence[str], *commands: Sequence[str]) -> tuple[Command, ...]:
+    """Return commands for one or several hosts, from the words of each."""
+    names = (hosts,) if isinstance(hosts, str) else tuple(hosts)
+    return tuple(Command(names, shlex.join(words)) for words in commands)
+
+
+def run_playbook(name: str, *arguments: str) -> tuple[Command, ...]:
+    """Return the command for a playbook of this collection."""
+    return run_on((), ("ansible-playbook", f"meshwork.swarm.{name}", *arguments))
+
+
+def by_place(commands: Sequence[Command]) -> list[tuple[str, list[str]]]:
+    """Return the lines in their order, under the hosts on which they run."""
+    groups = groupby(commands, key=lambda command: command.place)
+    return [(place, [command.line for command in group]) for place, group in groups]
+
+
+@dataclass(frozen=True)
 class Finding:
     """One cause of problems.
 
     `id` is its row in docs/diagnosis/findings.md, `host` the host to repair (or "swarm"), and `subject` the object with the problem.
-    `fix` is a command for this host, or an option of this collection. `explains` lists the other observations that have the same cause.
+    `fix` says what to do, and `commands` do it. `explains` lists the other observations that have the same cause.
     If the problem is `outside_docker`, a restart of Docker does not repair it. `evidence` has errors and differences between nodes.
     """
 
@@ -68,10 +102,34 @@ class Finding:
     explains: tuple[str, ...] = ()
     outside_docker: bool = False
     evidence: tuple[str, ...] = ()
+    commands: tuple[Command, ...] = ()
+
+    @property
+    def advice(self) -> str:
+        """The fix, unless it only spells out the repair."""
+        return "" if self.fix == f"{ON_THIS_HOST}{self.repair}" else self.fix
+
+    @property
+    def steps(self) -> tuple[Command, ...]:
+        """What the user runs: the commands, or else those of a repair that is the whole fix."""
+        if self.commands or self.advice or not self.repair:
+            return self.commands
+        return run_on(self.host, *self.repair.commands)
+
+    @property
+    def whole_fix(self) -> str:
+        """The fix with its commands in one line."""
+        sentences = [self.advice] if self.advice else []
+        for place, lines in by_place(self.steps):
+            beginning = ON_THIS_HOST if place == self.host else f"Run on {place}: "
+            sentences.append(beginning + "; ".join(lines))
+        return ". ".join(sentences)
 
     def shown(self) -> dict[str, Any]:
         """Return the finding as JSON."""
         shown: dict[str, Any] = {**vars(self), "explains": list(self.explains), "evidence": list(self.evidence)}
+        shown["fix"] = self.whole_fix
+        shown["commands"] = [{"hosts": list(step.hosts), "line": step.line} for step in self.steps]
         if self.repair:
             shown["repair"] = {name: _lists(commands) for name, commands in vars(self.repair).items()}
         return shown

@@ -15,7 +15,7 @@ from ....module_utils._base.core.docker_names import NAMESPACE_FOLDER
 from ....module_utils._base.core.engine_changes import marks_only_vxlan
 from ....module_utils._cluster.membership.ports import IPSEC_MARK
 from ....module_utils._diagnosis.repair.model import JOIN_GOSSIP
-from .model import Arguments, Repair
+from .model import ON_THIS_HOST, Arguments, Repair
 
 VALUE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.:/=-]{0,127}")
 OPTIONS = frozenset(("-w", "-t", "-A", "-I", "-D", "-P", "-p", "-d", "-s", "-o", "-j", "-m", "-f", "-a", "-r", "-e"))
@@ -105,4 +105,4 @@ def _vni(vni: int) -> Arguments:
 
 def text(found: Repair | None, otherwise: str) -> str:
     """Return the fix of a finding: the commands of its repair."""
-    return f"Run on this host: {'; '.join(shlex.join(command) for command in found.commands)}" if found and found.commands else otherwise
+    return f"{ON_THIS_HOST}{found}" if found and found.commands else otherwise

@@ -20,6 +20,7 @@ FINDING = Finding(
     cause="a program changed it",
     impact="published ports do not answer",
     fix="Run on this host: sysctl -w net.ipv4.ip_forward=1",
+    repair=parameter("net/ipv4/ip_forward", "1", "0"),
     explains=("host1: network back: no reply from host2",),
 )
 
@@ -41,7 +42,7 @@ def test_a_finding_has_its_impact_and_fix() -> None:
         "  found    0. Expected: 1",
         "  cause    a program changed it",
         "  impact   published ports do not answer",
-        "  fix      Run on this host:",
+        "  fix      # on host1",
         "           sysctl -w net.ipv4.ip_forward=1",
         "  explains 1 other observation (-v lists them)",
         "",
