@@ -32,7 +32,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     describe,
     read_answers,
     show_answers,
-    without_answer,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckResults, RemoteCheck, Request
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import secrets_of
@@ -280,7 +279,7 @@ class ActionModule(ActionBase):
         if any(answer.name in urls and not urls[answer.name].owner for answer in worse):
             message += " " + rules.unowned_url_advice(request.changed_by_others(now))
         failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
-        failing |= without_answer(worse, now.answers)
+        failing |= rules.without_answer(worse, now.answers)
         self._note_broken(worse)
         ended = end_with_failed_checks(self._run, message, failing, self._run_services)
         return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}

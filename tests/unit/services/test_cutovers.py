@@ -360,3 +360,20 @@ def test_only_a_standalone_container_counts_as_another_program():
     found = with_containers(ports, SimpleNamespace(get=lambda _path: [task, standalone]))
     assert found["programs"] == {"80/tcp": "docker-proxy", "81/tcp": "container b"}
     assert found["containers"] == {"81/tcp": "relay"}
+
+
+@pytest.mark.parametrize("backlog", [{"web": {"LocalLBIndex": 257}}, {"other": {"LocalLBIndex": 0}}], ids=["gossip", "queue"])
+def test_new_tasks_wait_until_a_busy_manager_has_forgotten_the_old_ones(swarm, monkeypatch, backlog):
+    swarm.deploy(DNSRR | TWO)
+    get = swarm.engine.get
+    answers = [{"": {"LocalLBIndex": 0}, "other": {"LocalLBIndex": 258}}, *[backlog] * 40]
+
+    def with_backlog(path, *query):
+        found = get(path, *query)
+        if query == ({"verbose": "true"},) and found["Name"] == "front" and is_stopped(swarm.web["Spec"]):
+            return {**found, "Services": answers.pop()}
+        return found
+
+    monkeypatch.setattr(swarm.engine, "get", with_backlog)
+    impacts(swarm.deploy(VIP | TWO))
+    assert answers == []

@@ -10,6 +10,7 @@ import socket
 import struct
 from dataclasses import dataclass
 
+EMBEDDED_DNS = ("127.0.0.11", 53)
 TYPE_A = 1
 TYPE_OPT = 41
 TYPE_TSIG = 250

@@ -18,7 +18,6 @@ from .results import PingAnswer
 from .send_loop import Request
 from .send_tcp import DEADLINE, limit_hops
 
-EMBEDDED_DNS = ("127.0.0.11", 53)
 RESEND_SECONDS = 1.0
 # linux/in.h: the socket module has them only since Python 3.14
 IP_MTU_DISCOVER = 10
@@ -157,7 +156,7 @@ class DnsQuery(Request):
 
     def start(self, now: float) -> None:
         self.socket = self._namespace.socket(socket.AF_INET, socket.SOCK_DGRAM)
-        self.socket.connect(EMBEDDED_DNS)
+        self.socket.connect(dns.EMBEDDED_DNS)
         self._until = now + self._seconds
         self._send(now)
 

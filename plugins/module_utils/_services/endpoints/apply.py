@@ -13,11 +13,13 @@ from ..._base.core.errors import NoLeader, NotReady, OutOfSequence, SwarmError, 
 from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._base.core.waiting import look_until, pause_for
+from ..._base.engine.balancers import OVERLAYS
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listening
 from ..._cluster.nodes.model import node_name, ready
 from ..._cluster.nodes.read import HELD_STATES, list_nodes
 from ..spec.model import stopping_seconds
+from ..spec.names import aliases_of
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
 from ..spec.writes import write_service
 from .conflicts import reused_ports
@@ -90,7 +92,7 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
         nodes = look_until(busy_nodes, lambda nodes: not nodes, seconds, POLL_SECONDS)
         if nodes:
             raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop on {', '.join(nodes)}")
-        _await_mesh(engine, reused_ports(service, step.call.body))
+        _await_nodes(engine, reused_ports(service, step.call.body), service)
         updates.send(new_spec, step.call.auth, may_unpin=True)
     except (NoLeader, OutOfSequence):
         # the run plans again, and finds the stopped service
@@ -149,19 +151,37 @@ def await_release(engine: Engine, release: PortRelease, tasks: Collection[str], 
         return not _nodes_of(engine, [task for task in engine.get("/tasks") or () if task["ID"] in tasks])
 
     look_until(is_over, bool, seconds)
-    _await_mesh(engine, release.ports)
+    _await_nodes(engine, release.ports)
 
 
-def _await_mesh(engine: Engine, ports: Collection[str]) -> None:
-    """Wait until the routing mesh has closed the ports of tasks that have ended. A busy node does so much later.
+def _await_nodes(engine: Engine, ports: Collection[str], stopped_service: Document | None = None) -> None:
+    """Wait until the ports and the names of tasks that have ended are gone. A busy node removes them much later.
 
     Only this node shows it. The others have the same work to do, and get as long again.
     """
+
+    def is_behind() -> bool:
+        if engine.on_this_host and listening().keys() & ports:
+            return True
+        return stopped_service is not None and _has_backlog(engine, stopped_service["Spec"])
+
     waited = 0.0
-    while engine.on_this_host and waited < MESH_SECONDS and listening().keys() & ports:
+    while waited < MESH_SECONDS and is_behind():
         pause_for(POLL_SECONDS)
         waited += POLL_SECONDS
     pause_for(GOSSIP_SECONDS + waited)
+
+
+def _has_backlog(engine: Engine, spec: Document) -> bool:
+    """Return whether the gossip still lists a stopped service, or another one that has no load balancer here yet."""
+    for network in engine.get("/networks", OVERLAYS) or ():
+        if not network.get("Ingress") and network["Id"] not in aliases_of(spec, {}):
+            continue
+        services = engine.get(f"/networks/{network['Id']}", {"verbose": "true"}).get("Services") or {}
+        # standalone containers are listed without a name
+        if spec["Name"] in services or any(name and known.get("LocalLBIndex") == 0 for name, known in services.items()):
+            return True
+    return False
 
 
 def _nodes_of(engine: Engine, tasks: Sequence[Document]) -> list[str]:

@@ -131,12 +131,6 @@ class Baseline:
         return answer.state == FAILED
 
 
-def without_answer(failed: Iterable[Answer], answers: Iterable[Answer]) -> set[str]:
-    """Return the services with a failed port that passes on no node. One that passes elsewhere points to a node, and not to a release."""
-    passing = {answer.name for answer in answers if answer.state == PASSED}
-    return {answer.service for answer in failed if not answer.is_check and answer.state == FAILED and answer.name not in passing}
-
-
 def describe(answers: Iterable[Answer]) -> list[str]:
     """Describe the answers that did not pass. Nodes with the same answer share one line."""
     grouped: dict[tuple[str, str, str], set[str]] = {}

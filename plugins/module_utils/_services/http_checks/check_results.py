@@ -13,7 +13,9 @@ from dataclasses import asdict, dataclass, field, replace
 
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
+from ..spec.names import aliases_of
 from .answers import Answer, read_answers
+from .send_names import NameTarget, virtual_ips
 from .targets import Target
 
 
@@ -33,7 +35,8 @@ class RemoteCheck:
         """Read a remote check from JSON."""
         targets = []
         for target in document["targets"]:
-            targets.append(Target(**{**target, "answer": Answer(**target["answer"])}))
+            kind = NameTarget if "container" in target else Target
+            targets.append(kind(**{**target, "answer": Answer(**target["answer"])}))
         return cls(document["node_id"], document["hostname"], document["address"], targets, document["labels"])
 
 
@@ -53,6 +56,10 @@ class CheckResults:
     logs: Mapping[str, Sequence[str]] = field(default_factory=dict)
     verified: bool = False
     """Whether the module has recorded that the releases of `Request.verifies` have passed."""
+    virtual_ips: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """Those of each service that has networks. With dnsrr, it has none."""
+    unverified: Sequence[str] = ()
+    """The services whose release an earlier run has not verified."""
 
     @classmethod
     def read(cls, document: Document) -> CheckResults:
@@ -105,6 +112,12 @@ class Request:
         """Return the request of a deploy that changes nothing. It only sends the checks of its own services."""
         return replace(self, only_services=self.deployed, ports=False)
 
+    def with_new_mode(self, now: CheckResults) -> dict[str, Mapping[str, str]]:
+        """Return the old virtual IPs of each service whose endpoint mode this run has changed, or an unverified one can have."""
+        before = self.before or CheckResults()
+        changed = {name for name, ips in now.virtual_ips.items() if bool(ips) != bool(before.virtual_ips.get(name, ips))}
+        return {name: before.virtual_ips.get(name, {}) for name in changed.union(before.unverified)}
+
     def changed_by_others(self, now: CheckResults) -> set[str]:
         """Return the services that another run has created, changed or removed since the baseline of a deploy."""
         if self.before is None or self.deployed is None:
@@ -133,6 +146,7 @@ def list_services(services: Sequence[Document]) -> CheckResults:
     return CheckResults(
         fingerprints={name: fingerprint(service) for name, service in by_name.items()},
         stacks={name: stack_of(service) for name, service in by_name.items()},
+        virtual_ips={name: virtual_ips(service) for name, service in by_name.items() if aliases_of(service["Spec"], {})},
         stopped=[name for name, service in by_name.items() if dig(service, ("Spec", "Mode", "Replicated", "Replicas")) == 0],
     )
 

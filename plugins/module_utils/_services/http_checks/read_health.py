@@ -12,8 +12,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._base.engine.logs import LOG_WIDTH, printable
-from .docker_health import health_check
-from .health import Health
+from .health import Health, health_check
 
 
 def container_of(task: Document) -> str:

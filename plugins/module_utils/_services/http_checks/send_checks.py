@@ -20,7 +20,8 @@ from .check_results import CheckResults, RemoteCheck, Request, list_services
 from .model import check_labels, collect_checks, secrets_of
 from .read import read_swarm
 from .read_health import read_container_health
-from .send import Sender, await_answers
+from .send import await_answers
+from .send_names import SenderWithNames, name_targets
 from .targets import Swarm, Target, check_targets, failing_task, port_targets
 
 MOST_LOGS = 5
@@ -46,7 +47,7 @@ def run_checks(module: Any) -> Json:
 
 def run_remote_check(request: Request, remote_check: RemoteCheck) -> CheckResults:
     """Send the checks that the manager has left to this node."""
-    sender = Sender(collect_checks(request.checks, remote_check.labels).by_name)
+    sender = SenderWithNames(collect_checks(request.checks, remote_check.labels).by_name)
     before = Baseline(request.before.answers if request.before else ())
     return CheckResults(await_answers(sender, lambda: remote_check.targets, before, request.seconds))
 
@@ -67,7 +68,7 @@ class SwarmChecks:
     def run(self) -> CheckResults:
         """Send the requests, and return their answers."""
         request = self._request
-        sender = Sender(self._checks.by_name, request.limited_ports, takes_note=request.ports and request.before is None)
+        sender = SenderWithNames(self._checks.by_name, request.limited_ports, takes_note=request.ports and request.before is None)
         answers = await_answers(sender, self._find_targets, self._before, request.seconds)
         verified = not self._remote_checks and not any(map(self._before.is_worse, answers))
         if verified and request.verifies:
@@ -115,13 +116,16 @@ class SwarmChecks:
         """Leave out the services that another run has changed, and the requests that cannot tell anything new."""
         request = self._request
         targets = check_targets(swarm, self._checks.by_name)
+        now = list_services(swarm.services)
         if request.ports:
             targets += port_targets(swarm, request.deployed)
+        services = {service["Spec"]["Name"]: service for service in swarm.services}
+        for name, old_ips in request.with_new_mode(now).items():
+            targets += name_targets(swarm, services[name], old_ips) if name in services else []
         if request.only_services is not None:
             targets = [target for target in targets if target.answer.service in request.only_services]
         if request.before is None:
             return targets
-        now = list_services(swarm.services)
         foreign = request.of_other_runs(now)
         changed = {name for name, value in now.fingerprints.items() if value != request.before.fingerprints.get(name)}
         relevant = []

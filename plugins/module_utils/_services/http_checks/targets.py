@@ -97,7 +97,7 @@ def check_targets(swarm: Swarm, checks: Mapping[str, Check]) -> list[Target]:
 def failing_task(swarm: Swarm, service: Document, answers: Sequence[Answer]) -> Document:
     """Return the task whose log can explain the failed answers of a service; {} if it has none."""
     nodes = {answer.node_id for answer in answers if answer.service == service["Spec"]["Name"]}
-    running = list(filter(_runs, _placed_tasks(swarm, service)))
+    running = running_tasks(swarm, service)
     on_these_nodes = [task for task in running if task["NodeID"] in nodes]
     return next(iter(on_these_nodes or running), {})
 
@@ -118,6 +118,10 @@ def _placed_tasks(swarm: Swarm, service: Document) -> list[Document]:
         if node and node.ready:
             placed.append(task)
     return placed
+
+
+def running_tasks(swarm: Swarm, service: Document) -> list[Document]:
+    return list(filter(_runs, _placed_tasks(swarm, service)))
 
 
 def _runs(task: Document) -> bool:
@@ -195,7 +199,7 @@ def _chosen_port(task: Document, target_port: int) -> int:
 
 def _unpublished(swarm: Swarm, service: Document, number: int, subject: Answer) -> list[Target]:
     """Return one request for each task. A node has an overlay network only while it runs a task on it."""
-    tasks = sorted(filter(_runs, _placed_tasks(swarm, service)), key=lambda task: task["NodeID"])
+    tasks = sorted(running_tasks(swarm, service), key=lambda task: task["NodeID"])
     targets = []
     for task in tasks:
         node = swarm.nodes[task["NodeID"]]

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.core.table import Document, dig
 from ..._networks.connectivity.untested_ports import tested_ports
-from ..http_checks.docker_health import health_check
+from ..http_checks.health import health_check
 from ..spec.ports import ranges
 from .apply_checks import with_deadline
 from .port_answers import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers

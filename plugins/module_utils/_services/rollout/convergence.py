@@ -13,7 +13,7 @@ from typing import Any
 
 from ..._base.core.table import Document
 from ..._cluster.membership.model import instant
-from ..http_checks.docker_health import health_check
+from ..http_checks.health import health_check
 from ..secrets.use import IN_PROGRESS
 from ..spec.completion import completed_tasks, is_periodic
 from ..spec.model import DEFAULT_UPDATE, SECOND, is_job

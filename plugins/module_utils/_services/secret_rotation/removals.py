@@ -6,12 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem, Step, Wait
+from ..._base.core.table import dig
 from ..rollout.old_objects import removal
 from ..secrets.model import (
     logical_name,
@@ -19,8 +20,8 @@ from ..secrets.model import (
 from ..secrets.use import (
     CAN_ROLL_BACK,
     IN_PROGRESS,
-    can_roll_back_to,
     previous_users,
+    used,
     used_with_previous,
     users,
 )
@@ -32,7 +33,7 @@ def remove_all(draft: Draft, item: Item, objects: Sequence[Item], updated_earlie
     noun = draft.family.noun
     ids = [content.id for content in objects]
     using = {name for identity in ids for name in users(draft.services, noun, identity)} - updated_earlier
-    returning = {name for identity in ids for name in can_roll_back_to(draft.services, noun, identity, CAN_ROLL_BACK)} - updated_earlier
+    returning = {name for identity in ids for name in _can_roll_back_to(draft.services, noun, identity, CAN_ROLL_BACK)} - updated_earlier
     if using:
         fix = f"remove the {noun} from {'this service' if len(using) == 1 else 'these services'} first"
         draft.problems.append(Problem(item.where, f"the {noun} is in use by {services_text(using)}", fix))
@@ -58,7 +59,7 @@ def plan_removals(draft: Draft, services: Sequence[Mapping[str, Any]], requested
     for old, newest in draft.replaced:
         if old.id in draft.lost:
             continue
-        paused = can_roll_back_to(others, noun, old.id, set(CAN_ROLL_BACK) - set(IN_PROGRESS))
+        paused = _can_roll_back_to(others, noun, old.id, set(CAN_ROLL_BACK) - set(IN_PROGRESS))
         if paused:
             reason = (
                 f"{draft.named(old)} was not removed, because the update of {services_text(paused)} is paused and could roll back to it"
@@ -66,11 +67,11 @@ def plan_removals(draft: Draft, services: Sequence[Mapping[str, Any]], requested
             draft.warnings.append(f"{reason}. Fix the service, and run again.")
             draft.kept.append(old)
             continue
-        awaited |= set(can_roll_back_to(others, noun, old.id, IN_PROGRESS))
+        awaited |= set(_can_roll_back_to(others, noun, old.id, IN_PROGRESS))
         if logical_name(old) not in requested.without_previous and _stays_for_rollback(draft, old, newest, services):
             draft.kept.append(old)
             continue
-        needed_by = [*users(later, noun, old.id), *can_roll_back_to(later, noun, old.id, CAN_ROLL_BACK)]
+        needed_by = [*users(later, noun, old.id), *_can_roll_back_to(later, noun, old.id, CAN_ROLL_BACK)]
         if needed_by:
             draft.kept.append(old)
             if requested.whole_run:
@@ -106,3 +107,14 @@ def _warn_of_lost_rollback(draft: Draft, content: Item, services: Sequence[Mappi
         draft.warnings.append(
             f"{draft.named(content)}: after its removal, {services_text(names)} cannot roll back to the previous version."
         )
+
+
+def _can_roll_back_to(services: Iterable[Mapping[str, Any]], noun: str, identity: str, states: Iterable[str]) -> list[str]:
+    """Return the services that could return to an object: only their previous spec uses it, and their update is in one of the states."""
+    return [
+        str(service["Spec"]["Name"])
+        for service in services
+        if dig(service, ("UpdateStatus", "State")) in states
+        and identity not in used(service["Spec"], noun)
+        and identity in used(service.get("PreviousSpec") or {}, noun)
+    ]

@@ -35,17 +35,6 @@ def users(services: Iterable[Mapping[str, Any]], noun: str, identity: str) -> li
     return [str(service["Spec"]["Name"]) for service in services if identity in used(service["Spec"], noun)]
 
 
-def can_roll_back_to(services: Iterable[Mapping[str, Any]], noun: str, identity: str, states: Iterable[str]) -> list[str]:
-    """Return the services that could return to an object: only their previous spec uses it, and their update is in one of the states."""
-    return [
-        str(service["Spec"]["Name"])
-        for service in services
-        if dig(service, ("UpdateStatus", "State")) in states
-        and identity not in used(service["Spec"], noun)
-        and identity in used(service.get("PreviousSpec") or {}, noun)
-    ]
-
-
 def with_successors(spec: Mapping[str, Any], noun: str, successors: Mapping[str, tuple[str, str]]) -> Json:
     """Return the spec with newer objects in place of old ones.
 

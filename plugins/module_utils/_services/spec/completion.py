@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from ..._base.core.table import Document, dig
 from ..._cluster.membership.model import instant
-from ..http_checks.docker_health import health_check
+from ..http_checks.health import health_check
 from .model import is_job
 from .tasks import created, last_created, of_iteration, of_template, slot, slots, stays_ended, was_canceled
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.core.table import Document, dig
 from ..._cluster.membership.model import instant
-from ..http_checks.docker_health import health_check
+from ..http_checks.health import health_check
 from .schedule import schedule_of
 
 FAILED_STATES = frozenset({"failed", "rejected", "orphaned"})

@@ -23,7 +23,7 @@ def unverified_services(run: Run) -> list[str]:
 
 def resumed_note(run: Run, note: CheckResults) -> CheckResults:
     """Return the note of a run with the answers from before the unverified releases."""
-    return replace(note, answers=before_releases(note.answers, _planned_records(run)))
+    return replace(note, answers=before_releases(note.answers, _planned_records(run)), unverified=unverified_services(run))
 
 
 def _planned_records(run: Run) -> dict[str, Unverified]:

@@ -20,8 +20,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     read_answers,
     show_answers,
     still_failing,
-    without_answer,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import without_answer
 
 
 def port(state, node="node2", sender="node1", service="web"):

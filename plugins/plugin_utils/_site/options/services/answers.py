@@ -222,7 +222,7 @@ def remote_check_host(run: Run, remote_check: RemoteCheck) -> str:
 
 def unsent(remote_check: RemoteCheck, reason: str) -> list[Answer]:
     """Return the answers of a remote check that did not run."""
-    detail = f"the manager is not on its network, and {reason}"
+    detail = f"the manager cannot send it, and {reason}"
     return [replace(target.answer, state=UNSENT, detail=detail) for target in remote_check.targets]
 
 
@@ -257,6 +257,12 @@ def _untested(candidates: Iterable[Answer], answers: Sequence[Answer]) -> list[A
 def worse_answers(note: CheckResults, answers: Sequence[Answer]) -> list[Answer]:
     """Return the answers that fail the run."""
     return list(filter(Baseline(note.answers).is_worse, answers))
+
+
+def without_answer(failed: Iterable[Answer], answers: Iterable[Answer]) -> set[str]:
+    """Return the services with a failed port that passes on no node. One that passes elsewhere points to a node, and not to a release."""
+    passing = {answer.name for answer in answers if answer.state == PASSED}
+    return {answer.service for answer in failed if not answer.is_check and answer.state == FAILED and answer.name not in passing}
 
 
 def failure_message(failed: Sequence[Answer], note: CheckResults, seconds: float) -> str:
