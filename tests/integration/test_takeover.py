@@ -1,14 +1,15 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The last release builds a swarm with PostgreSQL and jobs, and leaves work undone. Today's code takes over. psql, curl and tcpdump judge.
+"""The last release builds a swarm with PostgreSQL, jobs and an edge, and leaves work undone. Today's code takes over.
 
-The story has a lab of its own, LAB_NAME-takeover. The tests run in their order.
+psql, curl and tcpdump judge. The story has a lab of its own, LAB_NAME-takeover. The tests run in their order.
 """
 
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -19,13 +20,15 @@ from stories.earlier_release import Release, has_commit
 from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.packages import offer
 from stories.playing import LOGS, Ansible, Run
+from stories.requests import Requests
 from stories.watching import PATIENT, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
-RELEASE = "e3ed0ce8"
+RELEASE = "94d49ca0"
 PORT, STACK_PORT = 8080, 8081
 GUARD = "meshwork-swarm-guard"
+EDGE, DOMAIN = "node1", "shop.test"
 REPOSITORY, PASSWORD = "/var/tmp/takeover", "of-restic"
 RECORDS = "docker config ls --quiet --filter label=io.meshwork.swarm.unproved"
 DATABASE = {
@@ -37,7 +40,7 @@ DATABASE = {
     "mounts": ["db:/var/lib/postgresql/data"],
     "healthcheck": {"test": ["CMD", "pg_isready", "-h", "127.0.0.1"], "interval": "10s", "timeout": "30s", "start_period": "5m"},
 }
-SHOP = {"name": "shop", "image": "meshwork-lab:1", "publish": [f"{PORT}:8080"]}
+SHOP = {"name": "shop", "image": "meshwork-lab:1", "publish": [f"{PORT}:8080"], "labels": {"io.meshwork.edge.host": DOMAIN}}
 STACK = {"name": "app", "files": [str(Path(__file__).with_name("stories") / "takeover.yml")], "keep_env": ["MESSAGE"]}
 VARIABLES = {
     "engine_daemon": {"registry-mirrors": [registry.MIRROR]},
@@ -106,11 +109,14 @@ class Swarm:
 
 
 @pytest.fixture(scope="module")
-def machines() -> Iterator[Machines]:
+def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
     lab = [str(LAB), "--name", NAME]
     run([*lab, "down"], timeout=300)
     run([*lab, "up", "--nodes", "2"], timeout=1200)
-    yield Machines(NAME)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("LAB_EDGE", EDGE)
+        patch.setenv("ANSIBLE_HOME", str(tmp_path_factory.mktemp("home")))
+        yield Machines(NAME)
     run([*lab, "down"], timeout=300)
 
 
@@ -121,6 +127,9 @@ def swarm(machines: Machines, tmp_path_factory: pytest.TempPathFactory) -> Swarm
     registry.serve(machines, "postgres")
     release = Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, {**VARIABLES, "swarm_services": services("good-1")})
     release.playbook("site.yml").succeeded()
+    release.playbook("edge.yml").succeeded()
+    assert any(Path(os.environ["ANSIBLE_HOME"], "meshwork.swarm", "modules").iterdir())
+    assert all(machines.everywhere("ls /run/meshwork-swarm-bytecode").values())
     left = Swarm(machines)
     for message in ("second", "third"):
         release.playbook("stack.yml", stack="app", message=message).succeeded()
@@ -169,6 +178,12 @@ def test_site_replaces_the_guard_and_no_task(swarm: Swarm, machines: Machines, t
     swarm.await_page("third", STACK_PORT)
     assert not machines.shell(machines.manager, RECORDS)
     assert swarm.play("site", "--check").succeeded().plan["changes"] == []
+
+
+def test_the_edge_keeps_its_route(swarm: Swarm, machines: Machines) -> None:
+    with Requests(machines, f"http://{machines.addresses[EDGE]}/", "--header", f"Host: {DOMAIN}") as requests:
+        swarm.play("edge").succeeded()
+    assert set(requests.counts) == {"200"}
 
 
 def test_the_job_has_kept_its_timer(swarm: Swarm, machines: Machines) -> None:
