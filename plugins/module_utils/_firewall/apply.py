@@ -175,7 +175,7 @@ class FirewallWork(Reconciliation[Observed]):
         docker = self._docker or DockerRules()
         published = docker.published | docker.published_in_ipv6
         opened = [] if complete.problems else [removal_warning(limit, published) for limit in self._removed_limits]
-        kept = [warning for _limit, warning in self._kept_limits]
+        kept = [warning for _limit, warning in self._kept_limits if warning]
         blocked: Blocked = found.blocked or Blocked()
         self._closed_ports = list(blocked.unused)
         left_blocked = [] if complete.problems else blocked.warnings(has_steps=bool(own.steps))

@@ -14,7 +14,6 @@ from .rules.model import FAMILIES, Published, port_range
 from .ruleset.nftables_parse import format_addresses, subnet_ranges
 
 KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
-UNREAD_LIMIT = "Port {}: its limit stays, because Ansible does not apply {}. Correct or remove what is there."
 OPENS_PORT = (
     "Port {}: it is published, and the run removes its limit, so any client can reach its service. "
     "The list of limits is exact. To keep this one, add it to the list."
@@ -41,13 +40,12 @@ def is_enforced(limit: Published, rules: Iterable[Published]) -> bool:
 
 
 def kept_limits(unlisted: Iterable[Published], ports: Sequence[Mapping[str, Any]]) -> list[tuple[Published, str]]:
-    """Return the limits that one of the `ports` keeps, each with its warning. A port with a `place` is in a file without effect."""
+    """Return the limits that one of the `ports` keeps, each with its warning. The controller warns of a port with a `place`."""
     kept = []
     for limit in unlisted:
         for port in ports:
             if any(limit.covers(number, port["protocol"]) for number in port_range(port["port"])):
-                warning = UNREAD_LIMIT if "place" in port else KEPT_LIMIT
-                kept.append((limit, warning.format(limit.subject, port.get("place"))))
+                kept.append((limit, "" if "place" in port else KEPT_LIMIT.format(limit.subject)))
                 break
     return kept
 

@@ -26,7 +26,6 @@ UNKNOWN_NAMES = (
     "the names in another call of the role {role} are not known yet: they depend on {place}. "
     "Define them before the play, or use `state: absent`."
 )
-UNKNOWN_FILE = "Ansible does not apply {place}, which can have more {role}."
 UNREAD = (
     "it cannot tell which tasks {place} includes, and these can have more {role}. "
     "Name the files or roles in a plain `loop`, or use `state: absent`."
@@ -58,9 +57,7 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
             unknown.setdefault(variables[-1].services_exclusive_team, reason)
     if calls.unread:
         unknown[None] = UNREAD.format(role=role, place=calls.unread[0])
-    for gap in inventory_gaps(run.own):
-        unknown[None] = UNKNOWN_FILE.format(place=gap.place, role=role)
-    return Declared(found, unknown)
+    return Declared(found, unknown, has_gaps=bool(inventory_gaps(run.own)))
 
 
 def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:

@@ -151,8 +151,6 @@ def test_a_host_in_no_swarm_needs_only_the_limits_of_its_own_ports(host: Any) ->
 def test_a_limit_in_a_file_without_effect_stays(host: Any, options: dict[str, Any]) -> None:
     apply(host, options, published=[limit(8401, "peers"), limit(8402)])
     unread = [{"port": port, "protocol": "tcp", "place": "apps.yml:3"} for port in ("8400-8401", "{{ port }}")]
-    assert "Port 8401/tcp: its limit stays, because Ansible does not apply apps.yml:3." in "".join(
-        planned(host, options, _leaving=unread).warnings
-    )
+    assert "8401" not in "".join(planned(host, options, _leaving=unread).warnings)
     apply(host, options, published=[], _leaving=unread)
     assert planned(host, options, published=[limit(8401, "peers")]).steps == ()

@@ -32,7 +32,7 @@ def test_a_run_in_doubt_warns_once_and_removes_nothing(play, folder, name, text)
     done = play(playbook(PLAY), ONE, "-i", "teams")
     assert not options_of(done)[0]["exclusive"]
     assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
-    assert done.text.count("inventory_ignore_patterns") == 1
+    assert done.text.count("inventory_ignore_patterns") == done.text.count("removes nothing") == 1
 
 
 def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, folder):

@@ -93,6 +93,8 @@ class Declared:
 
     names: Collection[str] = ()
     unknown: Mapping[str | None, str] = field(default_factory=dict)
+    has_gaps: bool = False
+    """Whether Ansible does not apply a file that can have more entries. The file has its own warning."""
 
 
 @dataclass(frozen=True)

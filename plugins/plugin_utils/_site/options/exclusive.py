@@ -21,7 +21,7 @@ def entry_name(role: str, entry: Json) -> str:
 
 def is_exclusive(run: Run, role: str) -> bool:
     """Return whether a role may remove what its list lacks."""
-    return bool(run.own.value(f"{role}_exclusive")) and not _obstacle(run, role)
+    return bool(run.own.value(f"{role}_exclusive")) and not _obstacle(run, role) and not run.declared(role).has_gaps
 
 
 def exclusive_options(run: Run, role: str) -> Json:

@@ -49,12 +49,13 @@ def lost_hosts(run: Run) -> list[str]:
     return [name for name in run.targeted if name not in run.active]
 
 
-def absent_problem(names: Collection[str], subjects: Sequence[str], reason: str) -> str:
+def absent_problem(names: Collection[str], subjects: Sequence[str], reason: str, fix: str = "") -> str:
     """Return the refusal of new ports whose limits these nodes can lack."""
     nodes = list_names(sorted(names))
+    fix = fix or f"Run the playbook site when it reaches {nodes}"
     return (
         f"{nodes}: swarm_published limits {list_names(subjects)}, but this run cannot set the limit: {reason.rstrip('. ')}. "
-        f"Any client could reach the new port there. Run the playbook site when it reaches {nodes}, "
+        f"Any client could reach the new port there. {fix}, "
         "or remove a lost node with the playbook remove_node. "
         "To accept the open port until then, run site with `--tags firewall`, and then this command with `--skip-tags firewall`."
     )

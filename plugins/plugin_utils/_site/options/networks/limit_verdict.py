@@ -108,7 +108,7 @@ def _judge_unlisted(found: _Findings, run: Run, nodes: Nodes, lacked: Collection
         is_new = True
     refused = [name for name in nodes.unlisted if is_new or name in nodes.down]
     if subjects and refused:
-        found.of_absent_nodes.append(absent_problem(refused, subjects, UNLISTED))
+        found.of_absent_nodes.append(absent_problem(refused, subjects, UNLISTED, "Add its host to the inventory and run site"))
     elif subjects:
         found.warnings[_cannot_set(subjects, UNLISTED)] = list(nodes.unlisted)
 
