@@ -8,6 +8,8 @@
   meshwork.swarm._edge_host:
     step: "{{ __edge_step | default('routes') }}"
     keep_error: true
+  # the routes can have a domain from the vault
+  no_log: "{{ ansible_verbosity > 0 }}"
   loop: "{{ groups.edge }}"
   loop_control:
     loop_var: __edge_host
@@ -36,6 +38,8 @@
     step: routes
     endpoints: "{{ __edge_idle.hosts[__edge_host] }}"
     keep_error: true
+  # the routes can have a domain from the vault
+  no_log: "{{ ansible_verbosity > 0 }}"
   loop: "{{ __edge_idle.hosts | list }}"
   loop_control:
     loop_var: __edge_host

@@ -15,6 +15,8 @@
   meshwork.swarm._edge_reload:
     update: "{{ __edge_updates.hosts[__edge_host] }}"
     keep_error: true
+  # the routes can have a domain from the vault
+  no_log: "{{ ansible_verbosity > 0 }}"
   loop: "{{ __edge_updates.hosts | list }}"
   loop_control:
     loop_var: __edge_host
