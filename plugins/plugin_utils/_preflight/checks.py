@@ -12,11 +12,13 @@ from dataclasses import dataclass
 from ...module_utils._base.core.clocks import clock_skews
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.ipsec_versions import has_other_spi
+from ...module_utils._base.core.plan import Problem
 from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.values import overlap
 from ...module_utils._diagnosis.evidence.cluster import engine_version
 from ...module_utils._diagnosis.preflight.peers import DENIED
 from ...module_utils._hosts.settings.model import FEATURES
+from ...module_utils._hosts.settings.outer_host import missing_modules
 from ...module_utils._networks.definitions.address_plan import collect_host_addresses
 from ...module_utils._networks.definitions.model import DEFAULT_MTU, container_mtu, is_encrypted, underlay_mtu
 from .model import Preflight, PreflightProblem, Result, name_hosts
@@ -89,7 +91,8 @@ def clock_skew(preflight: Preflight) -> Iterator[PreflightProblem]:
     for name, skew in clock_skews(offsets).items():
         if abs(skew) > CLOCK_WARNING:
             text = f"the clock of {name} is {abs(skew):.0f} s {'ahead of' if skew > 0 else 'behind'} the others"
-            yield PreflightProblem(text, "Run `timedatectl set-ntp true` on this host", warning=abs(skew) < CLOCK_ERROR)
+            place = "the outer host of this container" if name in _containers(preflight) else "this host"
+            yield PreflightProblem(text, f"Run `timedatectl set-ntp true` on {place}", warning=abs(skew) < CLOCK_ERROR)
 
 
 def _kernel(*names: str) -> Callable[[Preflight], Iterator[PreflightProblem]]:
@@ -100,9 +103,31 @@ def _kernel(*names: str) -> Callable[[Preflight], Iterator[PreflightProblem]]:
             hosts = [host for host, facts in preflight.facts.items() if feature.name in names and feature.name in facts["features"]]
             if hosts:
                 text = f"{name_hosts(hosts, len(preflight.facts))}: the kernel does not support {feature.description} ({feature.option})"
-                yield PreflightProblem(text, "Run the playbook site, which names the missing package")
+                fix = "Run the playbook site, which names the missing package"
+                if set(hosts).issubset(_containers(preflight)):
+                    fix = _capitalized(missing_modules([feature])[0].fix)
+                yield PreflightProblem(text, fix)
 
     return check
+
+
+def _containers(preflight: Preflight) -> list[str]:
+    return [name for name, facts in preflight.facts.items() if facts.get("container") is not None]
+
+
+def _capitalized(fix: str) -> str:
+    return fix[0].upper() + fix[1:]
+
+
+def outer_hosts(preflight: Preflight) -> Iterator[PreflightProblem]:
+    """Report what hosts that are containers need from their outer host."""
+    affected: dict[Problem, list[str]] = {}
+    for name in _containers(preflight):
+        for fields in preflight.facts[name]["container"]:
+            affected.setdefault(Problem(**fields), []).append(name)
+    for problem, hosts in affected.items():
+        text = f"{name_hosts(hosts, len(preflight.facts))}: {problem.item}: {problem.reason}"
+        yield PreflightProblem(text, _capitalized(problem.fix), warning=True)
 
 
 def engine_versions(preflight: Preflight) -> Iterator[PreflightProblem]:
@@ -220,6 +245,7 @@ CHECKS: Mapping[str, tuple[Check, str]] = {
     "KernelVXLAN": (_kernel("veth", "bridge", "vxlan"), "supported on each host"),
     "KernelIPVS": (_kernel("ipvs", "mark", "ipvs_match", "redirect", "addrtype"), "supported on each host"),
     "KernelIPsec": (_kernel("esp", "policy_match", "vni_match"), "supported, or not needed"),
+    "OuterHost": (outer_hosts, "the containers get what they need from their outer host"),
     "EngineVersions": (engine_versions, "the installed versions of Docker work together"),
     "EngineVulnerable": (engine_vulnerable, "no known vulnerability of the networks"),
     "HostUnique": (unique_hosts, "each host has its own name and machine ID"),
@@ -277,6 +303,7 @@ def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Resul
     return tuple(
         Result(name, problems[name], texts.get(name, passed), name in ignored, untested.get(name, ""))
         for name, (_check, passed) in CHECKS.items()
+        if name != "OuterHost" or _containers(preflight)
     )
 
 

@@ -13,16 +13,27 @@ from ..core.commands import Command
 from ..core.distribution import Distribution, parse_distribution
 from .host import Host
 
+NEIGHBORS = "/proc/sys/net/ipv4/neigh"
+
 
 def read_distribution(host: Host) -> Distribution:
     """Read os-release(5)."""
     return parse_distribution(host.read("/etc/os-release") or host.read("/usr/lib/os-release") or "")
 
 
+def is_container(host: Host) -> bool:
+    """Return whether this host uses the kernel of an outer host.
+
+    Linux shows the sizes of its neighbor tables only in its first network namespace. Files such as
+    /.dockerenv prove nothing, since the disk of a virtual machine can be a copy of a container.
+    """
+    return bool(host.read(f"{NEIGHBORS}/lo/locktime")) and not host.read(f"{NEIGHBORS}/default/gc_thresh3")
+
+
 def lacks_extra_modules(host: Host, release: str) -> bool:
     """Return whether this kernel lacks kernel-modules-extra, which has its modules for iptables since RHEL 10."""
     found = read_distribution(host)
-    if not found.enterprise or found.major < 10 or "uek" in release:
+    if not found.enterprise or found.major < 10 or "uek" in release or is_container(host):
         return False
     return not _has_module(host, release, "xt_addrtype")
 

@@ -10,13 +10,24 @@ import hashlib
 import socket
 import time
 from collections.abc import Mapping
+from dataclasses import asdict
 from typing import Any
 
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
+from ..._base.core.ipsec_versions import LATEST
+from ..._base.system.distribution import is_container
 from ..._base.system.host import Host
-from ..._hosts.settings.model import FEATURES
+from ..._hosts.daemon.image_store import read_choice
+from ..._hosts.daemon.nested_overlay import check_overlay
+from ..._hosts.daemon.read_nested_overlay import read_nested_overlay
+from ..._hosts.daemon.read_service import configured_folder
+from ..._hosts.daemon.series import series
+from ..._hosts.settings.model import FEATURES, Desired
+from ..._hosts.settings.outer_host import BRIDGE_FILTER, missing_modules, missing_settings
+from ..._hosts.settings.read import read_daemon_settings, read_loadable
 from ..._hosts.settings.read_features import check_features
+from ..._hosts.settings.read_outer_host import read_outer_host
 from ..._networks.definitions.read_host_addresses import host_addresses
 from ..evidence.read_disks import read_disks
 
@@ -26,10 +37,12 @@ def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
     host = Host(timeout=30.0)
     features = check_features(host, [feature for feature in FEATURES if params["encrypted"] or not feature.encrypted])
     reference = params.get("reference_clock")
+    engine = _engine_version(host)
     return {
         # the role engine installs missing programs
         "features": {name: error.message for name, error in features.items() if error and not error.program},
-        "engine": _engine_version(host),
+        "engine": engine,
+        "container": _container_problems(host, engine) if is_container(host) else None,
         "firewalld": _runs_firewalld(host),
         "machine": hashlib.sha256((host.read("/etc/machine-id") or "").strip().encode()).hexdigest()[:12],
         "hostname": socket.gethostname(),
@@ -37,6 +50,19 @@ def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
         "disks": read_disks(),
         "addresses": host_addresses(None),
     }
+
+
+def _container_problems(host: Host, engine: str) -> list[dict[str, str]]:
+    """Return what a container lacks besides kernel features, as the roles host and engine find it."""
+    problems = list(missing_settings(Desired(present=True), read_outer_host(host), {}))
+    has_filter = host.exists("/proc/sys/net/bridge") or BRIDGE_FILTER in read_loadable(host)
+    problems += missing_modules((), not has_filter)
+    settings = read_daemon_settings(host)
+    overlay = read_nested_overlay(host, configured_folder(host, (), settings))
+    if overlay:
+        problem, _is_fatal = check_overlay(overlay, read_choice(settings), series(engine or LATEST))
+        problems += [problem] if problem else []
+    return [asdict(problem) for problem in problems]
 
 
 def _runs_firewalld(host: Host) -> bool:

@@ -36,6 +36,7 @@ from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results, starts_engine
 from .read_data_folder import open_folder, process_arguments, read_containers, read_copy, read_folder, same_folder, stranded_folder
+from .read_nested_overlay import read_nested_overlay
 from .read_next_start import read_trust, read_zones
 from .read_saved_availability import read_saved_availability
 from .read_service import configured_folder, read_service
@@ -104,7 +105,7 @@ class DaemonWork(Reconciliation[Daemon]):
         has_engine = self._host.has("dockerd")
         differ = not same_settings(before, after)
         if has_engine and (differ or "firewall-backend" in after):
-            self._version = self._version or read_version(self._host.output(Command(("dockerd", "--version"))))
+            self._read_version()
         saved = read_saved_availability(self._host)
         objection = self._objection(after, arguments) if differ and has_engine else ""
         package_names = [name for entry in self.requested.packages for name, _version in alternatives(entry)]
@@ -133,6 +134,10 @@ class DaemonWork(Reconciliation[Daemon]):
             daemon = replace(daemon, bridge=plan_default_bridge(before, self.requested.settings, arguments, local))
         return self._with_folders(daemon, after, unit["MainPID"])
 
+    def _read_version(self) -> tuple[int, ...]:
+        self._version = self._version or read_version(self._host.output(Command(("dockerd", "--version"))))
+        return self._version
+
     def _with_folders(self, daemon: Daemon, after: Mapping[str, Any], pid: str) -> Daemon:
         """Add the data folder that the Engine uses, and the one that it gets with the settings `after`."""
         host = self._host
@@ -143,6 +148,9 @@ class DaemonWork(Reconciliation[Daemon]):
         next_path = configured_folder(host, arguments, after)
         next_folder = folder if same_folder(folder.path, next_path) else read_copy(host, next_path, folder)
         daemon = replace(daemon, member=folder.member, folder=folder, next_folder=next_folder)
+        overlay = read_nested_overlay(host, next_path)
+        if overlay:
+            daemon = replace(daemon, overlay=overlay, version=self._read_version() if daemon.installed else ())
         if not folder.member:
             return replace(daemon, stranded=stranded_folder(host, next_path))
         if daemon.running and (next_folder != folder or read_choice(before) != read_choice(after)):

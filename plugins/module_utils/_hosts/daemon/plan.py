@@ -19,6 +19,7 @@ from .image_store import check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
 from .model import changes, effects, flag_keys, merge, same_settings
+from .nested_overlay import NestedOverlay, check_overlay
 from .packages import Versions, missing_libraries, missing_packages
 from .series import NEWEST_TESTED
 from .start_order import StartOrder
@@ -103,6 +104,7 @@ class Daemon:
     next_folder: DataFolder = field(default_factory=DataFolder)
     containers: tuple[Container, ...] = ()
     stranded: str = ""
+    overlay: NestedOverlay | None = None
     disabled: bool = False
     files: Mapping[str, str | None] = field(default_factory=dict)
     system: System = field(default_factory=System)
@@ -147,6 +149,9 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     problems += [*refused, *found.bridge.problems, *found.zones.problems()]
     warnings += found.bridge.warnings
     warnings += _firewall_warnings(requested.path, found, after)
+    refused, slow = _check_overlay(requested, found, after)
+    problems += refused
+    warnings += slow
     if found.objection and not problems:
         problems.append(Problem(requested.path, f"dockerd refuses the settings: {found.objection}", "correct the settings"))
     keeps_previous = found.has_previous and (waits or not (found.running or restarts))
@@ -167,6 +172,18 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
 def write_step(path: str, before: Settings, after: Settings) -> Step:
     """Return the step that writes the settings."""
     return Step("write", path, f"{path}: {'; '.join(changes(before, after))}", Work(f"write {path}"))
+
+
+def _check_overlay(requested: RequestedDaemon, found: Daemon, after: Settings) -> tuple[list[Problem], list[str]]:
+    """Return the problem or the warning for a data folder on overlayfs. A manager without tasks works with it."""
+    if not found.overlay:
+        return [], []
+    choice = read_choice(after)
+    driver = argument(found.arguments, "--storage-driver") or argument(found.arguments, "-s") or choice.driver
+    problem, is_fatal = check_overlay(found.overlay, choice._replace(driver=driver), requested.next_version or found.version)
+    if not problem:
+        return [], []
+    return ([problem], []) if is_fatal and not found.member else ([], [str(problem)])
 
 
 def _check_state(path: str, found: Daemon, after: Settings, acts: bool) -> tuple[list[Problem], list[str]]:

@@ -18,7 +18,8 @@ from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, S
 from .files import FORWARDING_DROP_IN, FORWARDING_FILE, NETWORKMANAGER, PRUNE_TIMER, ethtool_arguments
 from .forwarding import RELABEL
 from .model import OPTIONS, parse_host
-from .plan import Observed, plan_host
+from .observed import Observed
+from .plan import plan_host
 from .read import CARDS, observe_host, with_docker
 from .sysctl import dotted
 

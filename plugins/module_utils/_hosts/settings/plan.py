@@ -6,14 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from typing import Any, Callable
 
-from ..._base.core.distribution import NO_MEMORY_CGROUP, ubuntu_modules_package
+from ..._base.core.distribution import NO_MEMORY_CGROUP
 from ..._base.core.docker_names import NEW_VXLAN
 from ..._base.core.plan import Plan, Problem, Step
-from .blocked_modules import Block, block_fix, block_of, lost_at_boot
+from .blocked_modules import lost_at_boot
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
 from .disk import UNLIMITED_LOGS, prune_files
 from .files import (
@@ -42,70 +41,17 @@ from .files import (
     sysctl_text,
 )
 from .forwarding import forwarding_files, forwarding_warnings, overridden_files
-from .model import FAULTY_DRIVER, FORWARDING, OFFLOADS, Desired, Feature, FeatureError, Parameter
-from .outer_host import outer_host_warnings, outer_parameters
-from .sysctl import Setting, at_least, dotted, effective, read_settings, same
+from .kernel_problems import kernel_problems
+from .model import FAULTY_DRIVER, FORWARDING, OFFLOADS, Desired, Parameter
+from .observed import Card, Observed
+from .outer_host import is_shared, missing_settings
+from .sysctl import at_least, dotted, effective, read_settings, same
 
 RP_FILTER = "net/ipv4/conf/{}/rp_filter"
 WITHOUT_RP_FILTER = ("lo", "veth", "docker", "br-", "ov-", NEW_VXLAN)
 """Interfaces of Docker and the loopback interface. They get the value of `default`, and carry no traffic between nodes."""
 TIMER_ON = frozenset({"active", "enabled"})
 NO_SYSTEMD = Problem("prune_days", "the timer needs systemd, which does not run on this host", "set it to 0 for this host")
-
-
-@dataclass(frozen=True)
-class Card:
-    """A network card: its driver, and whether each offload that can be changed is on."""
-
-    name: str
-    driver: str
-    offloads: Mapping[str, bool] = field(default_factory=dict)
-
-
-@dataclass(frozen=True)
-class Observed:
-    """The current state of a host.
-
-    - `loaded`, `loadable`: names of kernel modules
-    - `blocks`: the lines of modprobe.d that block modules
-    - `features`: the error of each feature's test, or None if the kernel supports it
-    - `parameters`: kernel parameters by key
-    - `settings`: the kernel parameters in the files of other owners, in the order in which they are read at boot
-    - `sysctl_conf`: those in /etc/sysctl.conf, which `sysctl --system` reads last
-    - `files`: the content of this module's files, by path
-    - `services`: network services, "active" or "enabled"
-    - `managed`: Docker's interfaces that NetworkManager manages
-    - `ethtool`: the path of the program, or empty
-    - `stale`: VXLAN interfaces that an interrupted start of dockerd left
-    - `docker_forwards`: whether dockerd turns on ip_forward when it starts
-    - `with_docker`: what the installation of Docker will bring: "iptables", "modules" of the kernel
-    - `timer`: the states of the timer that prunes images, of "active" and "enabled". None without systemd
-    - `logs_unlimited`: whether container logs will have no size limit
-    - `needrestart`: whether this program is installed
-    """
-
-    release: str = ""
-    ipv6: bool = True
-    loaded: frozenset[str] = frozenset()
-    loadable: frozenset[str] = frozenset()
-    features: Mapping[str, FeatureError | None] = field(default_factory=dict)
-    parameters: Mapping[str, str] = field(default_factory=dict)
-    settings: tuple[Setting, ...] = ()
-    sysctl_conf: tuple[Setting, ...] = ()
-    files: Mapping[str, str] = field(default_factory=dict)
-    services: Mapping[str, str] = field(default_factory=dict)
-    managed: tuple[str, ...] = ()
-    cards: tuple[Card, ...] = ()
-    ethtool: str = ""
-    processors: int = 0
-    stale: tuple[str, ...] = ()
-    docker_forwards: bool = True
-    with_docker: tuple[str, ...] = ()
-    timer: frozenset[str] | None = frozenset()
-    logs_unlimited: bool = False
-    needrestart: bool = False
-    lacks_memory_cgroup: bool = False
-    blocks: Mapping[str, Block] = field(default_factory=dict)
 
 
 def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
@@ -127,8 +73,7 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
         *_delete_stale(found),
     )
     problems = (
-        *_missing_features(desired, found),
-        *_missing_parameters(parameters, found),
+        *kernel_problems(desired, parameters, found),
         *_overridden(_set_at_boot(parameters, found), found),
         *_missing_ethtool(desired, found),
     )
@@ -139,15 +84,17 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
         warnings += (UNLIMITED_LOGS,)
     if found.lacks_memory_cgroup:
         warnings += (f"{NO_MEMORY_CGROUP}.",)
-    warnings += outer_host_warnings(desired, found.parameters, found.ipv6)
+    if found.outer:
+        warnings += tuple(map(str, missing_settings(desired, found.outer, found.parameters)))
     warnings += lost_at_boot(desired, found.blocks, found.loaded)
     return Plan(found, _after(found, steps), steps, problems, warnings)
 
 
 def requested_parameters(desired: Desired, found: Observed) -> tuple[Parameter, ...]:
     """Return the kernel parameters for this host."""
-    outer = outer_parameters(desired, found.parameters)
-    rows = tuple(row for row in desired.parameters if row.key in found.parameters or not (row.optional or row in outer))
+    rows = tuple(row for row in desired.parameters if row.key in found.parameters or not row.optional)
+    if found.outer:
+        rows = tuple(row for row in rows if not is_shared(row, found.outer, found.parameters))
     if desired.rp_filter is None:
         return rows
     value = str(desired.rp_filter)
@@ -182,10 +129,11 @@ def cards_without_offloads(desired: Desired, found: Observed) -> tuple[Card, ...
 
 def _load_modules(desired: Desired, found: Observed) -> tuple[Step, ...]:
     missing = [row for row in desired.modules(found.ipv6) if row.name in found.loadable and row.name not in found.loaded]
-    if not missing or outer_parameters(desired, found.parameters):
+    if not missing:
         return ()
     names = tuple(row.name for row in missing)
-    return (Step("load", "kernel modules", f"load kernel modules {', '.join(names)}", LoadModules(names)),)
+    impact = "iptables then also filters the bridges of the outer host" if found.outer else ""
+    return (Step("load", "kernel modules", f"load kernel modules {', '.join(names)}", LoadModules(names), impact),)
 
 
 def _set_sysctls(parameters: tuple[Parameter, ...], found: Observed) -> tuple[Step, ...]:
@@ -315,40 +263,6 @@ def _change_file(found: Observed, path: str, text: str | None) -> Step:
     if path == FORWARDING_FILE and text is not None:
         description += f", despite {', '.join(overridden_files(found.settings))}"
     return Step("write" if text is not None else "remove", path, description, ChangeFile(path, text, reload))
-
-
-def _missing_features(desired: Desired, found: Observed) -> tuple[Problem, ...]:
-    problems = [
-        _missing_feature(feature, found, error)
-        for feature in desired.features
-        for error in (found.features[feature.name],)
-        if error is not None and (error.program or "modules") not in found.with_docker
-    ]
-    # several tests can need the same missing program
-    return tuple(dict.fromkeys(problems))
-
-
-def _missing_feature(feature: Feature, found: Observed, error: FeatureError) -> Problem:
-    if error.program:
-        return Problem("kernel features", f"{error.message}, and Docker needs it", f"install {error.program}")
-    release, block = found.release, block_of(feature, found.blocks)
-    if block:
-        return Problem(f"kernel {release}", f"{block}, so {feature.impact}", block_fix(block))
-    fix = (
-        f"install all modules of this kernel (Ubuntu: linux-modules-extra-{release}, and {ubuntu_modules_package(release)} for later "
-        f"kernels; Red Hat and Fedora: kernel-modules-extra), or boot a kernel with {feature.option}"
-    )
-    return Problem(f"kernel {release}", f"no support for {feature.description} ({error.message}), so {feature.impact}", fix)
-
-
-def _missing_parameters(parameters: tuple[Parameter, ...], found: Observed) -> tuple[Problem, ...]:
-    problems = []
-    for row in parameters:
-        if row.key in found.parameters or row.module in found.loadable - found.loaded or (row.module and "modules" in found.with_docker):
-            continue
-        fix = f"load the kernel module {row.module}, or boot a kernel that has it" if row.module else "correct or remove it"
-        problems.append(Problem(dotted(row.key), f"the kernel has no such parameter ({row.reason})", fix))
-    return tuple(problems)
 
 
 def _overridden(parameters: tuple[Parameter, ...], found: Observed) -> tuple[Problem, ...]:

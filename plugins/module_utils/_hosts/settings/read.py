@@ -17,7 +17,7 @@ from typing import Any
 from ..._base.core.commands import Command
 from ..._base.core.docker_names import NEW_VXLAN, PID_FILE
 from ..._base.core.errors import SwarmError
-from ..._base.system.distribution import lacks_extra_modules, lacks_memory_cgroup
+from ..._base.system.distribution import is_container, lacks_extra_modules, lacks_memory_cgroup
 from ..._base.system.host import Host
 from ..daemon.config_file import DEFAULT_FILE
 from ..daemon.config_file import read_settings as daemon_settings
@@ -36,8 +36,11 @@ from .files import (
 )
 from .forwarding import turned_off
 from .model import FAULTY_DRIVER, MODULES, OFFLOADS, Desired
-from .plan import RP_FILTER, TIMER_ON, Card, Observed
+from .observed import Card, Observed
+from .outer_host import BRIDGE_FILTER
+from .plan import RP_FILTER, TIMER_ON
 from .read_features import check_features
+from .read_outer_host import can_load_modules, read_outer_host
 from .sysctl import FOLDERS, Setting, in_boot_order, read_settings
 
 PROC_SYS = "/proc/sys/"
@@ -63,7 +66,11 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
     services = _services(host) if desired.unmanaged else {}
     release = os.uname().release
     ethtool = next((path for path in ETHTOOL if os.access(path, os.X_OK)), "")
-    paths = [path for folder in blocked_modules.FOLDERS for path in sorted(glob(f"{folder}/*.conf"))]
+    parameters = _parameters(desired)
+    outer = read_outer_host(host, parameters) if is_container(host) else None
+    # the kernel loads modules with the files of the outer host
+    folders = () if outer else blocked_modules.FOLDERS
+    paths = [path for folder in folders for path in sorted(glob(f"{folder}/*.conf"))]
     blocks = blocked_modules.find_blocks({path: host.read(path) or "" for path in paths})
     refused = {name for name, block in blocks.items() if not block.only_on_demand}
     loaded = frozenset(line.split()[0] for line in (host.read("/proc/modules") or "").splitlines())
@@ -73,9 +80,10 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         blocks=blocks,
         ipv6=os.path.isdir(f"{PROC_SYS}net/ipv6"),
         loaded=loaded,
-        loadable=loadable(host.read(f"/lib/modules/{release}/modules.dep") or "") - refused,
+        loadable=read_loadable(host) - refused,
         features={**dict.fromkeys(supported), **features},
-        parameters=_parameters(desired),
+        parameters=parameters,
+        outer=outer,
         settings=_settings(host, without=(SYSCTL_FILE, FORWARDING_FILE)),
         sysctl_conf=read_settings(SYSCTL_CONF, host.read(SYSCTL_CONF) or ""),
         files=files,
@@ -89,7 +97,7 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         timer=_timer(host, files),
         lacks_memory_cgroup=lacks_memory_cgroup(host),
         needrestart=host.exists(NEEDRESTART_FOLDER),
-        logs_unlimited=desired.daemon is not None and logs_unlimited(_daemon_settings(host), desired.daemon, _daemon_arguments(host)),
+        logs_unlimited=desired.daemon is not None and logs_unlimited(read_daemon_settings(host), desired.daemon, _daemon_arguments(host)),
     )
 
 
@@ -105,11 +113,11 @@ def _docker_forwards(host: Host) -> bool:
 
     With its backend nftables, it only checks it (moby: checkIPv4Forwarding).
     """
-    settings = _daemon_settings(host)
+    settings = read_daemon_settings(host)
     return settings.get("firewall-backend") != "nftables" and settings.get("ip-forward") is not False
 
 
-def _daemon_settings(host: Host) -> Mapping[str, Any]:
+def read_daemon_settings(host: Host) -> Mapping[str, Any]:
     """Return the settings in daemon.json. The role engine reports a file that is not valid."""
     try:
         return daemon_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
@@ -127,6 +135,14 @@ def _timer(host: Host, files: Mapping[str, str]) -> frozenset[str] | None:
         return None
     command = Command(("systemctl", "show", "--property=ActiveState,UnitFileState", "--value", PRUNE_TIMER))
     return TIMER_ON.intersection(host.output(command).split() if PRUNE_TIMER_FILE in files else ())
+
+
+def read_loadable(host: Host) -> frozenset[str]:
+    """Return the modules that the run may load. In a container, that is only the one that Docker would load there, too."""
+    modules = loadable(host.read(f"/lib/modules/{os.uname().release}/modules.dep") or "")
+    if not is_container(host):
+        return modules
+    return modules & {BRIDGE_FILTER} if can_load_modules(host) else frozenset()
 
 
 def loadable(dependencies: str) -> frozenset[str]:

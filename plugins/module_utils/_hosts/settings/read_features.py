@@ -14,16 +14,21 @@ from __future__ import annotations
 import ctypes
 import os
 import shlex
-from collections.abc import Iterable
+import socket
+from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from typing import TypeVar
 
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.kernel import ipvs
+from ..._base.system.distribution import is_container
 from ..._base.system.host import Host
 from .model import IPVS, Feature, FeatureError
 
 CLONE_NEWNET = 0x40000000
+Result = TypeVar("Result")
 
 
 def check_features(host: Host, features: Iterable[Feature]) -> dict[str, FeatureError | None]:
@@ -31,12 +36,17 @@ def check_features(host: Host, features: Iterable[Feature]) -> dict[str, Feature
     requested = tuple(features)
     if not requested:
         return {}
+    return in_new_namespace(lambda: _test_all(host, requested))
+
+
+def in_new_namespace(work: Callable[[], Result]) -> Result:
+    """Return the result of a function in a temporary network namespace. Raises SwarmError without root."""
     with ThreadPoolExecutor(1) as pool:
-        return pool.submit(_test_all, host, requested).result()
+        pool.submit(_enter_new_namespace).result()
+        return pool.submit(work).result()
 
 
 def _test_all(host: Host, features: tuple[Feature, ...]) -> dict[str, FeatureError | None]:
-    _enter_new_namespace()
     if _supports_all(host, features):
         return {feature.name: None for feature in features}
     # without the interfaces of the first attempt
@@ -48,7 +58,9 @@ def _enter_new_namespace() -> None:
     library = ctypes.CDLL(None, use_errno=True)
     if library.unshare(CLONE_NEWNET) != 0:
         reason = os.strerror(ctypes.get_errno())
-        raise SwarmError(f"Cannot create a network namespace on this host: {reason}. Run as root: set `become: true`.")
+        lacks_privileges = os.geteuid() == 0 and is_container(Host())
+        fix = "Start this container with `--privileged`" if lacks_privileges else "Run as root: set `become: true`"
+        raise SwarmError(f"Cannot create a network namespace on this host: {reason}. {fix}.")
 
 
 def _supports_all(host: Host, features: tuple[Feature, ...]) -> bool:
@@ -116,8 +128,7 @@ def _add_ipvs_service(host: Host) -> FeatureError | None:
     try:
         ipvs.change(("-A", "-f", "256"))
     except OSError:
-        if host.has("modprobe"):
-            host.run(Command(("modprobe", "--quiet", "ip_vs")))
+        _load_ipvs(host)
     else:
         return None
     try:
@@ -125,3 +136,13 @@ def _add_ipvs_service(host: Host) -> FeatureError | None:
     except OSError as error:
         return FeatureError(str(error.strerror))
     return None
+
+
+def _load_ipvs(host: Host) -> None:
+    if is_container(host):
+        # For an unknown interface, the kernel requests the module of that name, with the files and the options
+        # of the outer host (dev_load in net/core/dev_ioctl.c). Docker loads modules in a container like this.
+        with suppress(OSError):
+            socket.if_nametoindex("ip_vs")
+    elif host.has("modprobe"):
+        host.run(Command(("modprobe", "--quiet", "ip_vs")))

@@ -86,6 +86,11 @@ ERRORS: Mapping[str, Cause] = {
         "Read `journalctl -u '*.mount'` on the node, and repair the share. The next task mounts it",
         True,
     ),
+    r"(?:fstype: overlay|error creating overlay mount).*: invalid argument": Cause(
+        "F110",
+        "the kernel cannot mount the layers of the image, as with a data folder on overlayfs",
+        "Run the playbook site with `--tags engine`, which names such a folder. Otherwise, read `dmesg` on the node",
+    ),
     r"bind source path does not exist: (.+)": Cause(
         "F120", "the source {0} of its bind mount does not exist on the node", "Create {0} there, or add a placement constraint", True
     ),

@@ -154,7 +154,7 @@ def test_an_ignored_check_stops_no_run(facts: Facts) -> None:
 
 def test_the_table_has_one_row_for_each_check(facts: Facts) -> None:
     lines = [line for line, _color in render_preflight(run_checks(Preflight(PEERS, facts, networks=NETWORKS)))]
-    assert [line.split()[0] for line in lines[2:-2]] == list(CHECKS)
+    assert [line.split()[0] for line in lines[2:-2]] == [name for name in CHECKS if name != "OuterHost"]
 
 
 def test_nodes_do_not_send_vxlan_from_programs(facts: Facts) -> None:
@@ -329,3 +329,12 @@ def test_one_closed_port_does_not_question_a_chosen_address(facts: Facts) -> Non
     close_esp(facts)
     (problem,) = site_messages(run_checks(Preflight(PEERS, facts, networks=NETWORKS, chosen=list(facts))))[0]
     assert "swarm_address" not in problem
+
+
+def test_containers_get_the_commands_for_their_outer_host(facts: Facts) -> None:
+    lack = {"item": "outer host", "reason": "forwarding is off", "fix": "turn it on"}
+    for name in ("node1", "node2"):
+        facts[name].update(container=[lack], features={"vxlan": "Unknown device type"})
+    problems = {result.name: result.problems for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS))}
+    assert [(problem.fix, problem.warning) for problem in problems["OuterHost"]] == [("Turn it on", True)]
+    assert "`modprobe --all vxlan` on the outer host" in problems["KernelVXLAN"][0].fix

@@ -27,7 +27,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.cal
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.files import FORWARDING_DROP_IN, FORWARDING_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.forwarding import forwarding_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import OPTIONS, parse_host
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import Observed, plan_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.observed import Observed
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.sysctl import read_settings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from fakes.evidence import recorded

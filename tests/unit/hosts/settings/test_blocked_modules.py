@@ -8,7 +8,8 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.blocked_modules import find_blocks
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import FEATURES, OPTIONS, FeatureError, parse_host
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import Observed, plan_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.observed import Observed
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
 
 FILE = "/etc/modprobe.d/dirtyfrag.conf"
 BLOCKS = find_blocks({FILE: "install esp4 /bin/false\nblacklist esp4\ninstall rxrpc /bin/false\n"})

@@ -16,7 +16,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.disk import UNLIMITED_LOGS, logs_unlimited, prune_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.files import PRUNE_SCRIPT
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import FEATURES, OPTIONS, parse_host
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import Observed, plan_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.observed import Observed
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
 
 KERNEL = {"net/ipv4/ip_forward": "1", "net/bridge/bridge-nf-call-iptables": "1"}
 

@@ -34,7 +34,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.mod
     FeatureError,
     parse_host,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import Card, Observed, plan_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.observed import Card, Observed
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.read import (
     loadable,
     parse_managed,
@@ -393,12 +394,3 @@ def test_second_plan_has_no_steps_and_no_limit_is_lowered(options: dict[str, Any
         assert descriptions(plan_host(desired(**options), plan.after)) == []
     thresholds = {key: int(value) for key, value in found.parameters.items() if "gc_thresh" in key and options["sysctls"] is None}
     assert all(int(plan.after.parameters[key]) >= value for key, value in thresholds.items()), "a limit is lower than before"
-
-
-def test_a_container_names_what_its_outer_host_needs() -> None:
-    parameters = {"net/ipv4/ip_forward": "1", "net/bridge/bridge-nf-call-iptables": "1"}
-    plan = plan_host(Desired(present=True, nodes=3), Observed("6.8.0", features=SUPPORTED, parameters=parameters))
-    assert plan.problems == ()
-    assert "gc_thresh" not in plan.after.files[SYSCTL_FILE]
-    (warning,) = plan.warnings
-    assert all(word in warning for word in ("outer host", "gc_thresh3=", "ip_forward=1", "vxlan"))
