@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the inventory defines, with its short forms written out."""
+
+import json
+import subprocess
+import tempfile
+from functools import cache
+from itertools import cycle
+from pathlib import Path
+from typing import Any, NamedTuple
+
+Entry = dict[str, Any]
+
+
+class Port(NamedTuple):
+    published: int  # 0 if Docker chooses it
+    target: int
+    protocol: str = "tcp"
+    mode: str = "ingress"
+
+    def __str__(self) -> str:
+        return f"{self.published}/{self.protocol}-{self.mode}"
+
+
+@cache
+def nodes() -> dict[str, Entry]:
+    """Return the values of inventory.yml for each node."""
+    with tempfile.TemporaryDirectory() as folder:
+        command = ["ansible-playbook", "-i", "inventory", "-e", "@overrides.yml", "-e", f"test_folder='{folder}'", "tests/inventory.yml"]
+        subprocess.run(command, cwd=Path(__file__).parent.parent, stdin=subprocess.DEVNULL, check=True, timeout=600)
+        return {file.stem: json.loads(file.read_text()) for file in sorted(Path(folder).iterdir())}
+
+
+def managers() -> list[str]:
+    return [name for name, node in nodes().items() if node["role"] == "manager"]
+
+
+def setting(key: str) -> Any:
+    """Return a value that is the same for the whole swarm."""
+    return nodes()[managers()[0]][key]
+
+
+def entries(key: str) -> dict[str, Entry]:
+    return {str(entry["name"]): entry for entry in setting(key)}
+
+
+def is_present(entry: Entry) -> bool:
+    return entry.get("state") != "absent"
+
+
+def is_encrypted(network: Entry) -> bool:
+    return str(network.get("encrypted")).lower() in ("true", "yes", "on", "1")
+
+
+def subnets(network: Entry) -> set[str]:
+    written = [network, *as_list(network.get("subnets"))]
+    return {entry.get("subnet") if isinstance(entry, dict) else entry for entry in written} - {None}
+
+
+def ports(entry: Entry | str | int) -> list[Port]:
+    """Return the ports of one entry of `publish`."""
+    if not isinstance(entry, dict):
+        mapping, _, protocol = str(entry).partition("/")
+        *_, published, target = f":{mapping}".split(":")
+        entry = {"published_port": published, "target_port": target, "protocol": protocol.lower()}
+    targets = port_range(entry["target_port"])
+    numbers = port_range(entry["published_port"]) if entry.get("published_port") else [0] * len(targets)
+    protocol, mode = entry.get("protocol") or "tcp", entry.get("mode") or "ingress"
+    return [Port(number, target, protocol, mode) for number, target in zip(numbers, cycle(targets))]
+
+
+def limit(node: str, port: Port) -> list[str] | None:
+    """Return the sources that may reach a port on a node, or None if all may."""
+    if not nodes()[node]["firewall"]:
+        return None
+    for entry in nodes()[node]["limits"]:
+        if port.published in port_range(entry["port"]) and port.protocol == (entry.get("protocol") or "tcp"):
+            return as_list(entry["sources"])
+    return None
+
+
+def port_range(written: str | int) -> range:
+    first, _, last = str(written).partition("-")
+    return range(int(first), int(last or first) + 1)
+
+
+def as_list(value: Any) -> list[Any]:
+    """Convert a value as Ansible does for an option that is a list."""
+    if not value:
+        return []
+    if isinstance(value, str):
+        return [item.strip() for item in value.split(",")]
+    return value if isinstance(value, list) else [value]
