@@ -30,6 +30,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.mo
     Note,
     same_problem,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_firewall import check_firewall, firewall_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
@@ -94,7 +95,7 @@ class ActionModule(ActionBase):
         for finding in earlier or ():
             if finding["id"] in (NAME, ADDRESS) and same_problem(finding) not in current:
                 notes.append(_seen_once("earlier", finding))
-        return self._show(confirmed, evidence, notes, answers)
+        return self._show(restarts_last(cluster, confirmed), evidence, notes, answers)
 
     def _plan_checks(self, cluster: Cluster, variables: dict[str, Any]) -> dict[str, Any]:
         """Decide whether there are checks to send, and from which manager. A mistake in them must not stop a diagnosis."""
@@ -156,4 +157,4 @@ def _seen_once(which: str, finding: Mapping[str, Any]) -> Note:
     text = f"only the {which} diagnosis found: {finding['seen']}"
     if finding["subject"].startswith("service "):
         text += f". Cause: {finding['cause']}"
-    return Note(HINT, finding["host"], finding["subject"], text)
+    return Note(HINT, finding["host"], finding["subject"], text, is_failure=which == "last")

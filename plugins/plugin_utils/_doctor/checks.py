@@ -9,13 +9,23 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
+from ...module_utils._base.core.values import host_part
 from ...module_utils._base.system.docker_process import IN_VAIN
-from ...module_utils._diagnosis.evidence.cluster import Cluster
+from ...module_utils._diagnosis.evidence.cluster import Cluster, addresses_of
 from ...module_utils._services.http_checks.answers import Answer
 from .data import checks_backups, checks_data, checks_restores
-from .findings.cases import Case, fold
+from .findings.cases import Case, fold, fold_dependents
 from .findings.observations import Group, faults, grouped, with_observations
-from .hosts import checks_engines, checks_gwbridge, checks_hosts, checks_nameservers, checks_nodes, checks_routes, checks_user_rules
+from .hosts import (
+    checks_engines,
+    checks_gwbridge,
+    checks_hosts,
+    checks_nameservers,
+    checks_nodes,
+    checks_routes,
+    checks_user_rules,
+    checks_ways,
+)
 from .mend import reason
 from .networks import (
     checks_balancers,
@@ -49,7 +59,7 @@ CAUSES: tuple[Check, ...] = (
     checks_routes.check_duplicate_addresses,
     checks_routes.check_duplicate_macs,
     checks_routes.check_advertised_addresses,
-    checks_routes.check_routes,
+    checks_ways.check_ways,
     checks_routes.check_default_routes,
     checks_routes.check_rules,
     checks_routes.check_filters,
@@ -121,10 +131,26 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case,
     observed = observe_tasks(cluster, answers)
     symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers)]
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
+    cases = fold_dependents(cases, lambda case: _lost_managers(cluster, case))
     cases.extend(check_certificates(answers))
     named = [_without_second_restart(cluster, case) for case in cases if case.finding.id]
     troubled = {service for case in named for service in case.services}
     return tuple(with_observations(case, observed, troubled) for case in named)
+
+
+def _lost_managers(cluster: Cluster, case: Case) -> set[str]:
+    """Return the managers of a worker that reaches no leader."""
+    worker = cluster.by_name.get(case.finding.host)
+    if case.finding.id != "F40" or not worker or worker.membership.get("role") != "worker":
+        return set()
+    addresses = {host_part(address) for address in worker.membership.get("managers") or ()}
+    managers = set()
+    for host in cluster.hosts:
+        # a host without an Engine does not report its node, and one that does not answer has only the address of the inventory
+        own = [address for link in host.links.values() for address in addresses_of(link)]
+        if not addresses.isdisjoint((host.address, host.evidence.get("address"), *own)):
+            managers.add(host.name)
+    return managers
 
 
 def _without_second_restart(cluster: Cluster, case: Case) -> Case:
@@ -134,5 +160,5 @@ def _without_second_restart(cluster: Cluster, case: Case) -> Case:
     if not (host and finding.repair) or reason(vars(finding)) not in host.evidence.get("unrepaired", ()):
         return case
     if finding.repair.restarts_docker:
-        return replace(case, finding=replace(finding, repair=None, fix=IN_VAIN))
+        return replace(case, finding=replace(finding, repair=None, fix=IN_VAIN, commands=()))
     return replace(case, finding=replace(finding, outside_docker=True))

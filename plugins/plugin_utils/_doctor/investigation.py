@@ -15,9 +15,10 @@ from ...module_utils._diagnosis.evidence.errors import pattern_of
 from .findings.cases import CHECK, NODE, TASKS, Case
 from .findings.differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
 from .findings.model import ADDRESS, IMAGE, LIMIT, NAME, Finding, duration
+from .findings.relevance import Relevance
 
 FIRST_LINES, ALL_LINES = 10, 40
-"""How many lines the report shows, and how many with -v."""
+"""How many lines the report shows at most, and how many with -v."""
 OF_DEFINITION = (
     LIMIT,
     IMAGE,
@@ -45,16 +46,16 @@ RECENT_SECONDS, BEFORE_SECONDS = 600.0, 60.0
 def investigate(cluster: Cluster, cases: Sequence[Case]) -> list[Finding]:
     """Return the findings with their evidence."""
     affected = {name for case in cases for name in _names(case)}
-    return [replace(case.finding, evidence=_evidence(cluster, case, affected)) for case in cases]
+    return [_with_evidence(cluster, case, affected) for case in cases]
 
 
 def _names(case: Case) -> frozenset[str]:
     return case.suspects or frozenset(case.finding.host.split(", "))
 
 
-def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ...]:
+def _with_evidence(cluster: Cluster, case: Case, affected: set[str]) -> Finding:
     if case.finding.id in OF_DEFINITION:
-        return case.finding.evidence
+        return case.finding
     read = [host for host in cluster.hosts if state_of(host)]
     suspects = [host for host in read if host.name in _names(case)]
     others = [host for host in read if host not in suspects and host.active]
@@ -75,11 +76,18 @@ def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ..
         parts = OF_ORIGIN
     found = [difference for host, references in compared for difference in differences(host, references, parts)]
     symptom = " ".join((case.finding.seen, case.finding.cause, *case.finding.evidence, *errors))
+    relevance = Relevance(case.finding, runtime)
+    related = {str(difference) for difference in found if relevance.of_difference(difference)}
+    related.update(case.finding.evidence, filter(relevance.of_error, errors))
     differing = [str(difference) for difference in ranked(found, parts, symptom)]
+    for lines in (errors, differing):
+        lines.sort(key=lambda line: line not in related)
     if runtime:
-        return _mixed((case.finding.evidence, errors, differing), (1, 1, 1))
-    # where packets are lost, most errors of the Engine are only its timeouts
-    return _mixed((case.finding.evidence, differing, errors), (2, 2, 1))
+        evidence = _mixed((case.finding.evidence, errors, differing), (1, 1, 1))
+    else:
+        # where packets are lost, most errors of the Engine are only its timeouts
+        evidence = _mixed((case.finding.evidence, differing, errors), (2, 2, 1))
+    return replace(case.finding, evidence=evidence, background=frozenset(evidence) - related)
 
 
 def _mixed(sources: Sequence[Sequence[str]], shares: Sequence[int]) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ...module_utils._base.core.distribution import NO_MEMORY_CGROUP
 from ...module_utils._cluster.nodes.windows import untested_nodes
@@ -42,7 +43,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         nameserver_hints,
         lookup_hints,
         ipv6_hints,
-        user_rule_hints,
+        _dropped_clients,
         _unconfined,
         _unlimited,
         _shared_names,
@@ -52,6 +53,10 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
     notes = [note for source in sources for note in source(cluster)]
     observations = hints(observe_tasks(cluster, answers), cases)
     return (*untested_checks(answers), *notes, *observations)
+
+
+def _dropped_clients(cluster: Cluster) -> Iterator[Note]:
+    return (replace(note, is_failure=True) for note in user_rule_hints(cluster))
 
 
 def _nodes(cluster: Cluster) -> Iterator[Note]:

@@ -13,6 +13,7 @@ from ...module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
 from ...module_utils._services.http_checks.answers import Answer
 from .._preflight.model import Result
 from .._runtime.text_table import Line, text_table, wrapped
+from .findings.merging import merged
 from .findings.model import NOT_CHECKED, Finding, Note, by_place
 from .investigation import FIRST_LINES
 from .services.checks_applications import sent_checks
@@ -20,6 +21,7 @@ from .services.checks_applications import sent_checks
 WIDTH = 120
 ANY_HOST = ("swarm", "")
 MAX_HOSTS = 3
+FIRST_EFFECTS = 3
 
 
 def render(
@@ -29,30 +31,41 @@ def render(
     notes: Sequence[Note] = (),
     answers: Sequence[Answer] = (),
 ) -> list[Line]:
-    """Return the report. `details` also lists what each finding explains."""
+    """Return the report. `details` also lists all evidence, and all that each finding explains."""
     lines: list[Line] = []
-    for finding in findings:
-        lines += [("", ""), *_finding(finding, details)]
+    causes = merged(findings)
+    printed: set[str] = set()
+    for finding in causes:
+        related = [line for line in finding.evidence if line not in finding.background and line not in printed]
+        shown = finding.evidence if details else related[:FIRST_LINES]
+        printed.update(shown)
+        lines += [("", ""), (_title(finding), "red"), *((line, "") for line in _finding(finding, shown, details))]
     if notes:
         lines.append(("", ""))
     for note in notes:
         label = "not checked" if note.kind == NOT_CHECKED else "hint"
         lines += [(line, "purple") for line in wrapped(f"{note.host}: {note.subject}: {note.text}", WIDTH, f"{label:<13}")]
-    return [*lines, ("", ""), (summary(findings, evidence, notes, answers), "red" if findings else "green")]
+    result = summary(findings, evidence, notes, answers)
+    if not causes:
+        return [*lines, ("", ""), (result, "purple" if any(note.is_failure for note in notes) else "green")]
+    first = [f"Fix first: {_title(causes[0])}", *fix_lines(causes[0])]
+    return [*lines, ("", ""), (result, "red"), *((line, "") for line in first)]
 
 
 def summary(
     findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], notes: Sequence[Note] = (), answers: Sequence[Answer] = ()
 ) -> str:
-    """Return the last line of the report."""
+    """Return the result in one line."""
     cluster = read_cluster(evidence)
     if not findings:
         parts = [(len(cluster.hosts), "host"), (len(cluster.networks), "network"), (len(cluster.services), "service")]
         incomplete = " Not everything was checked." if any(note.kind == NOT_CHECKED for note in notes) else ""
-        return f"No problems found: {', '.join(_count(number, name) for number, name in parts)}. {_examined(cluster, answers)}{incomplete}"
+        failures = sum(note.is_failure for note in notes)
+        verdict = f"No findings, but see {_count(failures, 'hint')} above about what fails" if failures else "No problems found"
+        return f"{verdict}: {', '.join(_count(number, name) for number, name in parts)}. {_examined(cluster, answers)}{incomplete}"
     hosts = {finding.host for finding in findings if finding.host not in ANY_HOST}
     where = f" on {', '.join(sorted(hosts))}" if 0 < len(hosts) <= MAX_HOSTS else ""
-    return f"{_count(len(findings), 'problem')} found{where}."
+    return f"{_count(len(merged(findings)), 'problem')} found{where}."
 
 
 def _examined(cluster: Cluster, answers: Sequence[Answer]) -> str:
@@ -66,20 +79,26 @@ def _count(number: int, name: str) -> str:
     return f"{number} {name}{'' if number == 1 else 's'}"
 
 
-def _finding(finding: Finding, details: bool) -> list[Line]:
+def _title(finding: Finding) -> str:
+    return f"{finding.id} {finding.host}: {finding.subject}"
+
+
+def _finding(finding: Finding, evidence: Sequence[str], details: bool) -> list[str]:
     seen = f"{finding.seen}. Expected: {finding.expected}" if finding.expected else finding.seen
-    rows = [("found", seen), ("cause", finding.cause), ("impact", finding.impact)]
-    lines = [*_rows(rows), *fix_lines(finding)]
-    shown = finding.evidence if details else finding.evidence[:FIRST_LINES]
-    rows = [("" if index else "evidence", f"- {text}") for index, text in enumerate(shown)]
-    if len(shown) < len(finding.evidence):
-        rows.append(("", f"and {len(finding.evidence) - len(shown)} more (-v lists them)"))
-    if finding.explains and details:
-        rows += [("explains", text) for text in finding.explains]
-    elif finding.explains:
-        rows.append(("explains", f"{_count(len(finding.explains), 'other observation')} (-v lists them)"))
-    lines += _rows(rows)
-    return [(f"{finding.id} {finding.host}: {finding.subject}", "red"), *((line, "") for line in lines)]
+    effects = finding.explains if details else finding.explains[:FIRST_EFFECTS]
+    hidden = len(finding.evidence) - len(evidence) + len(finding.explains) - len(effects)
+    lines = _rows([("found", seen), ("cause", finding.cause), ("impact", finding.impact)])
+    lines += fix_lines(finding)
+    lines += _items("evidence", evidence)
+    # the symptoms of a service are among its evidence
+    lines += _items("explains", [effect for effect in effects if not effect.endswith(tuple(evidence))])
+    if hidden:
+        lines += _rows([("more", f"{_count(hidden, 'other observation')} (-v lists them)")])
+    return lines
+
+
+def _items(name: str, texts: Sequence[str]) -> list[str]:
+    return _rows([("" if index else name, f"- {text}") for index, text in enumerate(texts)])
 
 
 def fix_lines(finding: Finding) -> list[str]:

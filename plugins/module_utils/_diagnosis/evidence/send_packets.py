@@ -28,6 +28,7 @@ from ..._networks.connectivity.send_requests import Datagram, DnsQuery, Ping
 from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
 from .cluster import addresses_of
 from .namespaces import balancer_of, overlay_of
+from .read_chosen_routes import read_chosen_routes
 
 Shown = dict[str, Any]
 MAX_PEERS = 64
@@ -78,7 +79,8 @@ def reach(peers: Sequence[str], managers: Collection[str]) -> dict[str, Shown]:
     }
     with closing(own):
         run_requests(connections.values())
-    found = {peer: _route(peer) for peer in peers}
+    routes = read_chosen_routes(peers)
+    found = {peer: {**_route(peer), "route": routes.get(peer)} for peer in peers}
     for (peer, port), connection in connections.items():
         found[peer][f"{port}/tcp"] = "" if connection.answer.is_open else str(connection.answer)
     return found

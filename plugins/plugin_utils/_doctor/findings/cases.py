@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import combinations
@@ -69,6 +69,8 @@ class Case:
     symptoms: tuple[Finding, ...] = ()
     running_for: float = math.inf
     """The seconds since its tasks have started. An error that had ended before is no evidence."""
+    effects: frozenset[str] = frozenset()
+    """The IDs of findings that it can explain, although it does not explain all of their kind."""
 
     def explains(self, other: Case) -> bool:
         """Return whether this case is the cause of another one."""
@@ -76,9 +78,12 @@ class Case:
             about_same = bool(other.services) and other.services <= self.services
             return about_same and other.kind in self.causes and other.finding.id in SYMPTOMS and not other.proven
         kinds = (PORT, PATH) if other.kind == REQUEST else (other.kind,)
-        if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
+        can_cause = other.finding.id in self.effects or not self.causes.isdisjoint(kinds)
+        if other.proven or not can_cause or (self.networks and other.networks and not self.networks & other.networks):
             return False
         if not other.hosts or other.hosts in self.all_scopes:
+            return True
+        if other.hosts == self.hosts and other.all_scopes <= self.all_scopes:
             return True
         return any(scope <= other.hosts for scope in self.all_scopes)
 
@@ -100,7 +105,7 @@ class _Causes:
     def add(self, index: int, case: Case) -> None:
         if not case.causes:
             return
-        scopes: Iterable[frozenset[str]] = [frozenset()] if case.services else case.all_scopes
+        scopes: Iterable[frozenset[str]] = [frozenset()] if case.services else {case.hosts, *case.all_scopes}
         for scope in scopes:
             self._by_scope.setdefault(scope, []).append(index)
 
@@ -131,10 +136,33 @@ def fold(cases: Iterable[Case]) -> list[Case]:
     return [_with(case, explained.get(index, ())) for index, case in enumerate(kept) if index in explained or not case.minor]
 
 
+def fold_dependents(cases: Sequence[Case], needs: Callable[[Case], Set[str]]) -> list[Case]:
+    """Put each case under the outage of the hosts that it `needs`, if none of them works.
+
+    This follows `fold`, since such a case is itself the cause of others on its host.
+    """
+    needed = [needs(case) for case in cases]
+    outages: dict[str, int] = {}
+    for index, case in enumerate(cases):
+        if case.causes == EVERYTHING and not needed[index]:
+            for host in case.hosts.union(*case.scopes):
+                outages.setdefault(host, index)
+    effects: dict[int, list[Case]] = {}
+    kept = {}
+    for index, case in enumerate(cases):
+        if needed[index] and needed[index] <= outages.keys():
+            effects.setdefault(min(outages[host] for host in needed[index]), []).append(case)
+        else:
+            kept[index] = case
+    return [_with(case, effects[index]) if index in effects else case for index, case in kept.items()]
+
+
 def _with(case: Case, explained: Sequence[Case]) -> Case:
     """Return the case with the others that it explains. Their repairs follow its own one."""
+    # what would be a finding of its own says more than a single test that has failed
+    findings = [other.summary for other in explained if other.finding.id]
     lines = (line for other in explained for line in (other.summary, *other.finding.explains))
-    texts = dict.fromkeys([*case.finding.explains, *lines])
+    texts = dict.fromkeys([*findings, *case.finding.explains, *lines])
     repair = case.finding.repair
     # the other repairs follow from what the Engine knows, and a join of the gossip changes that
     if repair and not repair.restarts_docker and repair.commands[0][0] != JOIN_GOSSIP:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import json
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -75,6 +76,16 @@ def run_playbook(name: str, *arguments: str) -> tuple[Command, ...]:
     return run_on((), ("ansible-playbook", f"meshwork.swarm.{name}", *arguments))
 
 
+def variables(**values: object) -> tuple[str, str]:
+    """Return the arguments that set variables for one run of a playbook."""
+    return "-e", json.dumps(values)
+
+
+def host_of(names: Sequence[str]) -> str:
+    """Return the `host` of a finding about these hosts."""
+    return names[0] if len(names) == 1 else "swarm"
+
+
 def by_place(commands: Sequence[Command]) -> list[tuple[str, list[str]]]:
     """Return the lines in their order, under the hosts on which they run."""
     groups = groupby(commands, key=lambda command: command.place)
@@ -103,6 +114,8 @@ class Finding:
     outside_docker: bool = False
     evidence: tuple[str, ...] = ()
     commands: tuple[Command, ...] = ()
+    background: frozenset[str] = frozenset()
+    """The lines of the evidence that have no known bearing on it."""
 
     @property
     def advice(self) -> str:
@@ -128,6 +141,7 @@ class Finding:
     def shown(self) -> dict[str, Any]:
         """Return the finding as JSON."""
         shown: dict[str, Any] = {**vars(self), "explains": list(self.explains), "evidence": list(self.evidence)}
+        del shown["background"]
         shown["fix"] = self.whole_fix
         shown["commands"] = [{"hosts": list(step.hosts), "line": step.line} for step in self.steps]
         if self.repair:
@@ -149,10 +163,12 @@ class Note:
     host: str
     subject: str
     text: str
+    is_failure: bool = False
+    """Whether it names traffic that fails now, be it on purpose."""
 
     def shown(self) -> dict[str, str]:
         """Return the note as JSON."""
-        return dict(vars(self))
+        return {"kind": self.kind, "host": self.host, "subject": self.subject, "text": self.text}
 
 
 def observed(state: str) -> str:

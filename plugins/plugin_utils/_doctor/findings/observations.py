@@ -139,4 +139,4 @@ def hints(groups: Iterable[Group], cases: Iterable[Case]) -> Iterator[Note]:
             continue
         subjects.append(group.subject)
         if subjects.count(group.subject) <= HINTS_FOR_EACH_SERVICE:
-            yield Note(HINT, listed(group.hosts), group.subject, f"{group.text}. {group.first.fix}")
+            yield Note(HINT, listed(group.hosts), group.subject, f"{group.text}. {group.first.fix}", is_failure=True)

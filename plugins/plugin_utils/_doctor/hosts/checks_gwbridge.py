@@ -8,26 +8,30 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
-from ..._hosts.uplink import DEFAULT_ROUTES, gwbridge_mtu_fix, uplink
-from ..findings.cases import BALANCER, INTERFACE, PORT, SIZE, TASKS, Case
-from ..findings.model import Finding, Repair, observed
+from ..._hosts.uplink import DEFAULT_ROUTES, uplink
+from ..findings.cases import BALANCER, INTERFACE, NAMES, PORT, SIZE, TASKS, Case
+from ..findings.model import Finding, Repair, listed, observed, run_playbook, variables
 from ..findings.repairs import RESTART, link_up, repair, text
 
 MAX_PORTS = 1000
 """A Linux bridge has 1024 ports (BR_PORT_BITS in net/bridge/br_private.h)."""
 BROKEN = observed("the host cannot forward packets through the bridge")
 RESTORE = "Run the playbook mend. It restarts Docker, and recreates the network if the bridge is still missing"
-RECREATE = "Set `swarm_gwbridge` with another subnet, and run the playbook site with `--tags host -e host_gwbridge_replace=drained`"
+SPARE_SUBNETS = tuple(f"{prefix}.{third}.0/22" for prefix in ("172.31", "192.168", "10.255", "198.18") for third in range(240, 200, -4))
+"""Each has an address for all ports of a bridge."""
 
 
 def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, impact: str, change: Repair | None, fix: str = "") -> Case:
     finding = Finding(identity, host.name, GWBRIDGE, seen, expected, cause, impact, text(change, fix), change)
     if identity == "F08":
         return Case(finding, SIZE, frozenset((host.name,)))
-    return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS)))
+    # the rules of Docker are tested with packets from the address of the bridge
+    effects = frozenset(("F61",) if identity == "F21" else ())
+    return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS, NAMES)), effects=effects)
 
 
 def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
@@ -46,20 +50,20 @@ def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
             yield _case(host, "F21", f"it does not have the address {address}", address, BROKEN, impact, change)
         elif settings:
             yield from _routes(host, settings["subnets"], impact)
-        yield from _surroundings(host, link["mtu"], settings["subnets"] if settings else ())
+        yield from _surroundings(cluster, host, link["mtu"], settings["subnets"] if settings else ())
 
 
 def _routes(host: HostState, subnets: Sequence[str], impact: str) -> Iterator[Case]:
     """Check the route of the host to its containers."""
-    listed = host.kernel["routes"]
+    routes = host.kernel["routes"]
     for subnet in subnets:
-        if ":" in subnet or subnet in listed:
+        if ":" in subnet or subnet in routes:
             continue
         change = repair(("ip", "route", "add", subnet, "dev", GWBRIDGE))
         yield _case(host, "F21", f"the host has no route to its subnet {subnet}", "a route", BROKEN, impact, change)
 
 
-def _surroundings(host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator[Case]:
+def _surroundings(cluster: Cluster, host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator[Case]:
     """Check the interface and the routes to other networks."""
     routes = (host.evidence.get("addresses") or {}).get("routes") or ()
     outward = uplink(routes)
@@ -67,16 +71,31 @@ def _surroundings(host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator
     if smaller < mtu:
         seen, expected = f"its MTU is {mtu}, but {outward} has only {smaller}", f"{smaller} or less"
         cause, impact = "Docker creates the bridge with an MTU of 1500", "large packets from containers to other networks can be lost"
-        yield _case(host, "F08", seen, expected, cause, impact, None, gwbridge_mtu_fix(smaller))
-    for route in routes:
-        subnet, interface = route["subnet"], route["interface"]
-        if interface != GWBRIDGE and subnet not in DEFAULT_ROUTES and any(overlap(subnet, own) for own in subnets):
-            seen, cause = (
-                f"its subnet {', '.join(subnets)} overlaps the route to {subnet} on {interface}",
-                "Docker checks the routes only when it creates the bridge",
-            )
-            impact = "containers or this host do not reach these addresses"
-            yield _case(host, "F20", seen, "a subnet that no route uses", cause, impact, None, RECREATE)
+        yield _recreated(_case(host, "F08", seen, expected, cause, impact, None), "mtu", smaller)
+    foreign = [route for route in routes if route["interface"] != GWBRIDGE and route["subnet"] not in DEFAULT_ROUTES]
+    taken = [f"{route['subnet']} on {route['interface']}" for route in foreign if any(overlap(route["subnet"], own) for own in subnets)]
+    if taken:
+        seen = f"its subnet {', '.join(subnets)} overlaps the route to {listed(taken)}"
+        cause = "Docker checks the routes only when it creates the bridge"
+        impact = "containers or this host do not reach these addresses"
+        case = _case(host, "F20", seen, "a subnet that no route uses", cause, impact, None, "Remove the route, or make it narrower")
+        free = _free_subnet(cluster)
+        yield _recreated(case, "subnet", free) if free else case
+
+
+def _free_subnet(cluster: Cluster) -> str:
+    used = {route["subnet"] for host in cluster.active for route in (host.evidence.get("addresses") or {}).get("routes") or ()}
+    used.difference_update(DEFAULT_ROUTES)
+    used.update(cluster.swarm.get("pools") or (), *(network["subnets"] for network in cluster.networks))
+    return next((subnet for subnet in SPARE_SUBNETS if not any(overlap(subnet, other) for other in used)), "")
+
+
+def _recreated(case: Case, option: str, value: object) -> Case:
+    """Give a case the fix that recreates the bridge with another value."""
+    fix = f"Recreate the bridge, which drains the node. Also set `{option}: {value}` in `swarm_gwbridge` of this host"
+    settings = variables(host_gwbridge={option: value}, host_gwbridge_replace="drained")
+    commands = run_playbook("site", "--tags", "host", "--limit", case.finding.host, *settings)
+    return replace(case, finding=replace(case.finding, fix=fix, commands=commands))
 
 
 def check_bridge_ports(cluster: Cluster) -> Iterator[Case]:

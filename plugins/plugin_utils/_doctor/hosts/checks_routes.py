@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Checks of the way from each host to the other ones: routes, source addresses and neighbors."""
+"""Checks of the network configuration of each host: addresses, the default route, rules for routing and rp_filter."""
 
 from __future__ import annotations
 
@@ -10,60 +10,40 @@ import ipaddress
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
-from ..findings.cases import BALANCER, NAMES, NETWORK, TUNNEL, UNDERLAY, Case
-from ..findings.model import Finding, Repair, observed
+from ..findings.cases import BALANCER, NAMES, NETWORK, UNDERLAY, Case
+from ..findings.model import Command, Finding, observed, run_on
 from ..findings.repairs import link_up, parameter, repair, text
+from .checks_ways import PERMANENTLY, interface_is_up, interface_to, subnet_of
 
-CAUSES = UNDERLAY | {TUNNEL}
 IPV4 = re.compile(r"(\d+\.){3}\d+(/\d+)?")
 REJECTS = re.compile(r"from \S+(?: to \S+)? (?:blackhole|unreachable|prohibit)")
 """A rule that selects packets by their addresses alone."""
+ALL_FILTERS = "net/ipv4/conf/all/rp_filter"
 STRICT, LOOSE = "1", "2"
 """Values of rp_filter. The strict one drops packets whose replies would leave through another interface."""
-
-
-def _case(
-    host: HostState, other: HostState, identity: str, seen: str, expected: str, cause: str, fix: str, change: Repair | None, minor: bool
-) -> Case:
-    finding = Finding(
-        id=identity,
-        host=host.name,
-        subject=f"way to {other.name}",
-        seen=seen,
-        expected=expected,
-        cause=cause,
-        impact=f"packets from this host do not reach {other.name}",
-        fix=text(change, fix),
-        repair=change,
-    )
-    hosts = frozenset((host.name, other.name))
-    return Case(finding, NETWORK, hosts, causes=CAUSES, minor=minor)
 
 
 def check_host_interfaces(cluster: Cluster) -> Iterator[Case]:
     """Report hosts whose interface to the other nodes is down."""
     for host in cluster.active:
-        if _interface_is_up(host):
+        if interface_is_up(host):
             continue
         change, impact = link_up(host.interface), "this host and the other nodes do not reach each other"
         subject, cause = f"interface {host.interface}", observed("the interface with the address of the node is down")
         finding = Finding(
             "F105", host.name, subject, "it is down", "it is up", cause, impact, text(change, "Set it up"), change, outside_docker=True
         )
-        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {NETWORK})
-
-
-def _interface_is_up(host: HostState) -> bool:
-    return not host.interface or bool(host.links[host.interface]["up"])
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=UNDERLAY | {NETWORK, NAMES})
 
 
 def check_duplicate_addresses(cluster: Cluster) -> Iterator[Case]:
     """Report hosts that also have the address of another node."""
     for host in cluster.active:
-        own = _subnet(host, host.vtep)
+        own = subnet_of(host, host.vtep)
         for name, link in host.links.items():
             for index, address in enumerate(link["addresses"]):
                 plain = address.partition("/")[0]
@@ -80,14 +60,14 @@ def check_duplicate_addresses(cluster: Cluster) -> Iterator[Case]:
                 impact, fix = f"packets for {other.name} reach this host", text(change, f"Delete {address} from {name}")
                 finding = Finding("F115", host.name, f"interface {name}", seen, "each address is on one host", cause, impact, fix, change)
                 scopes = (frozenset((host.name,)), frozenset((other.name,)))
-                yield Case(finding, NETWORK, frozenset((host.name, other.name)), causes=CAUSES | {NETWORK}, scopes=scopes)
+                yield Case(finding, NETWORK, frozenset((host.name, other.name)), causes=UNDERLAY | {NETWORK}, scopes=scopes)
 
 
 def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
     """Report hosts of the same subnet with the same MAC address."""
     known: dict[tuple[str, str], HostState] = {}
     for host in cluster.active:
-        mac, subnet = str((host.links.get(host.interface) or {"mac": ""})["mac"]), _subnet(host, host.vtep)
+        mac, subnet = str((host.links.get(host.interface) or {"mac": ""})["mac"]), subnet_of(host, host.vtep)
         other = known.setdefault((subnet, mac), host)
         if not mac or not subnet or other is host:
             continue
@@ -102,7 +82,7 @@ def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
             fix="Give this machine its own MAC address, in its configuration or in that of its hypervisor",
         )
         scopes = (frozenset((host.name,)), frozenset((other.name,)))
-        yield Case(finding, NETWORK, frozenset((host.name, other.name)), causes=CAUSES | {NETWORK}, scopes=scopes)
+        yield Case(finding, NETWORK, frozenset((host.name, other.name)), causes=UNDERLAY | {NETWORK}, scopes=scopes)
 
 
 def check_rules(cluster: Cluster) -> Iterator[Case]:
@@ -115,16 +95,17 @@ def check_rules(cluster: Cluster) -> Iterator[Case]:
             subnets = [word if "/" in word else f"{word}/32" for word in rule.split() if IPV4.fullmatch(word)]
             if subnets and all(any(overlap(subnet, used) for used in own) for subnet in subnets):
                 seen, expected = f"the host has the rule `{rule}`", "no rule for the packets of the swarm"
-                impact, fix = "packets of this host or of its containers are lost", f"If this is not intended, run `ip rule del {rule}`"
+                impact, fix = "packets of this host or of its containers are lost", f"If the rule is not intended, delete it. {PERMANENTLY}"
                 finding = Finding("F13", host.name, "rules for routing", seen, expected, "the rule rejects these packets", impact, fix)
-                yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES)
+                finding = replace(finding, commands=run_on(host.name, ("ip", "rule", "del", *rule.split())))
+                yield Case(finding, NETWORK, frozenset((host.name,)), causes=UNDERLAY | {NAMES, NETWORK})
 
 
 def check_default_routes(cluster: Cluster) -> Iterator[Case]:
     """Report hosts without a default route, although most others have one."""
-    known = [host for host in cluster.active if host.evidence.get("addresses") and _interface_is_up(host)]
+    known = [host for host in cluster.active if host.evidence.get("addresses") and interface_is_up(host)]
     without = [host for host in known if all(route["subnet"] != "0.0.0.0/0" for route in host.evidence["addresses"]["routes"])]
-    subnets = {host.name: _subnet(host, host.vtep) for host in known}
+    subnets = {host.name: subnet_of(host, host.vtep) for host in known}
     yield from _silent_gateways(known)
     hosts, missing = Counter(subnets.values()), Counter(subnets[host.name] for host in without)
     for host in without:
@@ -133,8 +114,8 @@ def check_default_routes(cluster: Cluster) -> Iterator[Case]:
             continue
         seen, impact = "the host has none", "its containers and published ports do not reach other networks"
         cause = observed("no route leads to other networks")
-        fix = "Run `ip route add default via GATEWAY`, and correct the network configuration of the host"
-        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", cause, impact, fix)
+        fix, commands = _default_route(host, known)
+        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", cause, impact, fix, commands=commands)
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
 
 
@@ -147,51 +128,21 @@ def _silent_gateways(hosts: Sequence[HostState]) -> Iterator[Case]:
             continue
         seen, cause = f"it leads to {host.kernel['routes'].get(DEFAULT_ROUTE)}", "this gateway does not answer ARP requests"
         impact = "its containers and published ports do not reach other networks"
-        fix = "Start the gateway, or correct the default route in the network configuration of the host"
-        finding = Finding("F13", host.name, "default route", seen, "a gateway that answers", cause, impact, fix)
+        fix, commands = _default_route(host, hosts)
+        finding = Finding("F13", host.name, "default route", seen, "a gateway that answers", cause, impact, fix, commands=commands)
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
 
 
-def check_routes(cluster: Cluster) -> Iterator[Case]:
-    """Check how each host sends packets to the other ones. Most differences can be correct, and count only if packets are lost."""
-    for host in cluster.active:
-        if not _interface_is_up(host):
-            continue
-        for address, found in (host.evidence.get("reach") or {}).items():
-            other = cluster.by_address.get(address)
-            if other is None or other is host:
-                continue
-            if found["error"]:
-                seen, cause = (
-                    f"the kernel has no route to {address}: {found['error']}",
-                    "the routes and rules of this host lead nowhere for this address",
-                )
-                fix = f"Run `ip route get {address}` and `ip route`, and correct the routes of this host"
-                yield _case(host, other, "F13", seen, "a route through the network between the hosts", cause, fix, None, minor=False)
-            # with a wrong MAC address, nothing passes
-            yield from _neighbor(host, other, address) if found.get("7946/tcp") else ()
-            if address == other.vtep and found["source"] not in ("", host.vtep):
-                seen, cause = f"packets to {address} leave with the source address {found['source']}", "the routes prefer another interface"
-                fix = f"Add a route to {address} with the source address {host.vtep}, and set `rp_filter` to 2 in host_rp_filter"
-                yield _case(host, other, "F13", seen, f"{host.vtep}, the data-path address of this node", cause, fix, None, minor=True)
-
-
-def _neighbor(host: HostState, other: HostState, address: str) -> Iterator[Case]:
-    """Check the MAC address that the host uses for another one. Behind a router, it is the one of the router."""
-    neighbors = host.kernel.get("neighbors") or {}
-    used = neighbors.get(address)
-    own = {link["mac"] for link in other.links.values()}
-    # in some clouds, one router answers for all addresses (proxy ARP)
-    if not used or used in own or list(neighbors.values()).count(used) == len(neighbors) > 1:
-        return
-    change = repair(("ip", "neighbor", "del", address, "dev", host.interface)) if host.interface else None
-    cause = observed("the packets go to a MAC address that the other host does not have")
-    expected = next(
-        (link["mac"] for link in other.links.values() if any(prefixed.startswith(f"{address}/") for prefixed in link["addresses"])), ""
-    )
-    yield _case(
-        host, other, "F115", f"{address} has the MAC address {used}", expected, cause, f"Delete the neighbor {address}", change, minor=True
-    )
+def _default_route(host: HostState, hosts: Sequence[HostState]) -> tuple[str, tuple[Command, ...]]:
+    """Return the fix with a gateway that works for another host, and is in a subnet of this one."""
+    own = host.kernel["routes"].get(DEFAULT_ROUTE, "")
+    gateways = Counter(other.kernel["routes"].get(DEFAULT_ROUTE) for other in hosts if other.evidence.get("gateway_answers") is not False)
+    for gateway, _count in gateways.most_common():
+        interface = interface_to(host, gateway) if gateway else ""
+        if interface and gateway != own:
+            route = ("ip", "route", "replace", "default", "via", gateway, "dev", interface)
+            return f"Use the gateway of the other hosts. {PERMANENTLY}", run_on(host.name, route)
+    return "Start the gateway, or correct the default route in the network configuration of the host", ()
 
 
 def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
@@ -199,12 +150,12 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
 
     That can work, so it counts only if packets are lost.
     """
-    subnets = {host.name: _subnet(host, host.vtep) for host in cluster.active}
+    subnets = {host.name: subnet_of(host, host.vtep) for host in cluster.active}
     usual, count = Counter(subnets.values()).most_common(1)[0] if subnets else ("", 0)
     if not usual or 2 * count <= len(subnets):
         return
     for host in cluster.active:
-        own = next((address for link in host.links.values() for address in addresses_of(link) if _subnet(host, address) == usual), "")
+        own = next((address for link in host.links.values() for address in addresses_of(link) if subnet_of(host, address) == usual), "")
         if subnets[host.name] in ("", usual) or not own:
             continue
         variable = "swarm_address" if host.vtep == host.address else "swarm_data_path_addr"
@@ -219,13 +170,7 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
             fix=f"Set `{variable}: {own}` for this host, and run the playbook readdress",
         )
         # such a node can lack its ingress sandbox, also after a restart of Docker (seen with Engine 26.1)
-        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER}, minor=True)
-
-
-def _subnet(host: HostState, address: str) -> str:
-    """Return the subnet of an address on an interface of the host."""
-    found = (prefixed for link in host.links.values() for prefixed in link["addresses"] if prefixed.startswith(f"{address}/"))
-    return next((str(ipaddress.ip_interface(prefixed).network) for prefixed in found), "")
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=UNDERLAY | {BALANCER}, minor=True)
 
 
 def check_filters(cluster: Cluster) -> Iterator[Case]:
@@ -240,7 +185,9 @@ def check_filters(cluster: Cluster) -> Iterator[Case]:
         cards = [link for link in host.links.values() if link["kind"] not in ("veth", "bridge") and link["addresses"]]
         # lo is one of them
         if strict and drops and len(cards) > 2:
-            change = parameter(strict[0], LOOSE, STRICT)
+            # the kernel uses the higher one of the values for all interfaces and for each
+            key = strict[0] if len(strict) == 1 else ALL_FILTERS
+            change = parameter(key, LOOSE, found[key])
             finding = Finding(
                 id="F13",
                 host=host.name,
@@ -249,7 +196,8 @@ def check_filters(cluster: Cluster) -> Iterator[Case]:
                 expected=f"{LOOSE} on hosts with several interfaces",
                 cause="packets arrive on another interface than the replies would take, so the kernel drops them",
                 impact="other nodes do not reach this host",
-                fix=text(change, "") + ". Set `host_rp_filter: 2` to keep it",
+                fix="Use the loose filter. Set `host_rp_filter: 2` to keep it",
+                commands=run_on(host.name, *change.commands) if change else (),
                 repair=change,
             )
-            yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES, minor=True)
+            yield Case(finding, NETWORK, frozenset((host.name,)), causes=UNDERLAY, minor=True)

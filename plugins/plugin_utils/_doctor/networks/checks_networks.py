@@ -187,9 +187,11 @@ def _ingress(cluster: Cluster) -> Iterator[Case]:
         if ingress:
             identity, seen = "F54", f"the swarm has {len(ingress)} ingress networks"
             cause = "another ingress network was created"
+            fix = "Remove the one that no service uses, with `docker network rm` on a manager"
         else:
             identity, seen = "F52", "the swarm has no ingress network"
             cause = observed("the routing mesh needs an ingress network")
+            fix = "Set `swarm_ingress` if the inventory lacks it, and run the playbook site with `--tags ingress`"
         impact = f"the published ports of {', '.join(publishing)} do not answer" if publishing else "services cannot publish ports"
         finding = Finding(
             id=identity,
@@ -199,7 +201,7 @@ def _ingress(cluster: Cluster) -> Iterator[Case]:
             expected="one",
             cause=cause,
             impact=impact,
-            fix="Run the playbook site with `--tags ingress`",
+            fix=fix,
         )
         yield Case(finding, NETWORK, causes=frozenset((TASKS, BALANCER, PORT, PATH, SIZE, "rules")))
 

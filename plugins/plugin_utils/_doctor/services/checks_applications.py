@@ -26,16 +26,27 @@ def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]
             failures.setdefault(subject, []).append(answer)
     for subject, failed in failures.items():
         service = failed[0].service
-        fix = "Check the name, the certificate and the proxy of this URL, and the logs of its service"
-        if service:
-            fix = f"Read `docker service logs {service}`"
-        fix += ". If there are other findings, repair them first"
+        cause, fix = _why_failed(cluster, service)
         impact = "clients do not get the answer that the check expects"
-        finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", UNKNOWN, impact, fix)
+        finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", cause, impact, fix)
         tasks = cluster.running(service) if service in cluster.tasks_of else []
         hosts = frozenset(cluster.host_name(task["node"]) for task in tasks)
         running_for = max((task["age"] for task in tasks), default=math.inf)
         yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}), running_for=running_for)
+
+
+def _why_failed(cluster: Cluster, name: str) -> tuple[str, str]:
+    """Return the cause and the fix for the check of a service, or of a URL."""
+    others = "If there are other findings, repair them first"
+    if not name:
+        return UNKNOWN, f"Check the name, the certificate and the proxy of this URL, and that its service is deployed and runs. {others}"
+    service = next((service for service in cluster.services if service["name"] == name), None)
+    if service is None and cluster.live:
+        fix = "If the inventory defines the service or its stack, run the playbook site. Otherwise correct the name in swarm_checks"
+        return f"service {name} has a check, but is not deployed", fix
+    if service and service["mode"] == "replicated" and not service["replicas"]:
+        return f"service {name} is scaled to 0 replicas", "Scale it up, or remove its check"
+    return UNKNOWN, f"Read `docker service logs {name}`. {others}"
 
 
 def check_certificates(answers: Sequence[Answer]) -> Iterator[Case]:

@@ -5,12 +5,10 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.journal import PATTERNS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import FIRST_LINES, investigate
@@ -76,15 +74,6 @@ def test_an_engine_that_does_not_answer_still_has_its_last_errors(hosts: Hosts) 
     assert findings(hosts)[0].evidence == ("node3 dockerd, 2 h ago: panic: page 3 already freed",)
 
 
-def test_an_engine_without_a_route_to_its_manager_needs_its_interface(hosts: Hosts) -> None:
-    line = "Error starting cluster component: could not find local IP address: dial udp 10.97.0.11:2377: connect: network is unreachable"
-    hosts["node3"].update(engine={"error": "No Engine answers"}, networks={}, containers=[], addresses=None, pings=[], reach={})
-    hosts["node3"]["units"]["docker"].update(active="failed", state="failed")
-    hosts["node3"]["journal"] = {name: {"last": hosts["node3"]["clock"]} for name, pattern in PATTERNS.items() if re.search(pattern, line)}
-    (found,) = findings(hosts)
-    assert (found.id, found.fix) == ("F12", "Start the interface with 10.97.0.12, then start Docker")
-
-
 def test_many_rules_and_errors_do_not_hide_another_difference(hosts: Hosts) -> None:
     fail(hosts)
     state(hosts, "node3", "network parameters")["net.ipv4.tcp_sack"] = "0"
@@ -95,7 +84,7 @@ def test_many_rules_and_errors_do_not_hide_another_difference(hosts: Hosts) -> N
     assert any("tcp_sack" in line for line in found.evidence[:FIRST_LINES])
     shown = [line for line, _color in render([found], hosts)]
     assert sum(line[11:].startswith("- ") for line in shown) == FIRST_LINES
-    assert "           and 30 more (-v lists them)" in shown
+    assert "  more     30 other observations (-v lists them)" in shown
 
 
 def test_two_faults_on_one_node_of_the_lab() -> None:
@@ -125,3 +114,24 @@ def test_a_stopped_manager_is_why_another_one_has_no_leader(hosts: Hosts) -> Non
     hosts["node1"]["swarm"] = None
     first = findings(hosts)[0]
     assert (first.id, first.host, first.fix) == ("F40", "node3", "Run `systemctl start docker`")
+
+
+def report(hosts: Hosts, details: bool = False) -> str:
+    return "\n".join(line for line, _color in render(findings(hosts), hosts, details))
+
+
+def test_the_evidence_of_another_fault_needs_the_details() -> None:
+    hosts = recorded("tcp-lost-and-runc-missing")
+    lost, failing = report(hosts).split("F110")
+    assert "runc" not in lost
+    assert "program runc is missing" in failing
+    assert "closed fifo" not in failing
+    assert "closed fifo" in report(hosts, details=True)
+
+
+def test_an_unknown_cause_shows_the_rule_that_drops_and_not_the_stock_firewall(hosts: Hosts) -> None:
+    hosts["node3"]["reach"]["10.97.0.11"]["7946/tcp"] = "timed out"
+    rules = [f"-A ufw-after-input -p udp --dport {port} -j DROP" for port in range(60)]
+    rules += ["-A INPUT -i lo -j ACCEPT", "-A INPUT -m ttl --ttl-lt 65 -j DROP"]
+    state(hosts, "node3", "rules").update({f"rule `{rule}`": "" for rule in rules})
+    assert [rule for rule in rules if rule in report(hosts)] == rules[-1:]

@@ -44,14 +44,17 @@ def test_a_finding_has_its_impact_and_fix() -> None:
         "  impact   published ports do not answer",
         "  fix      # on host1",
         "           sysctl -w net.ipv4.ip_forward=1",
-        "  explains 1 other observation (-v lists them)",
+        "  explains - host1: network back: no reply from host2",
         "",
         "1 problem found on host1.",
+        "Fix first: F28 host1: net.ipv4.ip_forward",
+        "  fix      # on host1",
+        "           sysctl -w net.ipv4.ip_forward=1",
     ]
 
 
 def test_details_list_what_a_finding_explains() -> None:
-    assert "  explains host1: network back: no reply from host2" in lines(details=True)
+    assert "  explains - host1: network back: no reply from host2" in lines(details=True)
 
 
 def test_a_repair_can_be_undone() -> None:

@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A restart of Docker moves all tasks of a node, so it is the last fix to try."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+from ....module_utils._diagnosis.evidence.cluster import Cluster
+from .model import Finding, listed, run_playbook
+from .repairs import RESTART_FIX
+
+SAFE_MANAGERS = 3
+BY_MEND = "Restart Docker. The playbook mend drains the node first"
+WITHOUT_LEADER = "The swarm has no leader during the restart"
+
+
+def interruption(cluster: Cluster, hosts: Collection[str]) -> tuple[str, ...]:
+    """Return the arguments without which a playbook refuses to restart Docker on these hosts."""
+    managers = {cluster.host_name(node["id"]) for node in cluster.nodes if node["role"] == "manager"}
+    if len(managers) >= SAFE_MANAGERS or managers.isdisjoint(hosts):
+        return ()
+    return ("-e", "swarm_allow_interruption=true")
+
+
+def restarts_last(cluster: Cluster, findings: Sequence[Finding]) -> list[Finding]:
+    """Return the findings with each restart behind the cheaper fixes of its node.
+
+    Its command is the playbook mend, which reads the hosts again, and so restarts Docker only for what these fixes have left.
+    """
+    arguments = interruption(cluster, [finding.host for finding in findings if _restarts(finding)])
+    cheaper: dict[str, dict[int, str]] = {}
+    for place, finding in enumerate(findings):
+        if finding.steps and not _restarts(finding):
+            for host in {finding.host}.union(*(step.hosts for step in finding.steps)):
+                cheaper.setdefault(host, {})[place] = finding.id
+    placed = []
+    for place, finding in enumerate(findings):
+        if _restarts(finding):
+            before = cheaper.get(finding.host, {})
+            placed.append((max([place, *before]), _by_mend(finding, sorted(set(before.values())), arguments)))
+        else:
+            placed.append((place, finding))
+    placed.sort(key=lambda entry: (entry[0], _restarts(entry[1])))
+    return [finding for _place, finding in placed]
+
+
+def _restarts(finding: Finding) -> bool:
+    return finding.repair is not None and finding.repair.restarts_docker
+
+
+def _by_mend(finding: Finding, cheaper: Sequence[str], arguments: Sequence[str]) -> Finding:
+    fix = finding.fix.replace(RESTART_FIX, BY_MEND)
+    if cheaper:
+        fix = f"Apply the fix of {listed(cheaper)} first. Only if this problem remains: {fix}"
+    if arguments:
+        fix = f"{fix}. {WITHOUT_LEADER}"
+    return replace(finding, fix=fix, commands=(*run_playbook("mend", *arguments), *finding.commands))

@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One cause is one finding, and the cheapest fix comes first."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, Answer
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.merging import merged
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import HINT, Finding, Note, run_on, run_playbook
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART, RESTART_FIX
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
+from fakes.evidence import Hosts, recorded
+
+from .findings import diagnose
+
+CHEAP = Finding("F13", "node2", "route", "seen", "", "cause", "impact", "Correct it", commands=run_on("node2", ("true",)))
+COSTLY = Finding("F73", "node2", "IPsec", "seen", "", "cause", "impact", RESTART_FIX, RESTART)
+
+
+@pytest.fixture
+def hosts() -> Hosts:
+    return recorded()
+
+
+def test_a_bridge_without_its_address_needs_no_restart(hosts: Hosts) -> None:
+    hosts["node1"]["kernel"]["links"]["docker_gwbridge"]["addresses"] = ["fe80::1/64"]
+    hosts["node1"]["firewall"]["egress"]["translated"] = False
+    (found,) = diagnose(hosts)
+    assert found.shown()["commands"] == [{"hosts": ["node1"], "line": "ip address add 172.18.0.1/16 dev docker_gwbridge"}]
+
+
+def test_all_routes_over_the_bridge_share_a_finding_with_a_free_subnet(hosts: Hosts) -> None:
+    hosts["node2"]["addresses"]["routes"] += [{"subnet": subnet, "interface": "tun0"} for subnet in ("172.16.0.0/12", "172.18.4.0/24")]
+    (found,) = diagnose(hosts)
+    assert '{"subnet": "192.168.240.0/22"}' in found.steps[0].line
+
+
+@pytest.mark.parametrize("identity", ["F101", "F102"])
+def test_workers_without_a_leader_are_effects_of_their_manager(hosts: Hosts, identity: str) -> None:
+    manager = hosts["node1"]
+    manager.update(networks={}, containers=[], pings=[], reach={}, swarm=None)
+    manager["membership"].update(state="unknown", live_manager=False, node_addr="", data_path_addr="")
+    if identity == "F101":
+        hosts["node1"] = {"error": "timed out", "address": "10.97.0.11"}
+    else:
+        manager.update(engine={"error": "No Engine answers"}, addresses=None)
+        manager["units"]["docker"].update(active="failed", state="failed")
+    (found,) = diagnose(hosts)
+    assert found.id == identity
+    assert found.explains[:2] == ("node2: node: it reaches no leader", "node3: node: it reaches no leader")
+
+
+def test_the_report_has_one_entry_for_all_hosts_and_each_keeps_its_repair(hosts: Hosts) -> None:
+    for evidence in hosts.values():
+        evidence["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
+    found = diagnose(hosts)
+    assert [finding.host for finding in found if finding.repair] == ["node1", "node2", "node3"]
+    assert [line for line, _color in render(found, hosts)][-4:] == [
+        "1 problem found on node1, node2, node3.",
+        "Fix first: F28 node1, node2, node3: net.ipv4.ip_forward",
+        "  fix      # on node1, node2, node3",
+        "           sysctl -w net.ipv4.ip_forward=1",
+    ]
+
+
+def test_a_shared_last_command_runs_once_after_those_of_all_hosts() -> None:
+    (found,) = merged([replace(CHEAP, host=name, commands=run_on(name, ("echo", name)) + run_playbook("mend")) for name in "ab"])
+    assert [step.place for step in found.steps] == ["a", "b", "the controller"]
+
+
+def test_unknown_causes_of_different_subjects_stay_apart() -> None:
+    assert len(merged([replace(CHEAP, cause="not known", subject=name) for name in "ab"])) == 2
+
+
+def test_a_restart_follows_the_cheaper_fix_of_its_node(hosts: Hosts) -> None:
+    elsewhere, cheap, last = restarts_last(read_cluster(hosts), [COSTLY, replace(COSTLY, host="node3"), CHEAP])
+    assert cheap == CHEAP
+    assert elsewhere.fix.startswith("Restart Docker")
+    assert last.fix.startswith("Apply the fix of F13 first")
+    assert last.steps == run_playbook("mend")
+
+
+def test_the_restart_of_the_only_manager_has_the_consent_that_mend_needs(hosts: Hosts) -> None:
+    (found,) = restarts_last(read_cluster(hosts), [replace(COSTLY, host="node1")])
+    assert found.steps == run_playbook("mend", "-e", "swarm_allow_interruption=true")
+    assert "no leader" in found.fix
+
+
+def test_a_hint_about_failing_traffic_is_not_followed_by_no_problems(hosts: Hosts) -> None:
+    hint = Note(HINT, "node2", "service web", "its connections get no answer", is_failure=True)
+    assert summary([], hosts, [hint]).startswith("No findings, but see 1 hint above")
+    assert summary([], hosts, [replace(hint, is_failure=False)]).startswith("No problems found")
+
+
+def test_a_service_with_a_check_that_is_not_deployed_has_no_logs_to_read(hosts: Hosts) -> None:
+    (case,) = find_causes(read_cluster(hosts), [Answer("check shop:80/", "shop", state=FAILED)])
+    assert (case.finding.id, case.finding.cause) == ("F146", "service shop has a check, but is not deployed")
+    assert "logs" not in case.finding.fix
