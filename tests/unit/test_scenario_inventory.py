@@ -16,7 +16,11 @@ import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 
 TESTS = Path(__file__).parents[2] / "extensions/molecule/containers/tests"
-HOSTS = "outsider\ndatabase\n[masters]\nm1\n[nodes]\nw1 swarm_firewall_state=absent\n"
+HOSTS = """
+masters: {hosts: {m1: {}}}
+nodes: {hosts: {w1: {swarm_firewall_state: absent}}}
+databases: {hosts: {db1: {}}}
+"""
 VARIABLES = """
 swarm_managers_group: masters
 swarm_workers_group: nodes
@@ -50,7 +54,8 @@ def test_groups_templates_and_the_vault_are_resolved(tmp_path: Path, monkeypatch
     shutil.copytree(TESTS, tmp_path / "tests")
     office = VaultLib().encrypt("198.51.100.0/24", VaultSecret(b"word")).decode()
     files = {
-        "inventory/hosts": HOSTS,
+        "inventory/hosts.yml": HOSTS,
+        "inventory/outside.yml": "outside: {hosts: {outsider: {}}}",
         "inventory/group_vars/all.yml": VARIABLES + textwrap.indent(office, "  "),
         "isolate.yml": "- {hosts: all, gather_facts: false}",
         "overrides.yml": "ansible_connection: local",

@@ -11,6 +11,7 @@ from itertools import cycle
 from pathlib import Path
 from typing import Any, NamedTuple
 
+SOURCES = ["-i", "inventory/hosts.yml", "-i", "inventory/outside.yml", "-e", "@overrides.yml"]
 Entry = dict[str, Any]
 
 
@@ -28,7 +29,7 @@ class Port(NamedTuple):
 def nodes() -> dict[str, Entry]:
     """Return the values of inventory.yml for each node."""
     with tempfile.TemporaryDirectory() as folder:
-        command = ["ansible-playbook", "-i", "inventory", "-e", "@overrides.yml", "-e", f"test_folder='{folder}'", "tests/inventory.yml"]
+        command = ["ansible-playbook", *SOURCES, "-e", f"test_folder='{folder}'", "tests/inventory.yml"]
         subprocess.run(command, cwd=Path(__file__).parent.parent, stdin=subprocess.DEVNULL, check=True, timeout=600)
         return {file.stem: json.loads(file.read_text()) for file in sorted(Path(folder).iterdir())}
 
