@@ -113,7 +113,7 @@ def test_a_stopped_manager_is_why_another_one_has_no_leader(hosts: Hosts) -> Non
     hosts["node1"]["membership"].update(error="The swarm does not have a leader", live_manager=False)
     hosts["node1"]["swarm"] = None
     first = findings(hosts)[0]
-    assert (first.id, first.host, first.fix) == ("F40", "node3", "Run `systemctl start docker`")
+    assert (first.id, first.host, str(first.repair)) == ("F40", "node3", "systemctl start docker")
 
 
 def report(hosts: Hosts, details: bool = False) -> str:
