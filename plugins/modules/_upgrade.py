@@ -83,6 +83,7 @@ saved_node_id:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_jumps import read_jumps
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_upgrade import UpgradeWork
 
 
@@ -96,7 +97,7 @@ def main() -> None:
         "plan_only": {"type": "bool", "default": False},
         "package_timeout": {"type": "int", "default": 3600},
     }
-    run(AnsibleModule(argument_spec=options, supports_check_mode=True), UpgradeWork)
+    run(AnsibleModule(argument_spec=options, supports_check_mode=True), lambda module: UpgradeWork(module, read_jumps))
 
 
 if __name__ == "__main__":

@@ -32,6 +32,7 @@ from .read_backend import Active, choose, nftables_file_warnings, previous_backe
 from .read_blocked import read_blocked
 from .read_docker_losses import loss_message, read_losses
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
+from .read_stale_targets import removal_step
 from .rules import guard
 from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
 from .rules.plan import (
@@ -129,9 +130,9 @@ class FirewallWork(Reconciliation[Observed]):
         if self._problems:
             return Observed(self._name, problems=self._problems)
         # Docker's rules before a reload: rules that are missing afterwards were lost.
-        if self._docker is None or self._docker.corrections:
+        if self._docker is None or self._docker.corrections or self._docker.stale:
             current = self._read_docker()
-            self._docker = replace(self._docker or current, corrections=current.corrections)
+            self._docker = replace(self._docker or current, corrections=current.corrections, stale=current.stale)
         previous = self._previous_backends(read_active(self._host)) if self._previous else ()
         others = {name: BACKENDS[name](self._host).read() for name in previous}
         installed = read_guard(self._host, bool(self._guard))
@@ -200,7 +201,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._desired = parse_firewall({**options, "published": [*options["published"], *kept]})
 
     def _with_corrections(self, planned: Plan[Observed]) -> Plan[Observed]:
-        """Move the rules of Docker that have no effect. A rollback leaves them there. A reload of firewalld removes them anyway."""
+        """Give overruled rules of Docker their effect again. A rollback keeps that. A reload of firewalld removes them anyway."""
         if planned.problems or not self._desired.present:
             return planned
         steps = list(planned.steps)
@@ -208,6 +209,8 @@ class FirewallWork(Reconciliation[Observed]):
             if correction.lines and not (self._reloads or self._starts):
                 command = restore_command(correction.key.family, correction.lines)
                 steps.append(Step("update", "Docker", correction.describe(), Commands((command,))))
+        if self._docker and not (self._reloads or self._starts):
+            steps += map(removal_step, self._docker.stale)
         return replace(planned, steps=tuple(steps), after=replace(planned.after, corrections=()))
 
     def _with_guard(self, planned: Plan[Observed]) -> Plan[Observed]:

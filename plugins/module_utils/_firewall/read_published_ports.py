@@ -25,7 +25,7 @@ from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
 from .guard_service.read_overlays import read_lost_tunnels, read_overlays, read_tunnels
-from .read_stale_targets import read_misdirected
+from .read_stale_targets import Misdirected, read_misdirected
 from .read_taken_ports import read_taken
 from .rules import guard
 from .rules.model import Desired
@@ -55,8 +55,8 @@ class DockerRules:
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
     ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports.
     `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
-    the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules that a restart would not
-    bring back, which are not `missing`.
+    the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules for which a restart is not
+    the fix, and which are not `missing`. `stale` rules hide those of Docker.
     """
 
     published: Ports = frozenset()
@@ -68,6 +68,7 @@ class DockerRules:
     forwards: bool = False
     runs: bool = False
     warnings: tuple[str, ...] = ()
+    stale: tuple[docker_rules.PortRule, ...] = ()
 
     @property
     def names(self) -> list[str]:
@@ -125,8 +126,8 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
         found = look_until(lambda: _read_again(host), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
     taken = read_taken(_mesh_services(mesh or ""), found.missing) if writes else []
     missing = [name for name in found.missing if not any(name in service.closed for service in taken)]
-    if writes:
-        missing += port_names(read_misdirected(host, saved))
+    misdirected = read_misdirected(host, saved) if writes else Misdirected()
+    missing += port_names(misdirected.lost)
     # Rules that a tool saved before the host joined have the jumps, but none for docker_gwbridge.
     # Without a routing mesh, the bridge can be a leftover that Docker does not know.
     lacks_gwbridge = mesh is not None and not docker_rules.forwards_gwbridge(ruleset)
@@ -144,6 +145,7 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
         user_rules=user_rules(saved),
         forwards=forwards,
         warnings=tuple(map(str, taken)),
+        stale=misdirected.stale,
     )
 
 

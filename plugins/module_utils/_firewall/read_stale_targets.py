@@ -7,33 +7,68 @@
 from __future__ import annotations
 
 import re
+from typing import NamedTuple
 
 from .._base.core.bridge_subnets import GWBRIDGE
-from .._base.core.commands import Command
+from .._base.core.commands import Command, Commands
 from .._base.core.docker_names import PROXY
+from .._base.core.plan import Step
 from .._base.system.host import Host
-from .ruleset.docker_rules import published_ports
+from .backends.apply_iptables_boot import restore_command
+from .ruleset.docker_rules import PortRule, published_ports
 from .ruleset.iptables import from_iptables
 
 _PROXY = re.compile(r"-proto (\w+) -host-ip 0\.0\.0\.0 -host-port (\d+) -container-ip ([\d.]+) ")
+Port = tuple[int, str]
 
 
-def read_misdirected(host: Host, saved: str) -> frozenset[tuple[int, str]]:
-    """Return the ports whose rule in the output of iptables-save has another target than Docker's proxy for them."""
-    rules = _first_targets(saved)
+class Misdirected(NamedTuple):
+    """The `stale` rules that hide Docker's own rule for their port, and the ports that have `lost` this rule."""
+
+    stale: tuple[PortRule, ...] = ()
+    lost: frozenset[Port] = frozenset()
+
+
+def read_misdirected(host: Host, saved: str) -> Misdirected:
+    """Compare the rules in the output of iptables-save with the targets of Docker's proxies."""
+    rules = _by_port(saved)
     if not rules or not host.has("pgrep"):
-        return frozenset()
-    proxies = _PROXY.findall(host.run(Command(("pgrep", "--list-full", "--exact", PROXY))).output)
-    targets = {((int(port), protocol), address) for protocol, port, address in proxies}
-    wrong = {port for port, _address in targets if port in rules and (port, rules[port]) not in targets}
+        return Misdirected()
+    targets: dict[Port, set[str]] = {}
+    for protocol, number, address in _PROXY.findall(host.run(Command(("pgrep", "--list-full", "--exact", PROXY))).output):
+        targets.setdefault((int(number), protocol), set()).add(address)
+    wrong = [port for port in rules if port in targets and rules[port][0].rule.to.address not in targets[port]]
     # Docker can have replaced a task since the rules were read.
-    again = _first_targets(host.output(Command(("iptables-save",)))) if wrong else {}
-    return frozenset(port for port in wrong if again.get(port) == rules[port])
+    again = _by_port(host.output(Command(("iptables-save",)))) if wrong else {}
+    stale: list[PortRule] = []
+    lost = set()
+    for port in wrong:
+        if _texts(again.get(port, [])) != _texts(rules[port]):
+            continue
+        others = [found for found in rules[port] if found.rule.to.address not in targets[port]]
+        if others == rules[port]:
+            lost.add(port)
+        else:
+            stale += others
+    return Misdirected(tuple(stale), frozenset(lost))
 
 
-def _first_targets(saved: str) -> dict[tuple[int, str], str]:
-    targets: dict[tuple[int, str], str] = {}
-    for port, protocol, rule in published_ports(from_iptables(saved)):
-        if rule.value("incoming", negated=True) == GWBRIDGE and not rule.on("destination"):
-            targets.setdefault((port, protocol), rule.to.address)
-    return targets
+def removal_step(stale: PortRule) -> Step:
+    """Return the step that deletes a stale rule."""
+    port, protocol, rule = stale
+    description = f"remove a rule that leads {port}/{protocol} to {rule.to.address}, and not to its container"
+    command = restore_command(4, f"*nat\n{rule.text.replace('-A', '-D', 1)}\nCOMMIT\n")
+    return Step("remove", "Docker", description, Commands((command,)), "clients reach the container again")
+
+
+def _by_port(saved: str) -> dict[Port, list[PortRule]]:
+    """Return the rules that have the form of Docker's own. One for certain clients is that of an administrator."""
+    rules: dict[Port, list[PortRule]] = {}
+    for found in published_ports(from_iptables(saved)):
+        if found.rule.value("incoming", negated=True) == GWBRIDGE and not found.rule.on("destination", "source"):
+            rules.setdefault((found.port, found.protocol), []).append(found)
+    return rules
+
+
+def _texts(rules: list[PortRule]) -> list[str]:
+    return [found.rule.text for found in rules]

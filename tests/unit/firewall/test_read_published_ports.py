@@ -17,6 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.docker_process import docker_pid
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, read_published_ports, read_taken_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import restore_command
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import (
     open_to_all,
     parse_published,
@@ -277,7 +278,6 @@ def test_only_a_lasting_lack_of_ipsec_counts(host: Any, monkeypatch: pytest.Monk
         ((29, 10), {}, {"9000/udp": "dnsmasq"}, "dnsmasq"),
         ((29, 10), {"9000/udp": "docker-proxy"}, {}, "a container"),
         ((29, 10), {"8080/tcp": "docker-proxy", "9000/udp": "docker-proxy"}, {}, ""),
-        ((29, 10), {"22/tcp": "sshd"}, {}, ""),
         ((29, 7), {}, {"9000/udp": "dnsmasq"}, ""),
     ],
 )
@@ -288,6 +288,31 @@ def test_a_taken_port_names_its_program_and_needs_no_restart(node, monkeypatch, 
     found = read_docker_rules(node, False)
     assert found.missing == (() if user else ("8080/tcp", "9000/udp"))
     assert (f"8080/tcp, 9000/udp on this node, because {user} uses 9000/udp" in str(found.warnings)) == bool(user)
+
+
+def test_a_freed_port_needs_a_new_task_and_no_restart(node, monkeypatch):
+    node.nat[4] = without(OF_ENGINE_29, "port 8080")
+    monkeypatch.setattr(read_taken_ports, "_read_version", lambda: (29, 10))
+    monkeypatch.setattr(read_taken_ports, "programs", lambda on_loopback=False: {"22/tcp": "sshd"})
+    found = read_docker_rules(node, False)
+    assert found.missing == ()
+    assert "No program uses it now, so replace a task" in found.warnings[0]
+
+
+def test_a_rule_that_hides_that_of_docker_is_removed_without_a_restart(node, options, monkeypatch):
+    rule = "DOCKER ! -i docker_gwbridge -p tcp -m tcp --dport 9200 -j DNAT --to-destination 172.18.0.{}:8080\n"
+    proxy = "812 docker-proxy -proto tcp -host-ip 0.0.0.0 -host-port 9200 -container-ip 172.18.0.4 -container-port 8080"
+    node.nat[4] = f"{OF_ENGINE_29}*nat\n-A {rule.format(17)}-A {rule.format(4)}COMMIT\n"
+    node.programs.add("pgrep")
+    run = node.run
+    monkeypatch.setattr(node, "run", lambda command: SimpleNamespace(output=proxy) if command.argv[0] == "pgrep" else run(command))
+    work = FirewallWork(options, node)
+    planned = work.plan(work.read())
+    (step,) = (step for step in planned.steps if step.item == "Docker")
+    assert step.call.actions == (restore_command(4, f"*nat\n-D {rule.format(17)}COMMIT\n"),)
+    assert work.results(planned.after)["missing_docker_rules"] == []
+    node.nat[4] = without(node.nat[4], "172.18.0.17")
+    assert step not in work.plan(work.read()).steps
 
 
 def start_docker(node, process):

@@ -10,20 +10,24 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_stal
 
 RULE = "*nat\n-A DOCKER ! -i docker_gwbridge -p tcp -m tcp --dport 9100 -j DNAT --to-destination 172.18.0.{}:8080\n"
 OLD, NEW = RULE.format(4), RULE.format(6)
+FOR_ONE_CLIENT = OLD.replace("DOCKER", "DOCKER -s 192.0.2.7/32")
 PROXY = "812 /usr/bin/docker-proxy -proto tcp -host-ip 0.0.0.0 -host-port 9100 -container-ip 172.18.0.6 -container-port 8080\n"
 
 
 @pytest.mark.parametrize(
-    ("before", "proxies", "after", "is_wrong"),
+    ("before", "proxies", "after", "stale", "is_lost"),
     [
-        (OLD, PROXY, OLD, True),
-        (OLD + NEW, PROXY, OLD + NEW, True),
-        (NEW, PROXY, NEW, False),
-        (OLD, PROXY, NEW, False),
-        (OLD, "", OLD, False),
+        (OLD, PROXY, OLD, [], True),
+        (OLD + NEW, PROXY, OLD + NEW, ["172.18.0.4"], False),
+        (NEW, PROXY, NEW, [], False),
+        (OLD, PROXY, NEW, [], False),
+        (OLD, "", OLD, [], False),
+        (FOR_ONE_CLIENT + NEW, PROXY, FOR_ONE_CLIENT + NEW, [], False),
     ],
-    ids=["restored", "in front of the new rule", "current", "replaced meanwhile", "without a proxy"],
+    ids=["restored", "in front of the new rule", "current", "replaced meanwhile", "without a proxy", "of an administrator"],
 )
-def test_a_rule_must_lead_to_the_container_of_its_proxy(before, proxies, after, is_wrong):
+def test_a_rule_must_lead_to_the_container_of_its_proxy(before, proxies, after, stale, is_lost):
     host = SimpleNamespace(has=lambda _program: True, run=lambda _command: SimpleNamespace(output=proxies), output=lambda _command: after)
-    assert read_misdirected(host, before) == ({(9100, "tcp")} if is_wrong else set())
+    found = read_misdirected(host, before)
+    assert [each.rule.to.address for each in found.stale] == stale
+    assert found.lost == ({(9100, "tcp")} if is_lost else set())

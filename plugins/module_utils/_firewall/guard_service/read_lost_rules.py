@@ -27,6 +27,8 @@ from ..backends.iptables_chain import MARK, PARTS, PUBLISHED
 from ..backends.nftables_others import Jump, TableKey
 from ..rules.model import PEERS, Desired, Entry, Layer, parse_published, range_text
 from ..rules.plan import Observed, current_published
+from ..ruleset.iptables import from_iptables
+from ..ruleset.model import Ruleset
 from ..ruleset.nftables_parse import Table, read_ruleset
 from .repairs import Repair, repair_ipset, repair_iptables, repair_nftables, repair_set
 
@@ -34,7 +36,7 @@ FALLBACK = replace(PUBLISHED, name="MESHWORK-GUARD")
 """This chain closes the ports while firewalld has no rules in the kernel. Only a reload would restore these, and a reload also removes the
 rules of Docker and the runtime settings of the administrator."""
 TABLES = ("filter", "mangle")
-_ZONES = re.compile(r"^-A INPUT -j INPUT_(POLICIES|ZONES)", re.MULTILINE)
+FIREWALLD_CHAINS = ("INPUT_POLICIES", "INPUT_ZONES")
 _JUMPS = re.compile(rf"insert rule (\S+) (\S+) (\S+) jump ({nftables_table.NAME}\w*) ")
 
 
@@ -182,10 +184,9 @@ class StoredRules:
         for family, layer in stored.items():
             if (family, "mangle") in self.unread or ((family, "filter") in self.unread and not in_nftables):
                 continue
-            text = self.saved[family]
-            has_policy = in_nftables or (_ZONES.search(text) and f"--match-set {firewalld_policy.SETS[family]} " in text)
-            direct = re.search(rf"^-A {PUBLISHED.hook}\w* .*{MARK}published, ", text, re.MULTILINE)
-            if not has_policy or (layer.published and not direct):
+            ruleset = from_iptables(self.saved[family])
+            has_policy = in_nftables or _has_policy(ruleset, family)
+            if not has_policy or (layer.published and not _has_direct_rules(ruleset)):
                 lost.append(family)
         return lost
 
@@ -201,6 +202,19 @@ class StoredRules:
                 subject = f"left the ports to firewalld ({NAME[family]})"
                 repair.changes = [f"removed chain {FALLBACK.name}"]
             yield from _steps(subject, repair, apply_iptables_boot.restore_command(family, "").argv)
+
+
+def _has_policy(ruleset: Ruleset, family: int) -> bool:
+    """Return whether INPUT leads to the chains of firewalld, and one of their rules uses the set of the peers."""
+    if not any(rule.calls.startswith(FIREWALLD_CHAINS) for rule in ruleset.select("filter", "INPUT")):
+        return False
+    rules = (rule for chain in ruleset.find("filter") for rule in chain.rules)
+    return any(match.ipset == firewalld_policy.SETS[family] for rule in rules for match in rule.on("source"))
+
+
+def _has_direct_rules(ruleset: Ruleset) -> bool:
+    """Return whether a rule has the comment of a limit. firewalld can keep direct rules in a chain such as PREROUTING_direct."""
+    return any(f"{MARK}published, " in rule.text for rule in ruleset.select(PUBLISHED.table, f"{PUBLISHED.hook}*"))
 
 
 def _fallback_entries(stored: Mapping[int, Layer], family: int) -> tuple[Entry, ...] | None:

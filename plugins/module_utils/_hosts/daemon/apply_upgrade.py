@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -25,7 +25,7 @@ from .offer import APT
 from .read_data_folder import pending_move
 from .read_next_start import read_zones
 from .read_offer import open_lists, read_held, run_when_free
-from .read_restarts import is_replaced, main_pid, read_firewalls, read_jumps, reboot_reason
+from .read_restarts import is_replaced, main_pid, read_firewalls, reboot_reason
 from .read_saved_availability import read_saved_availability
 from .read_system import package_manager
 from .selection import Request, questions, select
@@ -40,7 +40,9 @@ RECORD_SECONDS = 24 * 3600
 class UpgradeWork(Reconciliation[Software]):
     """With the option `plan_only`, it reads the repositories. Without it, it installs from these lists, so the plan stays true."""
 
-    def __init__(self, module: Any) -> None:
+    def __init__(self, module: Any, read_jumps: Callable[[Host], set[str]]) -> None:
+        """`read_jumps` returns the chains that lead to the rules of Docker."""
+        self._read_jumps = read_jumps
         params = module.params
         self._host = Host(float(params["package_timeout"]))
         self._policy = str(params["reboot"])
@@ -106,7 +108,7 @@ class UpgradeWork(Reconciliation[Software]):
     def _with_restarts(self, found: Software) -> Software:
         host, firewalls = self._host, read_firewalls(self._host)
         restarted = " and ".join(name for name, later in firewalls.items() if later)
-        flushed = "the upgrade" if self._jumps and self._jumps - read_jumps(host) else ""
+        flushed = "the upgrade" if self._jumps and self._jumps - self._read_jumps(host) else ""
         return replace(
             found,
             reboot_reason=reboot_reason(host, self._request.manager),
@@ -121,7 +123,7 @@ class UpgradeWork(Reconciliation[Software]):
 
     def apply(self, step: Step) -> None:
         if step.action == "upgrade":
-            self._jumps = read_jumps(self._host)
+            self._jumps = self._read_jumps(self._host)
             for command in step.call.actions:
                 run_when_free(self._host, command)
         else:

@@ -66,14 +66,3 @@ def read_firewalls(host: Host) -> dict[str, bool]:
         for name, unit in zip(FIREWALLS, units)
         if unit["ActiveState"] == "active"
     }
-
-
-def read_jumps(host: Host) -> set[str]:
-    """Return the rules of the built-in chains that lead to those of Docker, without the names that an upgrade can change.
-
-    A script of a package can reload a firewall without a restart.
-    """
-    rules = host.run(Command(("iptables-save",))).output if host.has("iptables-save") else ""
-    return set(
-        re.findall(r"^-A FORWARD -j DOCKER-USER$|^-A (?:PREROUTING|OUTPUT)(?= .*-m addrtype --dst-type LOCAL -j )", rules, re.MULTILINE)
-    )

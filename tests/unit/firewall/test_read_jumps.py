@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from types import SimpleNamespace
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_restarts import read_jumps
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_jumps import read_jumps
 from fakes.evidence import RECORDED
 
 SAVED = (RECORDED / "engine-29.7" / "node1.iptables").read_text()
@@ -26,3 +26,7 @@ def test_other_names_of_the_chains_are_no_loss():
 def test_the_flush_of_each_chain_is_a_loss():
     for chain in ("FORWARD", "PREROUTING", "OUTPUT"):
         assert jumps(SAVED) - jumps(re.sub(f"-A {chain} .*\n", "", SAVED))
+
+
+def test_a_comment_in_a_jump_is_no_loss():
+    assert jumps(SAVED.replace(" -j DOCKER", " -m comment --comment docker -j DOCKER")) == {"FORWARD", "PREROUTING", "OUTPUT"}
