@@ -12,6 +12,7 @@ from typing import Any
 
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.certificate import BACKDATED
+from ...module_utils._cluster.membership.damaged_state import damaged_state
 from ...module_utils._cluster.membership.model import majority
 from ...module_utils._cluster.membership.problems import (
     FAILED,
@@ -149,7 +150,9 @@ def _own_problems(cluster: Cluster) -> Iterator[HostProblem]:
     """Yield the problems that the Engines of the hosts report, without those that other functions here report or that the role fixes."""
     unlocking = unlockable(cluster)
     for host in cluster.hosts:
-        own = own_problem(host.membership, host.name, -_clock_difference(host, cluster), cluster.is_only_manager(host))
+        is_alone = cluster.is_only_manager(host)
+        damaged = damaged_state(host.membership, host.name, is_alone)
+        own = damaged or own_problem(host.membership, host.name, -_clock_difference(host, cluster), is_alone)
         if own is None or host in _leaderless_hosts(cluster) or (own.state == LOCKED and host.name in unlocking):
             continue
         if own.state == LOCKED and cluster.live_manager:

@@ -11,7 +11,9 @@ from collections.abc import Iterator
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.values import host_part
+from ...module_utils._cluster.membership.damaged_state import is_unreadable
 from ...module_utils._cluster.membership.model import majority
+from ...module_utils._operations.swarm.recovery import unreadable_state
 from .._site.model.node_names import node_names
 from .._site.model.run import Run
 from .readdress import requested_addresses
@@ -40,7 +42,7 @@ def confirm(run: Run) -> Json:
 def plan_recovery(run: Run) -> Json:
     """Return the addresses of the new cluster and the names of the `lost` nodes, or the first reason against it."""
     host = run.own.value("recover_node")
-    reasons = [*_only_moved(run, host), *_second_swarm(run, host)]
+    reasons = [*_only_moved(run, host), *_second_swarm(run, host), *_damaged(run, host)]
     problems = [f"{reasons[0]} Nothing was changed."] if reasons else []
     moved = f"{host}: it no longer has its address, so the other nodes will not find the new cluster. Run the playbook readdress next."
     warnings = [moved] if _address_gone(run, host) and not problems else []
@@ -69,6 +71,12 @@ def _old_addresses(run: Run, host: str) -> set[str]:
 
 def _address_gone(run: Run, host: str) -> bool:
     return run.info_of(host)["host"].get("address_here") is False
+
+
+def _damaged(run: Run, host: str) -> Iterator[str]:
+    error = run.info_of(host)["membership"].get("error") or ""
+    if is_unreadable(error):
+        yield str(unreadable_state(error, host))
 
 
 def _only_moved(run: Run, host: str) -> Iterator[str]:

@@ -51,7 +51,16 @@
     data_path_addr: "{{ recover_plan.addresses.data_path_addr | default(omit) }}"
     unlock_key: "{{ recover_unlock_key | default(omit, true) }}"
     wait_timeout: "{{ recover_wait_timeout }}"
+  register: __recover_forced
+  # the next task shows only the message, which the whole result would hide
+  failed_when: false
   when: inventory_hostname == recover_waits.node
+
+- name: Stop if there is no new cluster
+  ansible.builtin.fail:
+    msg: "{{ __recover_forced.msg }}"
+  any_errors_fatal: true
+  when: __recover_forced.msg is defined
 
 - name: Turn autolock on again, since it is off in the new cluster
   meshwork.swarm.cluster:

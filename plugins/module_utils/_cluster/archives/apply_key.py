@@ -55,17 +55,26 @@ def locked(folder: str) -> bool:
 
 def check_unlock_key(folder: str, unlock_key: str) -> None:
     """Raise SwarmError if the unlock key does not match a state folder, and MissingLibrary if that cannot be checked."""
-    try:
-        decrypted((Path(folder) / KEY_FILE).read_text(encoding="ascii"), unlock_key)
-    except (OSError, UnicodeDecodeError) as error:
-        raise CommandFailed(f"Cannot read {folder}/{KEY_FILE}: {error}") from None
+    decrypted(read_key(folder), unlock_key)
 
 
 def remove_lock(folder: str, unlock_key: str) -> None:
     """Decrypt the key file of a state folder. Raises SwarmError; a wrong unlock key changes nothing."""
+    write_key(folder, decrypted(read_key(folder), unlock_key))
+
+
+def read_key(folder: str) -> str:
+    """Return the text of the key file in a state folder. Raises CommandFailed."""
+    try:
+        return (Path(folder) / KEY_FILE).read_text(encoding="ascii")
+    except (OSError, UnicodeDecodeError) as error:
+        raise CommandFailed(f"Cannot read {folder}/{KEY_FILE}: {error}") from None
+
+
+def write_key(folder: str, text: str) -> None:
+    """Replace the key file of a state folder. Raises CommandFailed."""
     path = Path(folder) / KEY_FILE
     try:
-        text = decrypted(path.read_text(encoding="ascii"), unlock_key)
         part = path.with_name(path.name + ".part")
         handle = os.open(part, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
         with os.fdopen(handle, "w", encoding="ascii") as file:
@@ -73,8 +82,8 @@ def remove_lock(folder: str, unlock_key: str) -> None:
             file.flush()
             os.fsync(handle)
         os.replace(part, path)
-    except (OSError, UnicodeDecodeError) as error:
-        raise CommandFailed(f"Cannot decrypt {path}: {error}") from None
+    except OSError as error:
+        raise CommandFailed(f"Cannot write {path}: {error}") from None
 
 
 def decrypted(text: str, unlock_key: str) -> str:

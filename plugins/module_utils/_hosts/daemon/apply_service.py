@@ -22,3 +22,8 @@ def control(command: Command, timeout: float) -> None:
     if problems:
         raise SwarmError(f"{problems[0]} Docker was not stopped.")
     host.output(command)
+
+
+def reset_start_limit(timeout: float) -> None:
+    """Let Docker start again. systemd refuses a fourth start within a minute."""
+    Host(timeout).run(Command(("systemctl", "reset-failed", "docker.service", "docker.socket")))

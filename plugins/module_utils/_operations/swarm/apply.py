@@ -12,6 +12,7 @@ from typing import Any
 
 from ..._base.core.bridge_subnets import LocalAddresses
 from ..._base.core.context import context_of
+from ..._base.core.errors import EngineError, SwarmError, sentence
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import argument_spec, parse, show
@@ -25,6 +26,7 @@ from ..._cluster.archives.apply import state_on_disk
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership import apply_manager as manager
 from ..._cluster.membership.addresses import read_addresses
+from ..._cluster.membership.damaged_state import is_unreadable, restore_fix
 from ..._cluster.membership.leftovers import RESTART
 from ..._cluster.membership.model import show_membership
 from ..._cluster.membership.ports import GOSSIP_PORT
@@ -67,6 +69,9 @@ class ClusterWork(Reconciliation[Cluster]):
         self.engine = client.connect(params)
         self.deadline = float(params["wait_timeout"])
         self._params = params
+        self._detached: apply_detach.Detached | None = None
+        self._initial: Cluster | None = None
+        self._reverted = False
 
     def read(self) -> Cluster:
         membership = own_membership(self.engine)
@@ -90,6 +95,7 @@ class ClusterWork(Reconciliation[Cluster]):
         return stranded_problem("swarm", used, stranded) if stranded else None
 
     def plan(self, found: Cluster) -> Plan[Cluster]:
+        self._initial = self._initial or found
         plan = plan_cluster(self.requested, found)
         return replace(plan, warnings=(*plan.warnings, *new_key_warnings(found.swarm, plan.after.swarm, self.requested.rotate)))
 
@@ -99,16 +105,36 @@ class ClusterWork(Reconciliation[Cluster]):
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, Detach):
-            apply_detach.restart_outside_the_swarm(step.call, self.requested.unlock_key, self.deadline)
+            self._detached = apply_detach.restart_outside_the_swarm(step.call, self.requested.unlock_key, self.deadline)
             self.engine = client.connect(self._params)
             return
         if step.call is RESTART:
             control(RESTART, self.deadline)
             return
+        if step.action == "force_new_cluster":
+            self._force(step)
+            return
         manager.apply_call(self.engine, step)
         if step.action in ("update", "rotate"):
             self.requested = replace(self.requested, rotate=())
         self.rotated = self.rotated or step.action in ("init", "rotate")
+
+    def _force(self, step: Step) -> None:
+        """Force a new cluster. If Docker refuses, the host returns to its previous state."""
+        try:
+            manager.apply_call(self.engine, step)
+        except EngineError as error:
+            # the call can also fail after the new cluster has started
+            if own_membership(self.engine).state != "inactive":
+                raise
+            self._reverted = True
+            result = apply_detach.revert(self._detached, self.deadline) if self._detached else "Nothing was changed."
+            fix = f"Choose another manager, or {restore_fix()}." if is_unreadable(error.message) else "Correct this, and run again."
+            raise SwarmError(f"Docker cannot force a new cluster: {sentence(error.message, capital=False)} {result} {fix}") from None
+
+    def apply_results(self) -> Mapping[str, Any]:
+        """After a failed recovery, return the previous membership in place of the planned one."""
+        return self.results(self._initial) if self._reverted and self._initial else {}
 
     def settled(self, awaited: str, found: Cluster) -> bool:
         return found.gossip_port_free

@@ -2,24 +2,77 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Restarts an Engine outside of its swarm, so that it can force a new cluster."""
+"""Restarts an Engine outside of its swarm, so that it can force a new cluster, and reverts this if it cannot."""
 
 from __future__ import annotations
 
+import os
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from ..._base.core.docker_names import STATE_FILE
+from ..._base.core.errors import CommandFailed, SwarmError, sentence
 from ..._cluster.archives.apply import StateFolder
-from ..._cluster.archives.apply_key import check_unlock_key, remove_lock
-from ..._hosts.daemon.apply_service import START, STOP, control
+from ..._cluster.archives.apply_key import check_unlock_key, read_key, remove_lock, write_key
+from ..._cluster.membership.read import DETACHED
+from ..._hosts.daemon.apply_service import START, STOP, control, reset_start_limit
 from .recovery import Detach
 
 
-def restart_outside_the_swarm(detach: Detach, unlock_key: str, timeout: float) -> None:
-    """Restart the Engine without its membership. The swarm state stays on disk. Raises SwarmError, and starts the Engine in any case."""
+@dataclass
+class Detached:
+    """What a restart outside of the swarm has changed in a state folder."""
+
+    folder: str
+    was_member: bool
+    locked_key: str = field(default="", repr=False)
+    plain_key: str = field(default="", repr=False)
+
+
+def restart_outside_the_swarm(detach: Detach, unlock_key: str, timeout: float) -> Detached:
+    """Restart the Engine without its membership. The swarm state stays on disk. Raises SwarmError after it has reverted its changes."""
+    changes = Detached(detach.folder, Path(detach.folder, STATE_FILE).exists())
     if detach.unlock:
         check_unlock_key(detach.folder, unlock_key)
+        changes.locked_key = read_key(detach.folder)
     control(STOP, timeout)
     try:
         if detach.unlock:
             remove_lock(detach.folder, unlock_key)
+            changes.plain_key = read_key(detach.folder)
         StateFolder(detach.folder).detach()
-    finally:
-        control(START, timeout)
+        _start(timeout)
+    except SwarmError as error:
+        raise SwarmError(f"{sentence(str(error), capital=False)} {revert(changes, timeout)}") from None
+    return changes
+
+
+def revert(changes: Detached, timeout: float) -> str:
+    """Restart the Engine with its previous files. Returns the result as a sentence."""
+    try:
+        control(STOP, timeout)
+        try:
+            _restore_files(changes)
+        finally:
+            _start(timeout)
+    except SwarmError as error:
+        return f"The return to the previous state has failed, too: {sentence(str(error), capital=False)}"
+    return "Docker runs with its previous state again."
+
+
+def _restore_files(changes: Detached) -> None:
+    saved = Path(changes.folder, DETACHED)
+    state = Path(changes.folder, STATE_FILE)
+    if changes.was_member and not state.exists():
+        try:
+            os.replace(saved, state)
+        except OSError as error:
+            raise CommandFailed(f"Cannot rename {saved}: {error.strerror}") from None
+    # if Docker has written the file since, only its version can decrypt the Raft log
+    if changes.plain_key and read_key(changes.folder) == changes.plain_key:
+        write_key(changes.folder, changes.locked_key)
+
+
+def _start(timeout: float) -> None:
+    reset_start_limit(timeout)
+    control(START, timeout)

@@ -13,6 +13,7 @@ from ..._base.core.plan import Call, Problem, Step
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership.address_checks import address_problems, without_interface_names
 from ..._cluster.membership.addresses import Addresses, Interfaces, resolved
+from ..._cluster.membership.damaged_state import is_unreadable, restore_fix
 from ..._cluster.membership.model import Membership
 
 ITEM = "swarm"
@@ -76,6 +77,12 @@ def _is_only_manager(addresses: Addresses, membership: Membership, interfaces: I
     return not others and not differs
 
 
+def unreadable_state(error: str, host: str = "") -> Problem:
+    """Return the problem of a manager whose state is damaged. Its Engine keeps the `error` until it restarts."""
+    fix = f"Choose another manager, or {restore_fix(host)}. If you have repaired the files, restart Docker"
+    return Problem(host or ITEM, f"a new cluster needs the swarm state of this host, which Docker cannot read: {error}", fix)
+
+
 def _state_problems(membership: Membership, disk: OnDisk, has_key: bool) -> tuple[Problem, ...]:
     others = [address for node, address in membership.managers if node != membership.node_id]
     if membership.live_manager and others:
@@ -86,6 +93,8 @@ def _state_problems(membership: Membership, disk: OnDisk, has_key: bool) -> tupl
         return (Problem(ITEM, reason, "Choose a host that was a manager, or restore a backup on this host"),)
     if membership.state not in ("inactive", "locked") and membership.role != "manager":
         return (Problem(ITEM, "this host is a worker, and only managers have the state of the swarm", "Choose a host that was a manager"),)
+    if membership.state == "error" and is_unreadable(membership.error):
+        return (unreadable_state(membership.error),)
     if disk.key_locked and not has_key:
         reason = "the state of the swarm is locked (autolock), and Docker cannot force a new cluster from a locked state (moby#36852)"
         return (Problem(ITEM, reason, "Set unlock_key"),)

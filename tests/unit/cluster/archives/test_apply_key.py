@@ -148,3 +148,15 @@ def test_a_key_that_is_not_encrypted_needs_no_library(folder: Path, monkeypatch:
     monkeypatch.setattr(apply_key, "HAS_CRYPTOGRAPHY", False)
     monkeypatch.setattr(apply_key, "HAS_NACL", False)
     assert apply_key.decrypted(text, UNLOCK) == text
+
+
+@pytest.mark.parametrize("by_docker", ["", "a newer key"])
+def test_a_reverted_recovery_locks_an_unchanged_key_again(folder: Path, monkeypatch: pytest.MonkeyPatch, by_docker: str) -> None:
+    monkeypatch.setattr(apply_detach, "control", lambda command, timeout: None)
+    monkeypatch.setattr(apply_detach, "reset_start_limit", lambda timeout: None)
+    changes = apply_detach.restart_outside_the_swarm(Detach(str(folder), unlock=True), UNLOCK, 1)
+    assert not apply_key.locked(str(folder))
+    if by_docker:
+        apply_key.write_key(str(folder), by_docker)
+    apply_detach.revert(changes, 1)
+    assert apply_key.read_key(str(folder)) == (by_docker or LOCKED)
