@@ -19,6 +19,7 @@ _FIELD = re.compile(r'(?:\b(?:msg|error|err)=|"(?:msg|error)":)(?:"((?:[^"\\]|\\
 _NO_ERROR = re.compile(r"^(?:goroutine \d|created by |\S+$|\S+\(.*\)$|\S+\.go:\d|[\d/]+ [\d:]+ (?:INFO|traces export))")
 """Lines without a level are errors, except for those of a stack trace."""
 _ID = re.compile(r"\b(?:[0-9a-f]{32,}|(?=[a-z]*\d)[0-9a-z]{25})\b")
+_PACKET = re.compile(r"IN=\S* OUT=")
 _VARIES = re.compile(r"\bveth\w+|\b\w*\d[\w.:]*")
 
 
@@ -37,15 +38,22 @@ def distinct_errors(lines: Iterable[str]) -> list[dict[str, Any]]:
     """Return the newest errors in the output of `journalctl --output=short-unix`, each with its `count` and its `first` and `last` time."""
     found: dict[tuple[str, str], dict[str, Any]] = {}
     for parts in filter(None, map(_LINE.match, lines)):
-        message = _message(parts[3])
+        message = error_in(parts[3])
         if message:
-            text, time = shortened(without_credentials(message)), float(parts[1])
+            text, time = shortened(_safe(parts[2], message)), float(parts[1])
             entry = found.setdefault((parts[2], pattern_of(text)), {"source": parts[2], "count": 0, "first": time})
             entry.update(text=text, last=time, count=entry["count"] + 1)
     return sorted(found.values(), key=lambda entry: float(entry["last"]))[-MAX_ERRORS:]
 
 
-def _message(line: str) -> str:
+def _safe(source: str, message: str) -> str:
+    """Return a message without credentials. The fields of a packet that the kernel has logged only look like variables."""
+    if source == "kernel" and _PACKET.search(message):
+        return message
+    return without_credentials(message)
+
+
+def error_in(line: str) -> str:
     """Return the message and the error of a line, without its other fields. "" if it is no warning or error."""
     level = _LEVEL.match(line)
     if not level:

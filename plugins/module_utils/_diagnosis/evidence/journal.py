@@ -21,11 +21,6 @@ PATTERNS: Mapping[str, str] = {
     # up to 28, from 29.0, from 29.8, and from 29.10
     "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)"
     r"|Failed to (?:add ingress: |publish .* ingress ports ).*host port \S*:(\d+)/",
-    "no_space": r"no space left on device",
-    "live_restore": r"live-restore daemon configuration is incompatible with swarm mode",
-    "configuration": r"unable to configure the Docker daemon with file|invalid character .* looking for|flag.*specified both",
-    "no_route": r"could not find local IP address: .*network is unreachable",
-    "start_failed": r"failed to start daemon|(?:failed to start|Error starting) cluster component",
 }
 """What the doctor knows of the messages (moby 20.10 to 29, hashicorp/memberlist, Linux). A group is a value to keep."""
 _PATTERNS = {name: re.compile(pattern) for name, pattern in PATTERNS.items()}

@@ -20,10 +20,17 @@ from ..._hosts.daemon.config_file import DEFAULT_FILE
 from ..._hosts.daemon.config_file import read_settings as daemon_settings
 from ..._hosts.settings.read import read_parameter
 from .journal import classify, failed_lookups
+from .read_failures import read_failure
 from .read_namespaces import read_shaped
 
 Shown = dict[str, Any]
 UNITS = ("docker.service", "containerd.service")
+OTHER_UNITS = (
+    "docker.socket",
+    *(f"{name}.service" for name in ("firewalld", "ufw", "nftables", "netfilter-persistent", "iptables")),
+    *(f"meshwork-swarm-{name}.service" for name in ("firewall", "peers", "nftables", "guard", "floating", "edge", "containers")),
+)
+"""The evidence has these only if they have failed."""
 STOPPED = "T"
 """The state of a process that was stopped with SIGSTOP, in /proc/PID/stat."""
 PARAMETERS = (
@@ -55,27 +62,46 @@ def text_of(path: str | Path) -> str:
 
 
 def read_units(host: Host) -> dict[str, Shown]:
-    """Return the services of Docker: their state, and whether their process is stopped. Empty without systemd."""
+    """Return the services of Docker: their state, and whether their process is stopped. Empty without systemd.
+
+    A unit that has failed has its last `error`.
+    """
     names = "Id,LoadState,ActiveState,SubState,MainPID,UnitFileState,NRestarts"
     try:
-        output = host.output(Command(("systemctl", "show", f"--property={names}", *UNITS)))
+        output = host.output(Command(("systemctl", "show", f"--property={names}", *UNITS, *OTHER_UNITS)))
     except CommandFailed:
         return {}
     found = {}
     for part in output.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in part.splitlines())
-        if unit.get("LoadState") == "loaded":
-            process = int(unit.get("MainPID") or 0)
-            found[unit["Id"].partition(".")[0]] = {
-                "active": unit["ActiveState"],
-                "state": unit["SubState"],
-                "enabled": unit.get("UnitFileState") == "enabled",
-                "restarts": int(unit.get("NRestarts") or 0),
-                "stopped": process_state(process) == STOPPED,
-                "uptime": _process_age(process),
-                "without_iptables": "--iptables=false" in _arguments(process),
-            }
+        if unit.get("LoadState") != "loaded":
+            continue
+        name = unit["Id"].removesuffix(".service")
+        has_crashed = unit["Id"] in UNITS and unit["ActiveState"] == "active" and int(unit.get("NRestarts") or 0) > 0
+        if has_crashed or _has_failed(unit):
+            found[name] = {**_unit(unit), **read_failure(host, unit["Id"])}
+        elif unit["Id"] in UNITS:
+            found[name] = _unit(unit)
     return found
+
+
+def _has_failed(unit: Mapping[str, str]) -> bool:
+    """Return whether a unit has failed, even if systemd is trying again."""
+    is_retried = unit["SubState"].startswith("auto-restart") or int(unit.get("NRestarts") or 0) > 0
+    return unit["ActiveState"] == "failed" or (unit["ActiveState"] == "activating" and is_retried)
+
+
+def _unit(unit: Mapping[str, str]) -> Shown:
+    process = int(unit.get("MainPID") or 0)
+    return {
+        "active": unit["ActiveState"],
+        "state": unit["SubState"],
+        "enabled": unit.get("UnitFileState") == "enabled",
+        "restarts": int(unit.get("NRestarts") or 0),
+        "stopped": process_state(process) == STOPPED,
+        "uptime": _process_age(process),
+        "without_iptables": "--iptables=false" in _arguments(process),
+    }
 
 
 def _process_fields(process: int) -> list[str]:

@@ -43,9 +43,9 @@ class Zones:
             return []
         places = " and ".join(f"{bridge} is in the zone {zone}" for bridge, zone in sorted(conflicts.items()))
         reason = f"{places}. At its next start, Docker would fail or lose such a bridge (ZONE_CONFLICT)"
-        return [Problem("firewalld", reason, f"run `{'; '.join(self._commands())}` on this host, and run again")]
+        return [Problem("firewalld", reason, f"run `{'; '.join(self.commands())}` on this host, and run again")]
 
-    def _commands(self) -> list[str]:
+    def commands(self) -> list[str]:
         """Return the fix. It has no reload, which would remove rules of Docker."""
         program = "firewall-cmd --permanent" if self.is_running else "firewall-offline-cmd"
         commands = [f"{program} --zone={zone} --remove-interface={bridge}" for bridge, zone in sorted(self.permanent.items())]

@@ -13,29 +13,13 @@ from typing import Any
 from ....module_utils._cluster.nodes.model import WINDOWS
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ..findings.cases import EVERYTHING, NODE, TASKS, Case
-from ..findings.model import UNKNOWN, Finding, Repair, observed
+from ..findings.model import UNKNOWN, Finding, observed, run_on
 from ..findings.repairs import RESTART, RESTART_FIX, repair, text
+from .failed_units import ANY_ERROR, failure, remedy, start_again, start_docker, unit_of
 
 FULL_PERCENT = 2.0
 MANY_RESTARTS, STABLE_SECONDS = 3, 600.0
 TASKS_ONLY = frozenset((TASKS,))
-START_SECONDS = 60.0
-"""How long before its last message dockerd can show why it does not start."""
-START_FAILURES: Mapping[str, tuple[str, str, str]] = {
-    "live_restore": (
-        "F38",
-        "live-restore is true, which Docker does not allow in swarm mode",
-        "Set `live-restore: false` in engine_daemon",
-    ),
-    "configuration": ("F102", "/etc/docker/daemon.json is not valid", "Correct the file. `dockerd --validate` shows the error"),
-    "no_space": ("F104", "the disk is full", "Free space in /var/lib/docker and /var/lib/containerd, then start Docker"),
-    "no_route": (
-        "F12",
-        "the host has no route to its manager, so dockerd finds no address for its node",
-        "Start the interface with {address}, then start Docker",
-    ),
-}
-"""Why dockerd does not start, by the kind of its last message: the ID, the cause and the fix."""
 LOST = "the swarm cannot use this host, and its tasks are started on other nodes"
 NO_LEADER = "services, networks and nodes cannot be changed, and failed tasks are not replaced"
 
@@ -76,57 +60,86 @@ def _lost_host(cluster: Cluster, host: HostState) -> Iterator[Case]:
 
 
 def _engine(cluster: Cluster, host: HostState) -> Case:
-    """Report an Engine that does not answer. Its journal often shows why it does not start."""
-    unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
-    identity, seen, cause = "F102", "the Engine does not answer", f"{UNKNOWN}. {host.engine['error']}"
-    fix = "Read `journalctl -u docker`, and correct the cause. If the Engine hangs, drain the node, and run `systemctl restart docker`"
-    own_repair: Repair | None = None
+    """Report an Engine that does not answer."""
+    unit = unit_of(host, "docker")
+    finding = Finding(
+        id="F102",
+        host=host.name,
+        subject="Docker Engine",
+        seen="the Engine does not answer",
+        expected="the Engine runs",
+        cause=f"{UNKNOWN}. {host.engine['error']}",
+        impact=NO_LEADER if was_manager(host) and not cluster.live else LOST,
+        fix="Read `journalctl -u docker`, and correct the cause. If the Engine hangs, drain the node, and run `systemctl restart docker`",
+    )
     if unit.get("stopped"):
-        seen, cause = "the process dockerd is stopped", "it received the signal SIGSTOP"
-        fix = "Run `systemctl kill --signal=SIGCONT docker`"
+        finding = _suspended(replace(finding, seen="the process dockerd is stopped"), "docker")
     elif unit and unit["active"] != "active":
-        seen, cause = f"docker.service is {unit['active']} ({unit['state']})", observed("systemd does not run Docker")
-        own_repair = repair(("systemctl", "start", "docker"))
-        fix = "Run `systemctl start docker`"
-        if unit["active"] != "inactive":
-            cause, fix = f"{UNKNOWN}. dockerd does not start", "Correct what its errors in the evidence name, and start Docker"
-        failure = _start_failure(host) if unit["active"] != "inactive" else None
-        if failure:
-            identity, cause, fix = failure
-            fix = fix.format(address=(cluster.node_of(host) or {}).get("address") or "the address of the node")
-            own_repair = None
-    return _everything(host, Finding(identity, host.name, "Docker Engine", seen, "the Engine runs", cause, LOST, fix, own_repair))
+        finding = replace(finding, seen=f"docker.service is {unit['active']} ({unit['state']})")
+        has_failed = unit["active"] != "inactive" or failure(host, "docker.socket")
+        finding = _start_failure(cluster, host, finding) if has_failed else _not_started(finding, "docker")
+    return _everything(host, finding)
 
 
-def _start_failure(host: HostState) -> tuple[str, str, str] | None:
-    journal: Mapping[str, Any] = host.evidence.get("journal") or {}
-    # an older message belongs to an earlier start
-    began = float((journal.get("start_failed") or {"last": 0.0})["last"]) - START_SECONDS
-    known = {name: journal[name]["last"] for name in START_FAILURES if name in journal and float(journal[name]["last"]) > began}
-    latest = max(known, key=lambda name: float(known[name]), default=None)
-    return START_FAILURES[latest] if latest else None
+def _suspended(finding: Finding, unit: str) -> Finding:
+    commands = run_on(finding.host, ("systemctl", "kill", "--signal=SIGCONT", unit))
+    return replace(finding, cause="it received the signal SIGSTOP", fix="Let the process continue", commands=commands)
+
+
+def _not_started(finding: Finding, unit: str) -> Finding:
+    start = repair(("systemctl", "start", unit))
+    return replace(finding, cause=observed(f"systemd does not run {unit}.service"), fix=text(start, ""), repair=start)
+
+
+def _start_failure(cluster: Cluster, host: HostState, finding: Finding) -> Finding:
+    """Add why the Engine does not start, and what helps."""
+    # dockerd cannot start without containerd
+    needed = [] if unit_of(host, "containerd").get("active") == "active" else ["containerd"]
+    cause = failure(host, *needed, "docker", "docker.socket")
+    known = remedy(cause)
+    advice = known.advice.format(address=(cluster.node_of(host) or {}).get("address") or "the address of the node")
+    if not cause:
+        cause, advice = f"{UNKNOWN}. dockerd does not start", "Correct what `journalctl -u docker` names"
+    start = start_docker(host)
+    # the zones belong to the administrator, so mend does not change them
+    may_start = known.may_pass and not unit_of(host, "docker").get("zone_commands")
+    commands = run_on(host.name, *start.commands)
+    return replace(finding, id=known.id, cause=cause, fix=advice, commands=commands, repair=start if may_start else None)
 
 
 def _containerd(host: HostState) -> Iterator[Case]:
-    unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("containerd") or {}
+    unit = unit_of(host, "containerd")
     if not unit or (unit["active"] == "active" and not unit["stopped"]):
         return
-    seen = "the process containerd is stopped (SIGSTOP)" if unit["stopped"] else f"containerd.service is {unit['active']} ({unit['state']})"
-    found = None if unit["stopped"] else repair(("systemctl", "start", "containerd"))
-    fix = text(found, "Run `systemctl kill --signal=SIGCONT containerd`")
-    impact = "no container can start on this host"
-    cause = observed("containerd is stopped") if unit["stopped"] or unit["active"] == "inactive" else f"{UNKNOWN}. It does not start"
-    finding = Finding("F103", host.name, "containerd", seen, "containerd runs", cause, impact, fix, found)
+    finding = Finding(
+        id="F103",
+        host=host.name,
+        subject="containerd",
+        seen=f"containerd.service is {unit['active']} ({unit['state']})",
+        expected="containerd runs",
+        cause=failure(host, "containerd") or f"{UNKNOWN}. It does not start",
+        impact="no container can start on this host",
+        fix=ANY_ERROR.advice if unit.get("error") else "Correct what `journalctl -u containerd` names",
+    )
+    if unit["stopped"]:
+        finding = _suspended(replace(finding, seen="the process containerd is stopped"), "containerd")
+    elif unit["active"] == "inactive":
+        finding = _not_started(finding, "containerd")
+    else:
+        start = start_again("containerd")
+        finding = replace(finding, repair=start, commands=run_on(host.name, *start.commands))
     # the containers of the host can stop, too
     yield Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
 
 
 def _unit(host: HostState) -> Iterator[Case]:
     """Report an Engine that works now, but ends again and again, or does not start at boot."""
-    unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
+    unit = unit_of(host, "docker")
     if unit and unit["restarts"] >= MANY_RESTARTS and (unit["uptime"] or 0.0) < STABLE_SECONDS:
         seen, expected = f"systemd has restarted it {unit['restarts']} times, the last time {unit['uptime']:.0f} s ago", "it keeps running"
         cause, fix = f"{UNKNOWN}. dockerd ends again and again", "Correct what the errors in the evidence name"
+        if unit.get("error"):
+            cause, fix = failure(host, "docker"), ANY_ERROR.advice
         impact, causes = "the containers of this host are restarted, and its node is down now and then", TASKS_ONLY
     elif unit and not unit["enabled"]:
         seen, expected = "docker.service does not start at boot", "it starts at boot"
@@ -202,7 +215,7 @@ def _disk(host: HostState, disk: Mapping[str, Any]) -> Iterator[Case]:
 
 def check_quorum(cluster: Cluster) -> Iterator[Case]:
     """Report managers that are stopped while the others have no majority, and swarms that lose it with the next manager."""
-    stopped = [host for host in cluster.hosts if host.engine.get("error") and _was_manager(host)]
+    stopped = [host for host in cluster.hosts if host.engine.get("error") and was_manager(host)]
     leaderless = [host for host in cluster.active if host.membership.get("error") and host.membership.get("role") == "manager"]
     if stopped and leaderless:
         own = _engine(cluster, stopped[0]).finding
@@ -222,7 +235,7 @@ def check_quorum(cluster: Cluster) -> Iterator[Case]:
         yield Case(finding, NODE)
 
 
-def _was_manager(host: HostState) -> bool:
+def was_manager(host: HostState) -> bool:
     """Return whether a host whose Engine is stopped is a manager, from the certificate of its node."""
     certificate = (host.evidence.get("host") or {}).get("certificate") or {}
     return certificate.get("role") == "manager"

@@ -14,6 +14,7 @@ from ..._site.model.run import Run
 from ..._site.options.hosts.floating import misplaced
 from ..findings.cases import TASKS, Case
 from ..findings.model import UNKNOWN, Finding, listed
+from .failed_units import failure
 
 EDGE_RESULT = "floating_edge"
 
@@ -29,6 +30,8 @@ def check_floating(cluster: Cluster, run: Run) -> Iterator[Case]:
     if not sharing:
         return
     for host in cluster.hosts:
+        if failed := failure(host, UNIT):
+            reports[host.name] = {address: {**entry, "reason": failed} for address, entry in reports[host.name].items()}
         held = [address for link in host.links.values() for address in addresses_of(link) if address in sharing]
         for address in held:
             reports[host.name].setdefault(address, {"held": True, "reason": "it does not share this address"})

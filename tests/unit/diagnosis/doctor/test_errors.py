@@ -63,3 +63,10 @@ def test_credentials_are_hidden(text: str) -> None:
 
 def test_the_reason_after_a_credential_stays() -> None:
     assert without_credentials("data: addr=10.0.0.9,password=x: permission denied").endswith(": permission denied")
+
+
+def test_a_packet_that_the_kernel_has_logged_keeps_its_fields() -> None:
+    line = "[UFW BLOCK] IN= OUT=eth0 SRC=10.0.0.2 DST=10.0.0.3 LEN=60 TOS=0x00 TTL=64 PROTO=TCP SPT=4711 DPT=7946 WINDOW=64240"
+    packet, other = distinct_errors([f"1.0 n kernel: {line}", "2.0 n kernel: unknown parameter DB_PASS=hunter2"])
+    assert packet["text"] == line
+    assert "hunter2" not in other["text"]
