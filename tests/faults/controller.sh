@@ -6,6 +6,8 @@
 # Functions for the commands in faults.yml. The commands run on the controller.
 
 folder=$(dirname "${BASH_SOURCE[0]}")
+# shellcheck source=/dev/null
+. "$folder/mixed.sh"
 
 # lab WORDS: a command of the lab
 lab() {
@@ -17,6 +19,16 @@ on() {
     local options=-s
     [[ $- != *e* ]] || options=-es
     { cat "$folder/node.sh"; printf '%s\n' "${*:2}"; } | ssh -F "$LAB_SSH_CONFIG" "$1" bash "$options"
+}
+
+# paste_on NODE LINE: run a line as a user does, without the functions of node.sh
+paste_on() {
+    timeout 600 ssh -n -F "$LAB_SSH_CONFIG" "$1" "$2"
+}
+
+# ansible-playbook WORDS: with SSH over the second network card
+ansible-playbook() {
+    command ansible-playbook "$@" -e "$LAB_CONNECTION"
 }
 
 # join NODE ADDRESS: join a node that has left the swarm

@@ -7,6 +7,9 @@
 # `also` has the findings of other damage that the commands do. `doctor` must report them, too.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
+#
+# `--heal` runs those with an `area`: faults on a node that a client notices. One that is `mixed` needs its swarm and the functions of mixed.sh.
+# `trace` has the arguments for this playbook, `by_hand` the commands for a fix in words, and `replaces` the service that gets a new task.
 
 # --- events that are no fault: `doctor` must find nothing ---
 
@@ -63,14 +66,17 @@ F01-vxlan-port-blocked:
   undo: lab fault heal
 
 F01-vxlan-dropped-in-the-table-raw:
+  area: firewall
   inject: on node2 iptables -t raw -I PREROUTING -p udp --dport 4789 -j DROP
   undo: on node2 iptables -t raw -D PREROUTING -p udp --dport 4789 -j DROP
 
 F01-worker-does-not-reach-the-manager:
+  area: firewall
   inject: on node2 iptables -I OUTPUT -p tcp --dport 2377 -j DROP
   undo: on node2 iptables -D OUTPUT -p tcp --dport 2377 -j DROP
 
 F02-vxlan-port-opened-for-tcp:
+  area: firewall
   finding: F01
   inject: |
     on node2 "rules save; iptables -I INPUT -p udp --dport 4789 -j DROP; iptables -I INPUT -p tcp --dport 4789 -j ACCEPT"
@@ -122,10 +128,12 @@ F12-address-changed:
     on node3 "ip -4 address flush dev eth0; ip address add 10.97.0.13/24 dev eth0; ip route replace default via 10.97.0.1"
 
 F13-route-over-another-interface:
+  area: routes
   inject: on node2 ip route replace 10.97.0.13 dev eth1
   undo: on node2 "ip route delete 10.97.0.13 dev eth1"
 
 F13-reverse-path-filter:
+  area: routes
   inject: |
     on node3 sysctl -w net.ipv4.conf.all.rp_filter=1
     on node2 ip route replace 10.97.0.13 dev eth1 src 10.97.0.12
@@ -207,6 +215,7 @@ F28-routing-mesh-does-not-forward:
   undo: on node2 balancer ingress sysctl -w net.ipv4.ip_forward=1
 
 F28-host-does-not-forward:
+  area: routes
   inject: on node2 sysctl -w net.ipv4.ip_forward=0
   undo: on node2 sysctl -w net.ipv4.ip_forward=1
 
@@ -373,6 +382,7 @@ F101-power-failure:
   undo: lab fault start node3
 
 F102-docker-stopped:
+  area: engine
   inject: on node3 systemctl stop docker.socket docker
   undo: on node3 systemctl start docker
 
@@ -424,18 +434,22 @@ F115-wrong-mac-address-of-a-node:
   undo: on node2 ip neighbor delete 10.97.0.13 dev eth0
 
 F13-no-default-route:
+  area: routes
   inject: on node2 '[ -s $saved/route ] || ip route show default >$saved/route; ip route delete default'
   undo: on node2 '[ ! -s $saved/route ] || ip route replace $(cat $saved/route); rm -f $saved/route'
 
 F13-other-gateway:
+  area: routes
   inject: on node2 '[ -s $saved/route ] || ip route show default >$saved/route; ip route replace default via 10.97.0.99'
   undo: on node2 '[ ! -s $saved/route ] || ip route replace $(cat $saved/route); rm -f $saved/route'
 
 F13-containers-rejected-by-a-rule:
+  area: routes
   inject: on node2 'ip rule add from $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" docker_gwbridge) blackhole'
   undo: on node2 'ip rule del from $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" docker_gwbridge) blackhole'
 
 F13-other-routing-table:
+  area: routes
   finding: F01
   says: [to 10.97.0.13 lookup 100]
   inject: |
@@ -446,6 +460,7 @@ F13-other-routing-table:
     on node2 ip route flush table 100
 
 F13-wrong-route-to-a-node:
+  area: routes
   finding: F01
   says: [10.97.0.13/32 via 10.97.0.99]
   inject: on node2 ip route add 10.97.0.13/32 via 10.97.0.99
@@ -484,14 +499,17 @@ F49-backend-without-weight:
   undo: on node2 'balancer front ipvsadm -e -f $(mark front) -r $(address node3 front) -m -w 1'
 
 F49-routing-mesh-without-default-route:
+  area: routes
   inject: on node2 balancer ingress ip route delete default
   undo: on node2 'balancer ingress ip route replace default via $(docker network inspect -f "{{(index .IPAM.Config 0).Gateway}}" docker_gwbridge)'
 
 F49-balancer-without-route:
+  area: routes
   inject: on node2 'balancer front ip route delete $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" front)'
   undo: on node2 'balancer front ip route replace $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" front) dev eth0'
 
 F49-balancer-rules-flushed:
+  area: firewall
   inject: on node2 'balancer front iptables-save >$saved/balancer; balancer front iptables -t mangle -F'
   undo: on node2 '[ ! -s $saved/balancer ] || balancer front iptables-restore <$saved/balancer; rm -f $saved/balancer'
 
@@ -521,14 +539,17 @@ F106-missing-neighbor:
     on node2 'overlay front ip neighbor replace $(address node3 front) lladdr $(mac $(address node3 front)) dev vxlan0 nud permanent'
 
 F107-task-without-default-route:
+  area: routes
   inject: on node2 task ip route delete default
   undo: on node2 'task ip route replace default via $(docker network inspect -f "{{(index .IPAM.Config 0).Gateway}}" docker_gwbridge)'
 
 F107-task-with-another-default-route:
+  area: routes
   inject: on node2 'task ip route replace default via $(docker network inspect -f "{{(index .IPAM.Config 0).Gateway}}" front)'
   undo: on node2 'task ip route replace default via $(docker network inspect -f "{{(index .IPAM.Config 0).Gateway}}" docker_gwbridge)'
 
 F107-task-without-route:
+  area: routes
   inject: on node2 'task ip route delete $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" front)'
   undo: on node2 'task ip route replace $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" front) dev $(interface front)'
 
@@ -537,10 +558,12 @@ F107-task-with-a-wrong-neighbor:
   undo: on node2 'task ip neighbor delete $(address node3 front) dev $(interface front)'
 
 F107-task-without-dns:
+  area: dns
   inject: on node2 'task iptables-save >$saved/task; task iptables -t nat -F OUTPUT'
   undo: on node2 '[ ! -s $saved/task ] || task iptables-restore <$saved/task; rm -f $saved/task'
 
 F107-task-without-published-port:
+  area: firewall
   inject: on node2 'task iptables-save >$saved/task; task iptables -t nat -F PREROUTING'
   undo: on node2 '[ ! -s $saved/task ] || task iptables-restore <$saved/task; rm -f $saved/task'
 
@@ -549,18 +572,22 @@ F107-task-disconnected-from-a-network:
   undo: on node2 'docker rm -f $(container)'
 
 F107-task-with-another-nameserver:
+  area: dns
   inject: on node2 'echo nameserver 192.0.2.53 >$(docker inspect -f "{{.ResolvConfPath}}" $(container))'
   undo: on node2 'docker rm -f $(container)'
 
 F63-rule-in-a-task:
+  area: firewall
   inject: on node2 task iptables -I INPUT -p tcp --dport 8080 -j DROP
   undo: on node2 task iptables -D INPUT -p tcp --dport 8080 -j DROP
 
 F63-rule-in-a-network:
+  area: firewall
   inject: on node2 overlay front iptables -I FORWARD -j DROP
   undo: on node2 overlay front iptables -D FORWARD -j DROP
 
 F63-task-drops-its-replies:
+  area: firewall
   inject: on node2 task iptables -I OUTPUT -p tcp --sport 8080 -j DROP
   undo: on node2 task iptables -D OUTPUT -p tcp --sport 8080 -j DROP
 
@@ -569,6 +596,7 @@ F108-packet-loss:
   undo: on node2 tc qdisc delete dev eth0 root
 
 F108-large-packets-dropped:
+  area: firewall
   inject: on node2 iptables -I INPUT -p udp --dport 4789 -m length --length 1000:65535 -j DROP
   undo: on node2 iptables -D INPUT -p udp --dport 4789 -m length --length 1000:65535 -j DROP
 
@@ -720,36 +748,44 @@ F60-firewalld-reloaded:
     on node1 docker node update --availability active node2
 
 F61-nat-rules-flushed:
+  area: firewall
   inject: on node2 "rules save; iptables -t nat -F"
   undo: on node2 rules restore
 
 F61-filter-rules-flushed:
-  inject: on node2 "rules save; iptables -F"
-  undo: on node2 rules restore
+  area: firewall
+  inject: on node3 "rules save; iptables -F"
+  undo: on node3 rules restore
 
 F61-all-rules-replaced:
+  area: firewall
   inject: |
-    on node2 "rules save; printf '*%s\nCOMMIT\n' raw mangle nat filter | iptables-restore"
-  undo: on node2 rules restore
+    on node3 "rules save; printf '*%s\nCOMMIT\n' raw mangle nat filter | iptables-restore"
+  undo: on node3 rules restore
 
 F61-ingress-rule-deleted:
+  area: firewall
   inject: on node2 "rules save; iptables -t nat -F DOCKER-INGRESS"
   undo: on node2 rules restore
 
 F62-two-iptables-backends:
+  area: firewall
   finding: F63
   inject: on node2 "other_iptables -A FORWARD -p tcp --dport 8080 -j DROP"
   undo: on node2 "other_iptables -F; other_iptables -X"
 
 F63-published-port-denied:
+  area: firewall
   inject: on node2 "iptables -I DOCKER-USER -p tcp --dport 8080 -j DROP"
   undo: on node2 "iptables -D DOCKER-USER -p tcp --dport 8080 -j DROP"
 
 F63-published-port-redirected:
+  area: firewall
   inject: on node2 iptables -t nat -I PREROUTING -p tcp --dport 8081 -j REDIRECT --to-ports 22
   undo: on node2 iptables -t nat -D PREROUTING -p tcp --dport 8081 -j REDIRECT --to-ports 22
 
 F63-nftables-forward-policy-drop:
+  area: firewall
   says: [inet hardening forward]
   inject: |
     on node2 'nftables "add table inet hardening; add chain inet hardening forward { type filter hook forward priority 0; policy drop; }
@@ -757,11 +793,13 @@ F63-nftables-forward-policy-drop:
   undo: on node2 'nftables "delete table inet hardening"'
 
 F63-policy-of-the-table-mangle:
+  area: firewall
   says: [-t mangle -P FORWARD ACCEPT]
   inject: on node2 iptables -t mangle -P FORWARD DROP
   undo: on node2 iptables -t mangle -P FORWARD ACCEPT
 
 F63-published-port-not-translated:
+  area: firewall
   says: [-D PREROUTING]
   inject: on node3 iptables -t nat -I PREROUTING -p tcp --dport 8081 -j ACCEPT
   undo: on node3 iptables -t nat -D PREROUTING -p tcp --dport 8081 -j ACCEPT
@@ -834,6 +872,7 @@ F82-two-networks-with-one-name:
     on node2 remove_network twin
 
 F21-no-route-to-the-bridge:
+  area: routes
   inject: on node2 'ip route delete $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" docker_gwbridge) dev docker_gwbridge'
   undo: on node2 'ip route replace $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" docker_gwbridge) dev docker_gwbridge'
 
@@ -863,6 +902,7 @@ F06-checksum-offload-breaks-tcp-in-vxlan:
   undo: switch
 
 F01-snat-to-a-floating-address:
+  area: firewall
   # moby/moby#31583: a rule gives all outgoing traffic the floating address of the host, also that of the swarm
   says: [changes the source address, --to-source 10.97.0.50]
   inject: on node3 "ip address add 10.97.0.50/32 dev eth0; iptables -t nat -A POSTROUTING -o eth0 -j SNAT --to-source 10.97.0.50"
@@ -1036,6 +1076,7 @@ F01-no-answers-to-arp:
     on node3 ip neighbor flush dev eth0 nud permanent
 
 F07-large-packets-dropped-by-a-rule:
+  area: firewall
   says: [--length]
   inject: on node2 iptables -t mangle -A PREROUTING -i eth0 -p udp -m length --length 1400:65535 -j DROP
   undo: on node2 iptables -t mangle -D PREROUTING -i eth0 -p udp -m length --length 1400:65535 -j DROP
@@ -1238,3 +1279,102 @@ F146-source-ports-used-up:
         "    if client.connect_ex((\"10.97.0.11\", 8080)): time.sleep(0.2)" "    else: held.append(client)" >$saved/leak.py
       systemd-run -q --unit meshlab-leak nsenter -n -t $(docker inspect -f {{.State.Pid}} $(container victim)) python3 $saved/leak.py'
   undo: on node1 'systemctl stop meshlab-leak; docker service rm victim; docker config rm page'
+
+# --- firewalld on node1, ufw on node2, and clients behind the router ---
+
+healthy-with-mixed-firewalls:
+  area: firewall
+  mixed: true
+  trace: -e to=node3:8443 -e probe=true
+  says: [10.99.0.0/24]
+  inject: on node1 wait_for settled
+  undo: "true"
+
+F63-allow-list-drops-the-replies-to-tasks:
+  area: firewall
+  mixed: true
+  says: [DOCKER-USER, ESTABLISHED]
+  inject: on node2 'iptables -I DOCKER-USER -i eth0 ! -s 10.97.0.0/24 -j DROP; iptables -I DOCKER-USER -i eth0 -s 10.99.0.7 -j RETURN'
+  undo: on node2 iptables -F DOCKER-USER
+
+F63-stale-dnat-rule:
+  area: firewall
+  mixed: true
+  trace: -e to=node3:9100
+  says: [172.18.0.17]
+  replaces: agent
+  inject: on node3 'iptables -t nat -I DOCKER ! -i docker_gwbridge -p tcp --dport 9100 -j DNAT --to-destination 172.18.0.17:8080'
+  undo: on node3 'iptables -t nat -D DOCKER ! -i docker_gwbridge -p tcp --dport 9100 -j DNAT --to-destination 172.18.0.17:8080'
+
+F63-ufw-denies-outgoing-packets:
+  area: firewall
+  mixed: true
+  says: [ufw]
+  inject: on node2 'cp -n /etc/ufw/user*.rules $saved/; ufw allow out 53; ufw allow out 80,443/tcp; ufw default deny outgoing'
+  undo: on node2 'mv $saved/user*.rules /etc/ufw/; ufw default allow outgoing'
+
+F13-vpn-takes-the-replies:
+  # a dummy interface stands in for the tunnel. The local networks and the servers of the tasks stay outside of it
+  area: routes
+  mixed: true
+  trace: -e to=node3:8080 -e probe=true
+  says: [vpn0]
+  inject: |
+    on node3 'rules save
+      ip link add vpn0 up type dummy; ip address add 100.64.0.3/32 dev vpn0; ip route add default dev vpn0 table 52
+      for subnet in 10.97.{0,1}.0/24 172.{17,18}.0.0/16 10.99.0.{53,54,80}; do ip route add throw $subnet table 52; done
+      ip rule add pref 5270 lookup 52'
+  undo: |
+    on node3 'ip rule | cut -d: -f1 | grep -vxE "0|3276[67]" | xargs -rn1 ip rule delete pref
+      ip route flush table 52; ip link delete vpn0; rules restore'
+
+F21-gwbridge-without-its-address:
+  area: routes
+  inject: on node1 ip -4 address flush dev docker_gwbridge
+  undo: on node1 ip address replace 172.18.0.1/16 dev docker_gwbridge
+
+F13-route-prefers-a-second-address:
+  area: routes
+  says: [10.97.0.113]
+  inject: on node3 'ip address add 10.97.0.113/24 dev eth0; ip route replace 10.97.0.0/24 dev eth0 proto kernel scope link src 10.97.0.113'
+  undo: |
+    on node3 'ip route replace 10.97.0.0/24 dev eth0 proto kernel scope link src 10.97.0.13; ip address delete 10.97.0.113/24 dev eth0
+      ip route flush 10.97.0.11/32; ip route flush 10.97.0.12/32'
+
+F119-tasks-keep-the-old-nameserver:
+  area: dns
+  mixed: true
+  says: [admin, agent, api, everywhere]
+  inject: |
+    if on node3 grep -q 10.99.0.53 /etc/resolv.conf; then old=53 new=54; else old=54 new=53; fi
+    for node in node1 node2 node3; do on $node "echo nameserver 10.99.0.$new >/etc/resolv.conf"; done
+    stop_serving 10.99.0.$old
+  undo: behind_the_router
+
+F102-bridge-in-another-zone:
+  area: firewall
+  mixed: true
+  says: [ZONE_CONFLICT]
+  inject: |
+    on node1 'firewall-cmd --permanent --zone=trusted --add-interface=docker0
+      systemctl stop docker.socket docker; firewall-cmd --reload; systemctl start docker || true'
+  undo: |
+    on node1 'systemctl is-active docker && exit
+      firewall-cmd --permanent --zone=trusted --remove-interface=docker0; firewall-cmd --zone=trusted --remove-interface=docker0
+      systemctl reset-failed docker docker.socket; systemctl start docker'
+
+F102-raft-log-damaged:
+  area: engine
+  mixed: true
+  says: [WAL, playbook restore, -e restore_node=node1 -e restore_replace=node1 -e restore_archive=]
+  inject: |
+    ansible-playbook meshwork.swarm.backup -e backup_folder=$LAB_FOLDER/backups -e backup_allow_interruption=true -e backup_drain=false
+    on node1 'systemctl stop docker.socket docker; cd /var/lib/docker; cp -a swarm swarm.saved
+      dd if=/dev/urandom of=$(ls swarm/raft/wal-v3-encrypted/*.wal | tail -1) bs=512 seek=40 count=1 conv=notrunc; systemctl start docker'
+  by_hand: |
+    archive=$(ls -t $LAB_FOLDER/backups/*.tar.gz | head -1)
+    ansible-playbook meshwork.swarm.restore -e restore_node=node1 -e restore_replace=node1 -e restore_archive=$archive
+  undo: |
+    on node1 'cd /var/lib/docker; [ -d swarm.saved ] || exit
+      docker node ls || { systemctl stop docker.socket docker; rm -rf swarm; mv swarm.saved swarm; systemctl start docker; }
+      rm -rf swarm.saved'

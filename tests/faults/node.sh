@@ -211,3 +211,27 @@ connecting() {
 sleep_until() {
     sleep "$(($1 - $(date +%s%3N)))e-3"
 }
+
+# failures_of_tasks: print a line for each address that a task on this node does not reach. nsenter is much faster than `docker exec`
+failures_of_tasks() {
+    local tasks process service address addresses
+    # a request to its socket would start a stopped Engine
+    systemctl --quiet is-active docker || return
+    tasks=$(timeout 20 docker ps -q --filter label=com.docker.swarm.task |
+        xargs -r docker inspect -f '{{.State.Pid}} {{index .Config.Labels "com.docker.swarm.service.name"}}')
+    grep -q everywhere <<<"$tasks" || return
+    while read -r process service; do
+        addresses=(pay.example.test:8000)
+        [ "$service" != everywhere ] || addresses+=(api:8080 admin:8080 agent:8080)
+        for address in "${addresses[@]}"; do
+            timeout 6 nsenter -t "$process" -n -m wget -qO /dev/null "http://$address/" 2>/dev/null ||
+                echo "$service on $HOSTNAME does not reach $address" &
+        done
+    done <<<"$tasks"
+    wait
+}
+
+# replace_task SERVICE: let the swarm replace its task on this node
+replace_task() {
+    docker rm -f "$(container "$1")" && wait_for runs "$1"
+}

@@ -26,7 +26,7 @@
       delegate_to: localhost
       become: false
       run_once: true
-      when: doctor_diagnosis.findings | length > 0
+      when: doctor_diagnosis.findings | length > 0 or lookup('ansible.builtin.env', 'FAULT_KEEPS_EVIDENCE') == 'true'
 
     - name: Run the repairs if the doctor has found the fault
       ansible.builtin.include_role:

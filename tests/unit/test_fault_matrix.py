@@ -12,11 +12,14 @@ from pathlib import Path
 
 import fault_matrix
 import pytest
-from fault_matrix import FAULTS, Fault, Outcome, Record, judge, read_faults, select, totals
+from fault_matrix import Record
+from fault_swarm import Swarm
+from fault_table import FAULTS, Fault, Finding, Outcome, judge, read_faults, select, totals
 
 ALL = read_faults((FAULTS / "faults.yml").read_text(encoding="utf-8"))
 PRINTED = """
 lab() { :; }; switch() { :; }; forget() { :; }; join() { :; }; promote() { :; }; demote() { :; }
+ansible-playbook() { :; }; stop_serving() { :; }; behind_the_router() { :; }
 on() { printf 'on_%s() {\\n%s\\n}\\n' "$1" "${*:2}" >&2; }
 """
 """The functions of controller.sh, without a lab: `on` prints the commands for the node as a function."""
@@ -83,7 +86,7 @@ def test_each_finding_on_a_healthy_swarm_is_false() -> None:
     assert totals([Outcome("healthy-fresh", named, "-", false)]) == "injected 0 named 0 mended 0 false 1"
 
 
-class Failing(fault_matrix.Swarm):
+class Failing(Swarm):
     """A swarm in which the diagnosis is interrupted."""
 
     def __init__(self, folder: Path) -> None:
@@ -95,7 +98,7 @@ class Failing(fault_matrix.Swarm):
         self.done.append(commands)
         return 0
 
-    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[fault_matrix.Finding], str]:
+    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[Finding], str]:
         raise KeyboardInterrupt
 
 
@@ -106,7 +109,7 @@ class Answering(Failing):
         super().__init__(folder)
         self.answers = list(answers)
 
-    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[fault_matrix.Finding], str]:
+    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[Finding], str]:
         return [*findings(*self.answers.pop(0))], "-"
 
 
