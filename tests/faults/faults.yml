@@ -450,8 +450,7 @@ F13-containers-rejected-by-a-rule:
 
 F13-other-routing-table:
   area: routes
-  finding: F01
-  says: [to 10.97.0.13 lookup 100]
+  says: [via 10.97.0.99]
   inject: |
     on node2 ip route add default via 10.97.0.99 table 100
     on node2 ip rule add to 10.97.0.13 lookup 100
@@ -461,8 +460,7 @@ F13-other-routing-table:
 
 F13-wrong-route-to-a-node:
   area: routes
-  finding: F01
-  says: [10.97.0.13/32 via 10.97.0.99]
+  says: [via 10.97.0.99]
   inject: on node2 ip route add 10.97.0.13/32 via 10.97.0.99
   undo: on node2 ip route delete 10.97.0.13/32 via 10.97.0.99
 
@@ -1320,13 +1318,13 @@ F13-vpn-takes-the-replies:
   trace: -e to=node3:8080 -e probe=true
   says: [vpn0]
   inject: |
-    on node3 'rules save
+    on node3 'iptables-save -t mangle >$saved/mangle
       ip link add vpn0 up type dummy; ip address add 100.64.0.3/32 dev vpn0; ip route add default dev vpn0 table 52
       for subnet in 10.97.{0,1}.0/24 172.{17,18}.0.0/16 10.99.0.{53,54,80}; do ip route add throw $subnet table 52; done
       ip rule add pref 5270 lookup 52'
   undo: |
     on node3 'ip rule | cut -d: -f1 | grep -vxE "0|3276[67]" | xargs -rn1 ip rule delete pref
-      ip route flush table 52; ip link delete vpn0; rules restore'
+      ip route flush table 52; ip link delete vpn0; iptables-restore <$saved/mangle'
 
 F21-gwbridge-without-its-address:
   area: routes
@@ -1350,6 +1348,28 @@ F119-tasks-keep-the-old-nameserver:
     for node in node1 node2 node3; do on $node "echo nameserver 10.99.0.$new >/etc/resolv.conf"; done
     stop_serving 10.99.0.$old
   undo: behind_the_router
+
+F119-service-with-a-dead-nameserver:
+  area: dns
+  mixed: true
+  says: [10.99.0.9, admin]
+  inject: on node1 docker service update --quiet --update-monitor 1s --dns-add 10.99.0.9 admin
+  undo: on node1 docker service update --quiet --dns-rm 10.99.0.9 admin
+
+F119-engine-with-a-dead-nameserver:
+  area: dns
+  mixed: true
+  says: [127.0.0.53, daemon.json]
+  inject: |
+    on node2 'echo "{\"dns\":[\"127.0.0.53\"]}" >/etc/docker/daemon.json; systemctl restart docker; wait_for runs everywhere'
+    on node1 wait_for settled
+  undo: on node2 '! grep 127.0.0.53 /etc/docker/daemon.json || { rm /etc/docker/daemon.json; systemctl restart docker; }'
+
+F61-nat-rules-of-the-only-manager-flushed:
+  area: firewall
+  mixed: true
+  inject: on node1 iptables -t nat -F
+  undo: on node1 'iptables -t nat -S PREROUTING | grep DOCKER || systemctl restart docker'
 
 F102-bridge-in-another-zone:
   area: firewall

@@ -69,7 +69,7 @@ def _engine(cluster: Cluster, host: HostState) -> Case:
         seen="the Engine does not answer",
         expected="the Engine runs",
         cause=f"{UNKNOWN}. {host.engine['error']}",
-        impact=NO_LEADER if was_manager(host) and not cluster.live else LOST,
+        impact=NO_LEADER if _was_manager(host) and not cluster.live else LOST,
         fix="Read `journalctl -u docker`, and correct the cause. If the Engine hangs, drain the node, and run `systemctl restart docker`",
     )
     if unit.get("stopped"):
@@ -215,7 +215,7 @@ def _disk(host: HostState, disk: Mapping[str, Any]) -> Iterator[Case]:
 
 def check_quorum(cluster: Cluster) -> Iterator[Case]:
     """Report managers that are stopped while the others have no majority, and swarms that lose it with the next manager."""
-    stopped = [host for host in cluster.hosts if host.engine.get("error") and was_manager(host)]
+    stopped = [host for host in cluster.hosts if host.engine.get("error") and _was_manager(host)]
     leaderless = [host for host in cluster.active if host.membership.get("error") and host.membership.get("role") == "manager"]
     if stopped and leaderless:
         own = _engine(cluster, stopped[0]).finding
@@ -235,7 +235,7 @@ def check_quorum(cluster: Cluster) -> Iterator[Case]:
         yield Case(finding, NODE)
 
 
-def was_manager(host: HostState) -> bool:
+def _was_manager(host: HostState) -> bool:
     """Return whether a host whose Engine is stopped is a manager, from the certificate of its node."""
     certificate = (host.evidence.get("host") or {}).get("certificate") or {}
     return certificate.get("role") == "manager"

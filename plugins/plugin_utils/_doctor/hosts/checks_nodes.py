@@ -19,7 +19,7 @@ from ..._hosts.old_nodes import old_managers
 from ..findings.cases import ESP, EVERYTHING, GOSSIP, NETWORK, NODE, TASKS, UNDERLAY, Case
 from ..findings.model import UNKNOWN, Finding, Repair, observed
 from ..findings.repairs import RESTART, RESTART_FIX
-from .checks_engines import LOST, NO_LEADER, was_manager
+from .checks_engines import LOST, NO_LEADER
 
 RECENT_SECONDS, MANY_MESSAGES = 120.0, 5
 HEARTBEAT_SECONDS = 15.0
@@ -116,7 +116,6 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
     rejected = {member.name: member for member in members if known and member.membership.node_id and member.membership.node_id not in known}
     compared = reported.Cluster(tuple(members), cluster.live, cluster.nodes)
     with_old_vote = set(old_managers(compared).values())
-    stopped_managers = [host.name for host in cluster.hosts if host.engine.get("error") and was_manager(host)]
     for found in compare_hosts.findings(compared):
         if found.state == problems.HALF_JOINED and found.host in rejected:
             found = compare_hosts.removed(rejected[found.host])
@@ -141,9 +140,7 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
             fix=found.fix,
         )
         causes = frozenset((ESP,)) if found.state in HOST_ONLY else EVERYTHING
-        # the finding of a stopped manager explains that its workers miss it
-        missed = stopped_managers if found.state == compare_hosts.MANAGERS_UNREACHABLE else []
-        yield Case(finding, NODE, frozenset((*names, *missed)), causes=causes, scopes=tuple(frozenset((name,)) for name in names))
+        yield Case(finding, NODE, frozenset(names), causes=causes, scopes=tuple(frozenset((name,)) for name in names))
 
 
 def check_nodes(cluster: Cluster) -> Iterator[Case]:
