@@ -51,7 +51,7 @@ class ActionModule(ActionBase):
 
     def _show(self, paths: Sequence[TracedPath], answers: Sequence[dict[str, Any]]) -> dict[str, Any]:
         options = self._task.args
-        for line, color in render(paths, answers, details=Display().verbosity > 0):
+        for line, color in render(paths, answers, details=Display().verbosity > 0, probed=options.get("probe") == "results"):
             Display().display(line, color=color or None)
         shown = [path.shown() for path in paths]
         if options.get("path"):

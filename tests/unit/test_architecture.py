@@ -31,7 +31,7 @@ HOUSE = {
     ),
     "_operations": ("network_replacement", "ingress", "swarm", "maintenance", "job_timers"),
     "_backups": ("restic", "schedules", "restore_and_move"),
-    "_diagnosis": ("evidence", "preflight", "trace", "repair"),
+    "_diagnosis": ("flows", "evidence", "preflight", "trace", "repair"),
     "_site": (),
 }
 """The folders of module_utils, and those inside of them, from the bottom to the top. Each imports only those before it."""

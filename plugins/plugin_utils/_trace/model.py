@@ -71,18 +71,23 @@ class Path:
     hops: tuple[Hop, ...]
     request: Request | None = None
     cause: Finding | None = None
+    unchecked: str = ""
+    """Why no host can send the `request`."""
 
     @property
     def arrives(self) -> bool:
         return self.hops[-1].symptom is None
 
     @property
+    def problem(self) -> Finding | None:
+        """Return the finding with the fix."""
+        end = self.hops[-1].symptom
+        return self.cause or (end.finding if end else None)
+
+    @property
     def fix(self) -> str:
         """Return how to let the packet arrive."""
-        if self.cause:
-            return self.cause.fix
-        end = self.hops[-1].symptom
-        return end.finding.fix if end else ""
+        return self.problem.whole_fix if self.problem else ""
 
     def shown(self) -> dict[str, Any]:
         """Return the path as JSON."""
@@ -93,7 +98,13 @@ class Path:
     def explained(self, cases: Iterable[Case]) -> Path:
         """Return the path with the first finding that explains where it ends."""
         end = self.hops[-1].symptom
-        return replace(self, cause=next((case.finding for case in cases if _explains(case, end)), None)) if end else self
+        if not end:
+            return self
+        if end.proven or end.finding.commands:
+            # the hop knows its rule or route, and another one on this host is not its cause
+            cases = [case for case in cases if not case.proven and case.finding.id != end.finding.id and case.explains(end)]
+        own = end.finding if end.finding.id else None
+        return replace(self, cause=next((case.finding for case in cases if _explains(case, end)), own))
 
 
 def follow(steps: Steps[Value]) -> tuple[tuple[Hop, ...], Value | None]:

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
@@ -16,7 +17,7 @@ from .inside import task_at, to_task
 from .model import Hop, Path, Request, Steps, ends, follow
 from .names import Destination, Source, containers
 from .overlay import listed
-from .ports import enter, leave_container, mesh, reach_host
+from .ports import enter, is_excluded, leave_container, mesh, reach_host
 
 CONNECTIONS = 4
 """For each host. The routing mesh sends them to the tasks in turn."""
@@ -39,7 +40,15 @@ def paths_outside(cluster: Cluster, source: Source, to: Destination) -> Iterator
     for host in to.hosts or cluster.hosts:
         # in host mode, only hosts with a task have the port
         if port["mode"] == "ingress" or host.name in with_task or len(to.hosts) == 1:
-            yield from _paths_through(cluster, source, host, port)
+            unchecked = ""
+            if not source.host and len(cluster.active) > 1 and not _stand_in(cluster, host, port):
+                unchecked = f"swarm_published closes port {name} for the other nodes. Test it from a client"
+            yield from (replace(path, unchecked=unchecked) for path in _paths_through(cluster, source, host, port))
+
+
+def _stand_in(cluster: Cluster, host: HostState, port: Document) -> HostState | None:
+    """Return another node that may connect to a port in place of a client."""
+    return next((other for other in cluster.active if other is not host and not is_excluded(other, host, port)), None)
 
 
 def _published(cluster: Cluster, to: Destination) -> Document | None:
@@ -88,7 +97,7 @@ def _paths_through(cluster: Cluster, source: Source, host: HostState, port: Docu
 
 def _request(cluster: Cluster, source: Source, host: HostState, port: Document) -> Request | None:
     """Return the test connections to a published port. Another host of the swarm sends those of a client. None for UDP."""
-    sender = source.host or next((other for other in cluster.active if other is not host), None)
+    sender = source.host or _stand_in(cluster, host, port)
     own = [host.address, *addresses_of(host.links.get(host.interface, {}))]
     # the routing mesh only forwards IPv4
     address = next((candidate for candidate in own if port["mode"] == "host" or ":" not in candidate), "")
@@ -105,7 +114,7 @@ def _to_port(source: Source, host: HostState, port: Document) -> Steps[tuple[str
         yield from leave_container(source.container)
     if source.host:
         yield from reach_host(source.host, host)
-    yield from enter(host, port, from_outside=source.host is not host)
+    yield from enter(host, port, source.host)
     if port["mode"] == "ingress":
         return (yield from mesh(host, port))
     if not any(f"{port['published']}/{port['protocol']}" in container["ports"] for container in host.evidence["containers"]):

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
+from .._doctor.findings.model import by_place
 from .._runtime.text_table import Line, text_table, wrapped
 from .model import Hop, Path
 from .overlay import listed
@@ -18,10 +19,9 @@ WIDTH = 100
 FAILED = 3
 """How many paths that end early have all their hops and their fix in the report. The others have one line."""
 OTHERS = 20
-COMMANDS = "Run on this host: "
 
 
-def render(paths: Sequence[Path], answers: Answers = (), details: bool = False) -> list[Line]:
+def render(paths: Sequence[Path], answers: Answers = (), details: bool = False, probed: bool = False) -> list[Line]:
     """Return the hops of the longest path that arrives and of the first ones that do not, and one line for each other path.
 
     Hops that a path shares with the one before it are left out. With `details`, all paths have their hops. `answers` are the results of
@@ -40,8 +40,10 @@ def render(paths: Sequence[Path], answers: Answers = (), details: bool = False) 
         before = path.hops
     others = [path for path in paths if path not in shown]
     lines += _other_paths(others)
-    if answers:
+    unchecked = dict.fromkeys(path.unchecked for path in paths if probed and path.unchecked)
+    if answers or unchecked:
         lines.append(("", ""))
+    lines += [(line, "cyan") for reason in unchecked for line in wrapped(f"Connections not checked: {reason}.", WIDTH)]
     for answer in answers:
         color = "red" if answer["errors"] else "green"
         lines.append((describe(answer), color))
@@ -89,11 +91,15 @@ def summary(paths: Sequence[Path], answers: Answers = ()) -> str:
 
 def _conclusion(paths: Sequence[Path], answers: Answers) -> Iterator[Line]:
     """Yield the summary, and each fix once. Commands stay on one line, so that users can copy them."""
-    failed = dict.fromkeys((path.cause.host if path.cause else path.hops[-1].host, path.fix) for path in paths if not path.arrives)
+    failed = {(path.problem.host, path.fix): path.problem for path in paths if path.problem}
     for line in wrapped(summary(paths, answers), WIDTH):
         yield line, "green" if not failed and not any(answer["errors"] for answer in answers) else "red"
-    for host, fix in [*failed][:FAILED]:
-        text, colon, commands = fix.replace("on this node", f"on {host}").partition(COMMANDS)
-        begin = f"{text}Run on {host}:" if colon else f"{text}."
-        yield from ((line, "") for line in wrapped(begin, WIDTH, "Fix: "))
-        yield from ((f"     {command}", "") for command in commands.split("; ") if command)
+    for problem in list(failed.values())[:FAILED]:
+        sentences = [f"{problem.advice.replace('on this node', f'on {problem.host}')}."] if problem.advice else []
+        label = "Fix: "
+        for place, commands in by_place(problem.steps):
+            yield from ((line, "") for line in wrapped(" ".join([*sentences, f"Run on {place}:"]), WIDTH, label))
+            yield from ((f"     {command}", "") for command in commands)
+            sentences, label = [], " " * len(label)
+        for sentence in sentences:
+            yield from ((line, "") for line in wrapped(sentence, WIDTH, label))

@@ -17,9 +17,9 @@ from typing import NamedTuple
 from .netlink import ACKNOWLEDGE, BUFFER, ERROR, HEADER, NESTED, NETFILTER, REQUEST, _address, _attribute, _attributes, _dump, _open
 
 GET_CONNECTION, DELETE_CONNECTION = 0x101, 0x102
-SEEN_REPLY = 0x2
+SEEN_REPLY, ASSURED, DESTINATION_NAT = 0x2, 0x4, 0x20
 MAX_FLOWS = 20000
-SYN_SENT = 1
+SYN_SENT, SYN_RECEIVED = 1, 2
 OPEN_STATES = range(1, 6)
 """TCP_CONNTRACK_SYN_SENT to TCP_CONNTRACK_CLOSE_WAIT."""
 
@@ -86,12 +86,26 @@ class Flow(NamedTuple):
 
 def unanswered_flows(protocol: int) -> list[Flow]:
     """Return the IPv4 flows of TCP or UDP whose first packet got no answer. Raises OSError."""
+    return _flows(protocol, 0, SEEN_REPLY, (None, SYN_SENT))
+
+
+def half_open_flows() -> list[Flow]:
+    """Return the TCP connections through DNAT whose client has not acknowledged the answer. Raises OSError."""
+    return _flows(socket.IPPROTO_TCP, DESTINATION_NAT, DESTINATION_NAT | ASSURED, (SYN_RECEIVED,))
+
+
+def completed_flows() -> list[Flow]:
+    """Return the TCP connections through DNAT with a complete handshake. Raises OSError."""
+    return _flows(socket.IPPROTO_TCP, DESTINATION_NAT | ASSURED, DESTINATION_NAT | ASSURED)
+
+
+def _flows(protocol: int, status: int, mask: int, states: Collection[int | None] = ()) -> list[Flow]:
     # CTA_STATUS and CTA_STATUS_MASK. Kernels before 5.15 ignore them, and list all entries
-    unanswered = _attribute(3, bytes(4)) + _attribute(26, SEEN_REPLY.to_bytes(4, "big"))
+    selector = _attribute(3, status.to_bytes(4, "big")) + _attribute(26, mask.to_bytes(4, "big"))
     flows = []
-    for message in islice(_dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0]) + unanswered), MAX_FLOWS):
+    for message in islice(_dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0]) + selector), MAX_FLOWS):
         values = _attributes(message[4:])
-        if int.from_bytes(values[3], "big") & SEEN_REPLY or _tcp_state(values) not in (None, SYN_SENT):
+        if int.from_bytes(values[3], "big") & mask != status or (states and _tcp_state(values) not in states):
             continue
         original = _attributes(values[1])
         addresses = _attributes(original[1])

@@ -38,6 +38,9 @@ LOOKUP = 1
 """FR_ACT_TO_TBL, the action of a rule that names a table."""
 LOOKUP_TABLE = 0x1000
 """RTM_F_LOOKUP_TABLE. Without it, the answer for an IPv4 address always names the main table."""
+FIB_MATCH = 0x2000
+"""RTM_F_FIB_MATCH: the answer is the entry of the table."""
+SENDER, INCOMING, MARK, PROTOCOL, SOURCE_PORT, PORT = 2, 3, 16, 27, 28, 29
 
 
 class Route(NamedTuple):
@@ -109,7 +112,28 @@ def route_to(address: str) -> Route | None:
         packed = socket.inet_pton(family, address)
     except OSError:
         return None
-    body = MESSAGE.pack(family, 8 * len(packed), 0, 0, 0, flags) + _attribute(DESTINATION, packed)
+    return _ask(MESSAGE.pack(family, 8 * len(packed), 0, 0, 0, flags) + _attribute(DESTINATION, packed))
+
+
+def route_of(protocol: int, sender: tuple[str, int], receiver: tuple[str, int], incoming: int, mark: int) -> Route | None:
+    """Return the route of an IPv4 packet that arrives on an interface, or that the host sends (0). Sends nothing.
+
+    None if the kernel would drop the packet, also because of rp_filter. Raises OSError.
+    """
+    values = {
+        SENDER: socket.inet_aton(sender[0]),
+        SOURCE_PORT: sender[1].to_bytes(2, "big"),
+        DESTINATION: socket.inet_aton(receiver[0]),
+        PORT: receiver[1].to_bytes(2, "big"),
+        PROTOCOL: bytes([protocol]),
+        INCOMING: struct.pack("=I", incoming),
+        MARK: struct.pack("=I", mark),
+    }
+    header = MESSAGE.pack(socket.AF_INET, 32, 0, 0, 0, LOOKUP_TABLE | FIB_MATCH)
+    return _ask(header + b"".join(_attribute(kind, value) for kind, value in values.items()))
+
+
+def _ask(body: bytes) -> Route | None:
     with _open(ROUTE) as kernel:
         kernel.send(HEADER.pack(HEADER.size + len(body), GET_ROUTE, REQUEST, 1, 0) + body)
         answer = kernel.recv(BUFFER)

@@ -37,6 +37,8 @@ class Rule(NamedTuple):
     priority: int
     table: str
     text: str
+    selectors: Mapping[str, str]
+    action: str
 
 
 @contextmanager
@@ -57,10 +59,11 @@ def described_routes() -> list[str]:
     """Describe the IPv4 routes of all tables as `ip route` does, except the kernel's for the host's addresses."""
     names = dict(socket.if_nameindex())
     routes = all_routes(socket.AF_INET)
-    return [_described(route, names) for route in routes if (route.protocol, table_name(route.table)) != (BY_KERNEL, "local")]
+    return [described(route, names) for route in routes if (route.protocol, table_name(route.table)) != (BY_KERNEL, "local")]
 
 
-def _described(route: Route, names: Mapping[int, str]) -> str:
+def described(route: Route, names: Mapping[int, str]) -> str:
+    """Describe a route. `names` are the interfaces by their index."""
     parts = {
         "via": " and ".join(filter(None, route.gateways)),
         "dev": len(route.gateways) == 1 and names.get(route.interface_index),
@@ -112,8 +115,10 @@ def _rule(rule: Any) -> Rule:
         "lookup": table,
         "suppress_prefixlength": "" if suppressed in UNSET else str(suppressed),
     }
-    words = [*(f"{name} {value}" for name, value in parts.items() if value), ACTIONS.get(rule["action"], "")]
-    return Rule(rule.get_attr("FRA_PRIORITY") or 0, table, " ".join(words).strip())
+    selectors = {name: str(value) for name, value in parts.items() if value}
+    action = ACTIONS.get(rule["action"], "")
+    words = [*(f"{name} {value}" for name, value in selectors.items()), action]
+    return Rule(rule.get_attr("FRA_PRIORITY") or 0, table, " ".join(words).strip(), selectors, action)
 
 
 def _range(numbers: str | None) -> str:

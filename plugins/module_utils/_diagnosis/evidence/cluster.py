@@ -14,6 +14,7 @@ from functools import cached_property
 from ..._base.core.clocks import clock_skews
 from ..._base.core.table import Document
 from ..._cluster.membership.ports import DATA_PATH_PORT
+from ..flows.model import Passage, read_passage
 from .activity import Activity, read_activity
 from .namespaces import balancer_of, overlay_of, sandbox_of
 
@@ -130,6 +131,15 @@ class HostState:
     def activities(self) -> list[Activity]:
         """Return what the running tasks have done while the host was read."""
         return [read_activity(document) for document in self.evidence.get("activities") or ()]
+
+    @cached_property
+    def passages(self) -> list[Passage]:
+        """Return what the rules and routes do with the connections through this host."""
+        return [read_passage(document) for document in self.evidence.get("flows") or ()]
+
+    def passages_to(self, port: str, *kinds: str) -> list[Passage]:
+        """Return the passages of some kinds of clients to a published port, such as 8080/tcp."""
+        return [passage for passage in self.passages if passage.flow.kind in kinds and passage.flow.named_port == port]
 
     @cached_property
     def interface(self) -> str:

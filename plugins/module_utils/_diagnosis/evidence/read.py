@@ -16,7 +16,7 @@ from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from ..._base.core.values import host_part
 from ..._base.engine.plain import reading_engine
-from ..._base.kernel import host_network, netlink
+from ..._base.kernel import netlink
 from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import has_namespace
 from ..._base.kernel.ports import listening
@@ -40,7 +40,8 @@ from .read_attempts import read_udp_flows
 from .read_backups import read_backups
 from .read_disks import DATA_ROOT, read_disks
 from .read_engine import Answers, read_containers, read_engine, read_networks
-from .read_firewall import Swarm, published_ports, read_firewall
+from .read_firewall import HostRules, Swarm, judge_firewall, published_ports, read_host_rules, read_installed
+from .read_flows import read_flows
 from .read_host import read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
 from .read_mounts import FileSystems
 from .read_namespaces import kinds_of, read_denied, read_namespaces
@@ -48,7 +49,8 @@ from .read_own_rules import read_own_rules
 from .read_swarm import read_swarm
 from .read_tasks import read_ended, read_troubled, read_volumes
 from .send_packets import esp_seen, gateway_answers, next_peers, ping_networks, reach, resolve_services, send_esp
-from .send_requests import CLIENTS, ask_nameservers, request_ports, ring, targets
+from .send_queries import ask_resolvers
+from .send_requests import request_ports, targets
 
 Shown = dict[str, Any]
 
@@ -86,7 +88,8 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["listening"] = [*listening()]
     evidence["unrepaired"] = read_unrepaired(host).get(OF_MEND, [])
     evidence["floating"] = read_floating(host)
-    evidence.update(_from_kernel(host, evidence, kinds_of(mounted, evidence["networks"]), params["peers"]))
+    rules = read_host_rules(host, _uses_iptables(host, evidence), netlink.nftables_chains())._replace(installed=read_installed(host))
+    evidence.update(_from_kernel(host, evidence, rules, kinds_of(mounted, evidence["networks"]), params["peers"]))
     evidence.update(_from_requests(evidence))
     evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped
     if context_of(params).details:
@@ -96,6 +99,8 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["allocation_errors"] = _allocation_errors(evidence["swarm"] or {})
     evidence["udp_flows"] = _udp_flows(evidence)
     evidence["activities"] = [asdict(activity) for activity in watch.finish(context_of(params).repeat)]
+    evidence.update(ask_resolvers(host, evidence))
+    evidence["flows"] = read_flows(evidence, rules)
     evidence["seconds"] = round(time.monotonic() - began, 1)
     return evidence
 
@@ -128,7 +133,11 @@ def _without_engine(error: SwarmError) -> Shown:
     return {**read_cluster_files(error), "engine": {"error": str(error)}, "addresses": None}
 
 
-def _from_kernel(host: Host, evidence: Shown, kinds: Mapping[str, str], inventory_peers: Sequence[str]) -> Shown:
+def _uses_iptables(host: Host, evidence: Shown) -> bool:
+    return not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
+
+
+def _from_kernel(host: Host, evidence: Shown, rules: HostRules, kinds: Mapping[str, str], inventory_peers: Sequence[str]) -> Shown:
     """Return the state of the kernel, and the answers of the other nodes."""
     membership, networks = evidence["membership"], evidence["networks"]
     own = str(membership.get("data_path_addr") or membership.get("node_addr") or "")
@@ -141,7 +150,7 @@ def _from_kernel(host: Host, evidence: Shown, kinds: Mapping[str, str], inventor
     peers = next_peers(known - {membership.get("node_addr")} - windows, own)
     sent = send_esp(peers) if own else None
     overlay_addresses = {address for network in networks.values() if network["driver"] == "overlay" for address in network["endpoints"]}
-    uses_iptables = not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
+    uses_iptables = _uses_iptables(host, evidence)
     namespaces = read_namespaces(host, kinds, overlay_addresses, uses_iptables)
     kernel = {**read_kernel(peers), "rules": read_rules(evidence["unread"])}
     overlays = {name: network for name, network in networks.items() if network["driver"] == "overlay"}
@@ -159,7 +168,7 @@ def _from_kernel(host: Host, evidence: Shown, kinds: Mapping[str, str], inventor
         "namespaces": namespaces,
         "unread_namespaces": [name for name in kinds if name not in namespaces and kinds[name] != CONTAINER and has_namespace(name)],
         "kernel": kernel,
-        "firewall": read_firewall(host, _swarm(evidence, kernel, namespaces, own, peers), uses_iptables, netlink.nftables_chains()),
+        "firewall": judge_firewall(rules, _swarm(evidence, kernel, namespaces, own, peers)),
         "own_rules": read_own_rules(host, any(network["encrypted"] for network in overlays.values())),
         "reach": reached,
         "pings": pings,
@@ -169,20 +178,14 @@ def _from_kernel(host: Host, evidence: Shown, kinds: Mapping[str, str], inventor
 
 
 def _from_requests(evidence: Shown) -> Shown:
-    """Return the answers of the published ports, of the gateway and of the nameservers."""
+    """Return the answers of the published ports and of the gateway."""
     own = str(evidence["membership"].get("node_addr") or "")
     if ":" in own:
         evidence["unread"]["published ports"] = "the routing mesh needs IPv4, and this node has an IPv6 address"
     wanted = targets(evidence, evidence["namespaces"], own) if own and ":" not in own else ()
-    inherited = [address for container in evidence["containers"] for address in container["inherited"]]
     answers = request_ports(wanted, evidence["unread"])
     gateway = gateway_answers(evidence["kernel"]["routes"].get(DEFAULT_ROUTE, ""))
-    nameservers = [*host_network.nameservers(), *evidence["settings"].get("dns", ())]
-    return {
-        "requests": answers,
-        "gateway_answers": gateway,
-        "nameservers": ask_nameservers(nameservers + inherited),
-    }
+    return {"requests": answers, "gateway_answers": gateway}
 
 
 def _allocation_errors(swarm: Shown) -> dict[str, str]:
@@ -214,9 +217,8 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
     encrypted = [network for network in networks if ":" not in own and network["encrypted"] and _is_here(network, namespaces)]
     overlays = [namespaces.get(overlay_of(network, namespaces)) for network in networks]
     ports = [link["port"] for state in overlays if state for link in state["links"].values() if link["kind"] == "vxlan"]
-    gateway = next(iter(addresses_of(links.get(GWBRIDGE, {}))), "")
+    gateway = next((address for address in addresses_of(links.get(GWBRIDGE, {})) if ":" not in address), "")
     vnis = {vni for network in encrypted for vni in network["vnis"]}
-    bridges = {address: name for name, link in links.items() if link["kind"] == "bridge" for address in link["addresses"]}
     return Swarm(
         address=own,
         interface=interface,
@@ -226,9 +228,7 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
         published=published_ports(networks, evidence["containers"]),
         encrypted=vnis,
         gateway=gateway,
-        bridges=bridges,
         gossip=(node, _interface_with(node, links)),
-        clients=ring(evidence["networks"], node)[-CLIENTS:],
     )
 
 

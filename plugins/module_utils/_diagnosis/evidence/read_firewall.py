@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -16,23 +16,23 @@ from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
 from ..._firewall.encryption.docker_encryption import MARKING
 from ..._firewall.encryption.encryption_order import Table, Tunnel, better_position, sent_packets, worst_marking
-from ..._firewall.rules.user_chain import user_rules
-from ..._firewall.ruleset.docker_rules import marks_unknown_network, port_chains
-from ..._firewall.ruleset.exemption import exemption
+from ..._firewall.ruleset.docker_rules import has_jumps, marks_unknown_network, port_chains
 from ..._firewall.ruleset.iptables import from_iptables
-from ..._firewall.ruleset.matches import inside
 from ..._firewall.ruleset.model import DENIED, Chain, Place, Rule, Ruleset
-from ..._firewall.ruleset.packet import FORWARDED, INCOMING, OUTGOING, Packet
+from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ..._firewall.ruleset.walk import Outcome, translate, walk
+from ..flows.clients import SOMEWHERE
+from ..flows.model import Fix
+from ..flows.owners import FIREWALLD, IPTABLES_FILES, NFTABLES_FILES, PROGRAMS, UFW, Installed, is_ours, named, owner_of_rule
+from ..flows.rule_fixes import peer_fix
 from .cluster import GWBRIDGE
+from .read_host import text_of
 from .read_nftables import read_nftables
 
 Shown = dict[str, Any]
 LEGACY_TABLES = Path("/proc/net/ip_tables_names")
 BACKENDS = {True: "iptables-legacy-save", False: "iptables-nft-save"}
 IPTABLES = "rules of iptables"
-SOMEWHERE = "192.0.2.1"
-"""An address outside of the swarm (RFC 5737)."""
 
 
 @dataclass(frozen=True)
@@ -51,12 +51,8 @@ class Swarm:
     published: Collection[int] = ()
     encrypted: Collection[int] = ()
     gateway: str = ""
-    bridges: Mapping[str, str] = field(default_factory=dict)
-    """The names of the bridges by their addresses, with prefix lengths."""
     gossip: tuple[str, str] = ("", "")
     """The address and interface for 7946 and 2377."""
-    clients: Sequence[str] = ()
-    """The nodes that send connections to the published ports of this host."""
 
     def ports(self) -> Iterator[tuple[str, Packet]]:
         """Yield the packets between the nodes, each with the name of its port."""
@@ -71,16 +67,33 @@ class Swarm:
 class Denial(NamedTuple):
     """A rule that closes a port. A `partial` one applies to some packets only, and an `uncertain` one possibly to none."""
 
-    rule: str
+    place: Place
     partial: bool = False
     uncertain: bool = False
 
 
-def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> Shown:
-    """Return what the rules of the host do with the packets of the swarm. If Docker `uses_iptables`, also what its own rules do.
+class HostRules(NamedTuple):
+    """All rules of a host. `saved` has those of iptables by program, and `unread` the reason for each kind that is missing."""
 
-    `chains` are those of nftables in the kernel. `unread` has the reason for each kind of rules that is missing in the result.
-    """
+    ruleset: Ruleset
+    saved: Mapping[str, str]
+    unread: Mapping[str, str]
+    installed: Installed = Installed()
+
+
+def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> Shown:
+    """Return what the rules of the host do with the packets of the swarm."""
+    return judge_firewall(read_host_rules(host, uses_iptables, chains), swarm)
+
+
+def read_installed(host: Host) -> Installed:
+    """Return the programs and files with which a fix can last."""
+    files = {file: text_of(file) for file in (*IPTABLES_FILES, *NFTABLES_FILES)}
+    return Installed(list(filter(host.has, PROGRAMS)), files)
+
+
+def read_host_rules(host: Host, uses_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> HostRules:
+    """Read the rules. `chains` are those of nftables in the kernel."""
     unread: dict[str, str] = {}
     saved: dict[str, str] = {}
     sets = ""
@@ -92,9 +105,15 @@ def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequenc
         unread[IPTABLES] = "the program iptables-save is missing"
     of_iptables = [from_iptables(text, sets, program) for program, text in saved.items()]
     ruleset = sum(of_iptables, Ruleset()) + read_nftables(host, chains, unread)
+    return HostRules(ruleset, saved, unread)
+
+
+def judge_firewall(rules: HostRules, swarm: Swarm) -> Shown:
+    """Return the closed ports between the nodes. If Docker uses iptables, also which of its own rules apply."""
+    ruleset, saved, unread = rules.ruleset, rules.saved, dict(rules.unread)
     if ":" in swarm.address:
         unread["firewall rules for IPv6"] = "only those for IPv4 are checked"
-    denied = [*_denied(ruleset, swarm)] if ruleset.chains else []
+    denied = [*_denied(rules, swarm)] if ruleset.chains else []
     if not saved:
         return {"denied": denied, "unread": unread}
     of_docker = port_chains(ruleset)
@@ -108,7 +127,7 @@ def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequenc
             for port in sorted(swarm.published)
             for protocol in ("tcp", "udp")
         },
-        "user_rules": user_rules(saved["iptables"]),
+        "has_jumps": has_jumps(ruleset),
         "egress": _egress(ruleset, swarm),
         "encryption": {str(vni): _encryption(ruleset, mangle, swarm, vni) for vni in sorted(swarm.encrypted)},
     }
@@ -148,25 +167,22 @@ def _has_legacy_tables() -> bool:
         return False
 
 
-def _named(place: Place | None) -> str:
-    return f"{place.chain.program}: {place}" if place else ""
-
-
-def _denial(ruleset: Ruleset, packet: Packet, hooks: Sequence[str]) -> Denial | None:
-    """Return the rule that keeps a packet between the nodes from its receiver."""
+def _denial(ruleset: Ruleset, packet: Packet, hooks: Sequence[str]) -> tuple[Denial, Packet] | None:
+    """Return the rule that keeps a packet between the nodes from its receiver, and the packet at this rule."""
     outcome = walk(ruleset, packet, hooks)
-    if outcome.plain.packet.original and all(way.denied or way.packet.original for way in outcome.ways):
-        return Denial(_named(translate(ruleset, packet, hooks[0]).plain.translated_by))
-    if outcome.denied:
-        return Denial(_named(outcome.denied_by))
+    if outcome.plain.translated_by and outcome.plain.packet.original and all(way.denied or way.packet.original for way in outcome.ways):
+        way = translate(ruleset, packet, hooks[0]).plain
+        return Denial(way.translated_by or outcome.plain.translated_by), way.packet
+    if outcome.denied_by:
+        return Denial(outcome.denied_by), outcome.ways[-1].packet
     possible = _possible_denials(outcome)
     for place, rule in possible:
         if rule.on("chance"):
-            return Denial(_named(place), partial=True)
+            return Denial(place, partial=True), packet
     for place, rule in possible:
         # without a port, unknown matches are for unusual packets, and a set is a list of bans
         if rule.on("port") and not any(match.ipset for match in rule.on("source", "destination")):
-            return Denial(_named(place), partial=True, uncertain=True)
+            return Denial(place, partial=True, uncertain=True), packet
     return None
 
 
@@ -176,9 +192,9 @@ def _possible_denials(outcome: Outcome) -> list[tuple[Place, Rule]]:
     return [(place, place.rule) for place in places if place.rule and place.rule.target in DENIED]
 
 
-def _denied(ruleset: Ruleset, swarm: Swarm) -> Iterator[Shown]:
+def _denied(rules: HostRules, swarm: Swarm) -> Iterator[Shown]:
     """Yield the ports between the nodes that the rules close, each with the peers and the rule."""
-    found: dict[tuple[str, str, Denial], list[str]] = {}
+    found: dict[tuple[str, str, Denial], dict[str, Fix]] = {}
     # the rules for IPv6 are in ip6tables
     ipv4_peers = [peer for peer in swarm.peers if ":" not in peer]
     for peer in ipv4_peers:
@@ -186,11 +202,24 @@ def _denied(ruleset: Ruleset, swarm: Swarm) -> Iterator[Shown]:
             for direction, way_packet, hooks in _ways(swarm, port, packet, peer):
                 if (direction == "out" and way_packet.ipsec) or (direction == "in" and port == "2377/tcp" and not swarm.manager):
                     continue
-                denial = _denial(ruleset, way_packet, hooks)
-                if denial:
-                    found.setdefault((port, direction, denial), []).append(peer)
-    for (port, direction, denial), peers in found.items():
-        yield {"port": port, "direction": direction, **denial._asdict(), "peers": peers}
+                ended = _denial(rules.ruleset, way_packet, hooks)
+                if ended:
+                    denial, last = ended
+                    found.setdefault((port, direction, denial), {})[peer] = peer_fix(last, denial.place, rules.installed)
+    for (port, direction, (place, partial, uncertain)), fixes in found.items():
+        entry = {"port": port, "direction": direction, "partial": partial, "uncertain": uncertain, "peers": list(fixes)}
+        entry.update(rule=named(place), owner=owner_of_rule(place))
+        if not _is_for_role(place):
+            entry["fixes"] = {peer: fix._asdict() for peer, fix in fixes.items()}
+        yield entry
+
+
+def _is_for_role(place: Place) -> bool:
+    """Return whether the role firewall opens the ports of the swarm before a rule or a policy."""
+    chain = place.chain
+    if is_ours(place) or owner_of_rule(place) in (UFW, FIREWALLD):
+        return True
+    return not place.rule and (chain.program, chain.table) == ("iptables", "filter")
 
 
 def _ways(swarm: Swarm, port: str, packet: Packet, peer: str) -> Iterator[tuple[str, Packet, Sequence[str]]]:
@@ -209,42 +238,21 @@ def _ways(swarm: Swarm, port: str, packet: Packet, peer: str) -> Iterator[tuple[
 
 
 def _published(ruleset: Ruleset, of_docker: Collection[Chain], swarm: Swarm, port: int, protocol: str) -> Shown:
-    """Return where a rule forwards a published port ("" if none does), and the rule that denies it on the way. REDIRECT gives ":PORT".
-
-    `exempt` is a rule that keeps the packets from the one that would forward them. `limit` is one that denies the `clients` only.
-    A `foreign` rule is not one of Docker.
-    """
+    """Return where a rule forwards a published port, "" if none does."""
     packet = Packet(protocol, port, destination=swarm.address, incoming=swarm.interface)
     outcome = translate(ruleset, packet, "PREROUTING")
     # a rule of another program takes the port only if no client can reach that of Docker
     to_docker = [way for way in outcome.ways if way.translated_by and way.translated_by.chain in of_docker]
     way = min(to_docker, key=lambda way: len(way.assumed), default=outcome.plain)
-    place = way.translated_by
-    if not place or not place.rule:
-        return {"to": "", "rule": "", "denied": "", "exempt": _named(exemption(ruleset, packet, "PREROUTING"))}
-    to = place.rule.to
-    if not (to.address and way.packet.destination and way.packet.port):
-        return {"to": f":{to.port or to.address}", "rule": _named(place), "foreign": not to_docker, "denied": ""}
-    bridge = next((name for subnet, name in swarm.bridges.items() if inside(to.address, subnet)), GWBRIDGE)
-    sent = replace(way.packet, outgoing=bridge, to_host=False)
-    limits = (walk(ruleset, replace(sent, source=client), FORWARDED).denied_by for client in swarm.clients if protocol == "tcp")
-    return {
-        "to": f"{sent.destination}:{sent.port}",
-        "rule": _named(place),
-        "foreign": not to_docker,
-        "denied": _named(walk(ruleset, sent, FORWARDED).denied_by),
-        "limit": _named(next(filter(None, limits), None)),
-    }
+    return {"to": f"{way.packet.destination}:{way.packet.port}" if way.translated_by else ""}
 
 
 def _egress(ruleset: Ruleset, swarm: Swarm) -> Shown:
-    """Return whether containers reach other networks through docker_gwbridge: its addresses are translated, and no rule denies it."""
+    """Return whether a rule translates the addresses on docker_gwbridge."""
     if not swarm.gateway:
         return {}
-    packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE, GWBRIDGE, swarm.interface, to_host=False)
-    translated = translate(ruleset, packet, "POSTROUTING").plain.packet.masqueraded
-    exempt = None if translated else exemption(ruleset, packet, "POSTROUTING")
-    return {"translated": translated, "denied": _named(walk(ruleset, packet, FORWARDED).denied_by), "exempt": _named(exempt)}
+    packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE[0], GWBRIDGE, swarm.interface, to_host=False)
+    return {"translated": translate(ruleset, packet, "POSTROUTING").plain.packet.masqueraded}
 
 
 def _encryption(ruleset: Ruleset, tables: Sequence[Table], swarm: Swarm, vni: int) -> Shown:
@@ -252,7 +260,7 @@ def _encryption(ruleset: Ruleset, tables: Sequence[Table], swarm: Swarm, vni: in
 
     `overruled` is the rule that gives them another mark. `number` is the position for a marking rule: 0 is the end, and None is nowhere.
     """
-    peers = swarm.peers or [SOMEWHERE]
+    peers = swarm.peers or SOMEWHERE[:1]
     tunnels = [Tunnel(swarm.address, peer, swarm.interface) for peer in peers]
     packets = sent_packets(tables[0], tunnels, swarm.data_path_port, vni)
     markings = [worst_marking(table, table.lines, packets) for table in tables]

@@ -38,7 +38,7 @@ def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[
         return Ruleset()
     try:
         ruleset = list_ruleset(host, JSON)
-        if not any(f'"{action}"' in ruleset for action in ("drop", "reject", "dnat", "redirect")):
+        if not any(f'"{action}"' in ruleset for action in ("drop", "reject", "dnat", "redirect", "snat", "masquerade", "notrack", "mark")):
             return Ruleset()
         tables = read_ruleset(ruleset)
         early = [" ".join(key) for key, table in tables.items() if table.family in LINK_LAYER and "drop" in repr(table)]

@@ -16,7 +16,7 @@ from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._cluster.membership.ports import IPSEC_MARK
 from .changes import SetMark
 from .matches import inside
-from .model import Chain, Rule, Ruleset
+from .model import Chain, Place, Rule, Ruleset
 from .packet import Packet
 from .walk import translate
 
@@ -97,6 +97,17 @@ def isolates(ruleset: Ruleset) -> bool | None:
     if not ruleset.find("filter", ISOLATION_CHAIN):
         return None
     return any(rule.target != "RETURN" for rule in ruleset.select("filter", ISOLATION_CHAIN))
+
+
+def is_default_denial(place: Place) -> bool:
+    """Return whether Docker drops here what none of its rules has accepted."""
+    chain, rule = place.chain, place.rule
+    if (chain.program, chain.table) != ("iptables", "filter"):
+        return False
+    if not rule:
+        return chain.name == "FORWARD"
+    is_for_bridge = bool(rule.on("outgoing")) and len(rule.on("incoming", "outgoing")) == len(rule.matches)
+    return is_for_bridge and chain.name.startswith(PREFIX) and chain.name != USER_CHAIN
 
 
 def _calls_docker(rules: list[Rule]) -> bool:

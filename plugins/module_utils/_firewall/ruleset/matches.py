@@ -78,6 +78,11 @@ class Values:
             return False
         return True if starts[index] <= first and last <= ends[index] else None
 
+    def starts_between(self, first: int, last: int) -> list[int]:
+        """Return the first number of each range that begins between two numbers."""
+        starts = self._ranges[0] if self._ranges else []
+        return starts[bisect_left(starts, first) : bisect_left(starts, last + 1)]
+
     @cached_property
     def _prefixes(self) -> tuple[str, ...]:
         return tuple(word[:-1] for word in self.words if word.endswith("*"))

@@ -125,6 +125,16 @@ class Ruleset:
         chains = (replace(chain, parse=tuple, hook="") if is_left_out(chain) else chain for chain in self.chains)
         return replace(self, chains=tuple(chains))
 
+    def with_target(self, place: Place, target: str) -> Ruleset:
+        """Return the ruleset in which a rule or a policy only has this target, for all packets."""
+        key = (place.chain.program, place.chain.table, place.chain.name)
+        before = self._by_name[key]
+        rules = list(before.rules)
+        if place.rule:
+            rules[place.position - 1] = Rule(place.rule.text, target=target)
+        after = replace(before, parse=rules.copy, policy=before.policy if place.rule else target)
+        return replace(self, chains=tuple(after if chain is before else chain for chain in self.chains))
+
     def called(self, chain: Chain, rule: Rule) -> Chain | None:
         """Return the chain to which a rule of `chain` leads."""
         return self._by_name.get((chain.program, chain.table, rule.calls))

@@ -16,9 +16,10 @@ from ....module_utils._firewall.rules.model import parse_published
 from ..._hosts.hidden_clients import HiddenClients, hidden_clients
 from ..._site.model.run import Run
 from ..findings.cases import RULES, Case
-from ..findings.model import HINT, NOT_CHECKED, Finding, Note, listed, observed
+from ..findings.model import HINT, NOT_CHECKED, Finding, Note, listed, observed, run_on, run_playbook
 
 RUN_THE_ROLE = "the playbook `site` with `--tags firewall`, or the role firewall"
+APPLY_FIREWALL = run_playbook("site", "--tags", "firewall")
 
 
 def own_rules(host: HostState) -> OwnRules:
@@ -99,11 +100,11 @@ def _unanswered(clients: HiddenClients, hosts: Sequence[str]) -> Finding:
 def _lost(host: str, found: OwnRules) -> Finding:
     limited = [limit.subject for limit in parse_published(found["published"])]
     impact = f"any client can reach {', '.join(['the ports of the swarm', *limited])}, unless another rule blocks it"
-    fix = f"Run {RUN_THE_ROLE}"
+    commands = APPLY_FIREWALL
     if found["fallback"]:
         impact = f"{guard.NAME} keeps the ports of the swarm and the limited ports closed, but the zones of firewalld may not apply"
     if "firewalld" in found["backends"]:
-        fix = f"Run `systemctl reload-or-restart firewalld` on this host. Then run {RUN_THE_ROLE}"
+        commands = run_on(host, ("systemctl", "reload-or-restart", "firewalld")) + commands
     return Finding(
         id="F190",
         host=host,
@@ -112,7 +113,8 @@ def _lost(host: str, found: OwnRules) -> Finding:
         expected="the rules in force are those that load at boot",
         cause=observed("another program has removed them, or they did not load at boot"),
         impact=impact,
-        fix=fix,
+        fix="Let the role firewall restore them",
+        commands=commands,
     )
 
 
@@ -125,7 +127,8 @@ def _open(host: str, ports: Sequence[str]) -> Finding:
         expected="the limits of swarm_published and firewall_block_others",
         cause="the role firewall has not run on this host with the current inventory",
         impact="these clients can connect",
-        fix=f"Run {RUN_THE_ROLE}",
+        fix="Let the role firewall apply the limits",
+        commands=APPLY_FIREWALL,
     )
 
 

@@ -6,24 +6,24 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
+from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.flows import model as flows
+from ....module_utils._diagnosis.flows.model import Fix, Passage
 from ..findings.cases import BALANCER, CONNECT, ESP, GOSSIP, NODE, PATH, PORT, RULES, SIZE, TASKS, TUNNEL, UNDERLAY, Case
-from ..findings.model import Finding, Repair, observed
+from ..findings.model import Command, Finding, Repair, observed, run_on, run_playbook
 from ..findings.repairs import RESTART, RESTART_FIX, encryption_rules, parameter, repair, text
-from .checks_firewall import RUN_THE_ROLE, own_rules
+from .checks_firewall import APPLY_FIREWALL, RUN_THE_ROLE, own_rules
 
 MINIMUM_NEIGHBORS = 4096
+NEIGHBOR_LIMIT = "net/ipv4/neigh/default/gc_thresh3"
 FULL = 0.95
-OURS = "meshwork.swarm"
-DOCKER_POLICY = "iptables: the policy of the chain FORWARD is DROP"
-"""Docker sets this policy, and its own rules accept the packets of containers. They cannot overrule any other policy."""
-OWN_TABLES = ("meshwork_swarm", "firewalld")
-"""The tables of nftables that the playbook `site` and firewalld manage."""
+CLIENTS = (flows.LISTED, flows.OUTSIDE, flows.NODE)
 PORT_IDS: Mapping[str, str] = {"esp": "F04", "7946/udp": "F03"}
 
 
@@ -66,8 +66,8 @@ def _with_sysctl_files(host: HostState, case: Case) -> Case:
     if not files:
         return case
     cause = f"forwarding is off in {files}, which each reload of the kernel parameters applies"
-    fix = "Run the playbook site with `--tags host`. It turns forwarding on, and overrides the file or says how to change it"
-    return replace(case, finding=replace(case.finding, cause=cause, fix=fix))
+    fix = "The role host turns forwarding on, and overrides the file or says how to change it"
+    return replace(case, finding=replace(case.finding, cause=cause, fix=fix, commands=run_playbook("site", "--tags", "host")))
 
 
 def _parameter(
@@ -85,8 +85,12 @@ def _tables(host: HostState, found: Mapping[str, str]) -> Iterator[Case]:
         key, larger = "net/netfilter/nf_conntrack_max", max(2 * limit, 65536)
         seen, impact = f"{count} of {limit} connections", "new connections of all containers and of this host fail at random"
         change, cause = parameter(key, str(larger), str(limit)), "the number of connections has reached net.netfilter.nf_conntrack_max"
-        yield _case(host, "F32", "connection table (conntrack)", seen, "free space", cause, impact, change, causes=UNDERLAY)
-    key = "net/ipv4/neigh/default/gc_thresh3"
+        fix = ""
+        if NEIGHBOR_LIMIT not in found:
+            # a container lacks this parameter, and shares the limit of conntrack with its outer host
+            change, fix = None, f"Run `sysctl -w net.netfilter.nf_conntrack_max={larger}` on the outer host of this container"
+        yield _case(host, "F32", "connection table (conntrack)", seen, "free space", cause, impact, change, fix, causes=UNDERLAY)
+    key = NEIGHBOR_LIMIT
     neighbors = sum(len(state.get("neighbors") or ()) for state in host.namespaces.values())
     if key in found and int(found[key]) < max(MINIMUM_NEIGHBORS, 2 * neighbors):
         cause = observed("the limit of the neighbor table is too low")
@@ -153,19 +157,18 @@ def _denied(cluster: Cluster, host: HostState, rule: str, partial: bool, entries
         identity = "F108"
     direction = "from" if entries[0]["direction"] == "in" else "to"
     action = "redirects" if any(word in rule for word in ("-t nat", " dnat ", " redirect ")) else "drops"
-    removal = shlex.join(_removal(rule))
-    fix = "Run the playbook site with `--tags firewall`, which opens the ports for the nodes"
-    if removal:
-        fix = f"Run `{removal}` on this host, or allow the other nodes in the program that created the rule"
+    fix, commands = _opening(host, entries)
+    owner = entries[0].get("owner") or "the host's firewall"
     finding = Finding(
         id=identity,
         host=host.name,
         subject=", ".join(ports),
         seen=f"the firewall {action} {'some ' if partial else ''}packets {direction} {affected}: {rule}",
         expected="the nodes reach each other on these ports",
-        cause="a rule of the host's firewall",
+        cause=f"a rule of {owner}",
         impact=_port_impact(ports, {entry["direction"] for entry in entries if entry["port"] == "2377/tcp"}),
         fix=fix,
+        commands=commands,
         repair=_accept(rule, sorted({str(peer) for entry in entries for peer in entry["peers"]}), entries[0]["direction"]),
     )
     scopes = tuple(frozenset((host.name, peer)) for peer in peers)
@@ -174,19 +177,13 @@ def _denied(cluster: Cluster, host: HostState, rule: str, partial: bool, entries
     return Case(finding, RULES, frozenset((host.name,)), causes=frozenset(causes), scopes=everywhere)
 
 
-def _removal(rule: str) -> tuple[str, ...]:
-    """Return the command that removes a rule ("iptables: -t raw -A PREROUTING ...", or "nft: inet filter input handle 7 ...").
-
-    Empty for policies, and for rules of this collection and of firewalld.
-    """
-    name, _colon, text_of_rule = rule.partition(": ")
-    words = text_of_rule.split()
-    if name == "nft":
-        return () if "the policy" in rule or words[1] in OWN_TABLES else (name, "delete", "rule", *words[:5])
-    if OURS in rule or "-A" not in words[:3] or '"' in text_of_rule:
-        return ()
-    arguments = ["-D" if word == "-A" else word for word in words]
-    return (name, *arguments)
+def _opening(host: HostState, entries: Sequence[Document]) -> tuple[str, tuple[Command, ...]]:
+    """Return the fix for closed ports between the nodes. The host has commands for what the role firewall cannot open."""
+    fixes = [Fix(**entry["fixes"][peer]) for entry in entries if "fixes" in entry for peer in entry["peers"]]
+    if not fixes:
+        return "Let the role firewall open the ports for the nodes", APPLY_FIREWALL
+    lines = dict.fromkeys(line for fix in fixes for line in fix.commands)
+    return fixes[0].advice, tuple(Command((host.name,), line) for line in lines)
 
 
 def _accept(rule: str, peers: Iterable[str], direction: str) -> Repair | None:
@@ -194,10 +191,11 @@ def _accept(rule: str, peers: Iterable[str], direction: str) -> Repair | None:
 
     None for rules without a port, and for those of the administrator in DOCKER-USER.
     """
-    words = _removal(rule)
-    if words[:1] == ("nft",) or "DOCKER-USER" in words or not {"--dport", "esp"}.intersection(words):
+    program, _colon, arguments = rule.partition(": ")
+    words = (program, *arguments.split())
+    if "-A" not in words[:4] or '"' in rule or "DOCKER-USER" in words or not {"--dport", "esp"}.intersection(words):
         return None
-    begin, match = words[: words.index("-D")], words[words.index("-D") + 1 : words.index("-j")]
+    begin, match = words[: words.index("-A")], words[words.index("-A") + 1 : words.index("-j")]
     side = "-s" if direction == "in" else "-d"
     commands, undo = [], []
     for peer in peers:
@@ -228,63 +226,80 @@ def _port_causes(port: str) -> tuple[str, ...]:
 
 def check_docker_rules(cluster: Cluster) -> Iterator[Case]:
     """Check the rules of Docker on the host: published ports, the addresses of containers, and encryption."""
-    published = [
-        (f"{port['published']}/{port['protocol']}", service["name"])
-        for service in cluster.services
-        for port in service["ports"]
-        if port["mode"] == "ingress" and port["published"] and port["protocol"] != "sctp"
-    ]
     for host in cluster.active:
         if "published" not in host.firewall:
             continue
-        missing, rules = [], []
-        sandbox = host.sandbox
-        own = {address for link in sandbox["links"].values() for address in addresses_of(link)} if sandbox else set()
-        for port, service in published:
-            found = host.firewall["published"].get(port)
-            if found is None or not own:
-                continue
-            if _is_foreign(found) or found.get("exempt"):
-                rules.append((f"port {port}", found["rule"] or found["exempt"]))
-            elif found["to"].partition(":")[0] not in own:
-                missing.append(f"the one that forwards port {port} of {service}")
-            elif found["denied"]:
-                rules.append((f"port {port}", found["denied"]))
-        missing += [f"the one that forwards port {port}" for port in _host_mode(host, rules)]
-        missing += [*_egress(host, rules), *_encryption(host)]
-        missing += [f"the one that accepts {what}" for what, rule in rules if rule == DOCKER_POLICY]
-        if missing:
-            yield _missing_rules(host, missing, cluster.data_path_port)
-        yield from _blocking(host, rules)
+        missing = [*_mesh_ports(cluster, host), *_host_mode(host), *_egress(host), *_accepting(host), *map(Missing, _encryption(host))]
+        if not missing:
+            continue
+        case = _missing_rules(host, [rule.text for rule in missing], cluster.data_path_port)
+        if case.finding.id == "F61" and all(rule.commands for rule in missing):
+            commands = tuple(dict.fromkeys(command for rule in missing for command in rule.commands))
+            case = replace(case, finding=replace(case.finding, fix="Restore the rules without a restart of Docker", commands=commands))
+        yield case
 
 
-def _is_foreign(published: Document) -> bool:
-    """Return whether another rule than those of Docker forwards a port."""
-    return bool(published.get("foreign"))
+class Missing(NamedTuple):
+    """A rule of Docker. Without `commands`, only a restart brings it back."""
+
+    text: str
+    commands: tuple[Command, ...] = ()
 
 
-def _host_mode(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
-    """Yield ports of containers on this host that no rule forwards. Adds those that another rule forwards or drops to `rules`."""
+def _is_lost(passages: Iterable[Passage]) -> bool:
+    """Return whether a translation that does not apply is missing, and not only hidden by another rule."""
+    kinds = {obstacle.kind for passage in passages for obstacle in passage.obstacles}
+    return flows.LOST in kinds or kinds.isdisjoint((flows.MISDIRECTED, flows.UNTRANSLATED))
+
+
+def _mesh_ports(cluster: Cluster, host: HostState) -> Iterator[Missing]:
+    links = host.sandbox["links"].values() if host.sandbox else ()
+    own = {address for link in links for address in addresses_of(link)}
+    for service in cluster.services:
+        names = [f"{port['published']}/{port['protocol']}" for port in service["ports"] if port["mode"] == "ingress"]
+        # since Engine 29.8, a taken port leaves a service without its sockets and rules, until its next task
+        was_taken = host.version >= BINDS_MESH_PORTS and set(names).isdisjoint(host.evidence.get("listening") or ())
+        commands = _new_tasks(service["name"]) if was_taken else ()
+        for name in names:
+            found = host.firewall["published"].get(name)
+            if found and own and found["to"].partition(":")[0] not in own and _is_lost(host.passages_to(name, *CLIENTS)):
+                yield Missing(f"the one that forwards port {name} of {service['name']}", commands)
+
+
+def _host_mode(host: HostState) -> Iterator[Missing]:
+    """Yield the ports of containers that no rule forwards. Docker adds such a rule when it starts a container."""
     for container in host.evidence["containers"]:
         for port in container["ports"]:
-            found = host.firewall["published"].get(port) or {"to": "unknown"}
-            if _is_foreign(found) or found.get("exempt"):
-                rules.append((f"port {port}", found["rule"] or found["exempt"]))
-            elif found.get("denied") and container["task"]:
-                rules.append((f"port {port}", found["denied"]))
-            elif found["to"] == "":
-                yield f"{port} of {container['name'].partition('.')[0]}"
+            passages = host.passages_to(port, *CLIENTS)
+            is_unforwarded = host.firewall["published"].get(port, {}).get("to") == "" and _is_lost(passages)
+            if is_unforwarded or any(lost.kind == flows.LOST and not lost.place for each in passages for lost in each.obstacles):
+                # without its jump, the chain of a new rule has no effect
+                has_jump = container["service"] and host.firewall.get("has_jumps")
+                commands = _new_tasks(container["service"]) if has_jump else ()
+                yield Missing(f"the one that forwards port {port} of {container['name'].partition('.')[0]}", commands)
 
 
-def _egress(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
-    found = host.firewall.get("egress") or {}
-    if found and not found["translated"] and host.networks.get(GWBRIDGE, {}).get("masquerade"):
-        if found.get("exempt"):
-            rules.append(("connections of containers to other networks", found["exempt"]))
-        else:
-            yield "the one that translates the addresses of containers (MASQUERADE)"
-    if found and found["denied"]:
-        rules.append(("connections of containers to other networks", found["denied"]))
+def _new_tasks(service: str) -> tuple[Command, ...]:
+    return run_playbook("restart", "-e", f"service={service}")
+
+
+def _egress(host: HostState) -> Iterator[Missing]:
+    found, bridge = host.firewall.get("egress") or {}, host.networks.get(GWBRIDGE, {})
+    passages = [passage for passage in host.passages if passage.flow.kind == flows.EGRESS]
+    if found and not found["translated"] and bridge.get("masquerade") and _is_lost(passages):
+        subnets = [subnet for subnet in bridge["subnets"] if ":" not in subnet]
+        rules = [f"iptables -t nat -A POSTROUTING -s {subnet} ! -o {GWBRIDGE} -j MASQUERADE".split() for subnet in subnets]
+        yield Missing("the one that translates the addresses of containers (MASQUERADE)", run_on(host.name, *rules))
+
+
+def _accepting(host: HostState) -> Iterator[Missing]:
+    """Yield what ends at a rule or the policy with which Docker drops all that it has not accepted."""
+    subjects = []
+    for passage in host.passages:
+        flow, end = passage.flow, passage.end
+        if end and end.kind == flows.LOST and end.place and flow.kind in (*CLIENTS, flows.EGRESS):
+            subjects.append(f"port {flow.named_port}" if flow.is_inbound else "connections of containers to other networks")
+    return (Missing(f"the one that accepts {subject}") for subject in dict.fromkeys(subjects))
 
 
 def _encryption(host: HostState) -> Iterator[str]:
@@ -336,40 +351,3 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
         cause, fix = "dockerd runs with `--iptables=false`", "Remove the option from the unit (`systemctl cat docker`), and restart Docker"
         finding = replace(finding, id="F67", cause=cause, fix=fix, repair=None)
     return Case(finding, RULES, frozenset((host.name,)), causes=frozenset((PORT, PATH, SIZE, TUNNEL, RULES)))
-
-
-def _blocking(host: HostState, rules: Sequence[tuple[str, str]]) -> Iterator[Case]:
-    """Report rules that other programs added, and that deny the traffic of published ports or containers."""
-    by_rule: dict[str, list[str]] = {}
-    for port, rule in rules:
-        if rule != DOCKER_POLICY and not is_ours(rule):
-            by_rule.setdefault(rule, []).append(port)
-    for rule, ports in by_rule.items():
-        subject = ", ".join(dict.fromkeys(ports))
-        impact = f"{subject}: the packets do not arrive"
-        seen, cause = f"a rule drops or redirects them: {rule}", "this rule decides on the packets, and it is none of Docker's"
-        if "the policy" in rule:
-            seen, cause = f"no rule accepts them: {rule}", "packets must pass each chain, and Docker has no rules in this one"
-        elif rule.endswith(("-j ACCEPT", "-j RETURN")):
-            seen = f"a rule keeps them from the rules of Docker that translate their addresses: {rule}"
-        # the rule can be intended, so it is not repaired
-        case = _case(host, "F63", subject, seen, "the packets are forwarded", cause, impact, None, removal_fix(rule), causes=(PORT,))
-        yield replace(case, proven=True)
-
-
-def is_ours(rule: str) -> bool:
-    """Return whether the playbook `site` has created a rule."""
-    return OURS in rule or f" {OWN_TABLES[0]} " in rule
-
-
-def removal_fix(rule: str) -> str:
-    """Return the fix for a rule or a policy that denies forwarded packets."""
-    name, _colon, found = rule.partition(": ")
-    chain = found.removeprefix("the policy of the chain ").removesuffix(" is DROP")
-    if chain == found:
-        return f"If this is not intended, remove the rule: `{shlex.join(_removal(rule)) or rule}`"
-    if name == "nft":
-        rules = " and ".join(f"`nft insert rule {chain} {side} {GWBRIDGE} accept`" for side in ("iifname", "oifname"))
-        return f"Accept the packets of containers in this chain, and in the file that creates it: {rules}"
-    chain, _words, table = chain.partition(" in the table ")
-    return f"If this is not intended, run `{name} -t {table or 'filter'} -P {chain} ACCEPT`"

@@ -14,7 +14,7 @@ from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.activity import UdpFlow
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ..findings.cases import BALANCER, CHECK, PORT, Case
-from ..findings.model import Finding, listed
+from ..findings.model import Finding, listed, run_on
 
 
 def check_virtual_ips(cluster: Cluster) -> Iterator[Case]:
@@ -91,6 +91,7 @@ def _stale_flow(host: HostState, flow: UdpFlow, service: str) -> Case:
         expected="",
         cause="conntrack knows this flow from before the current rule for NAT, and each datagram renews the entry",
         impact="the datagrams of this sender are lost. New senders work",
-        fix=f"Run on this host: conntrack -D -p udp --dport {flow.port}",
+        fix="",
+        commands=run_on(host.name, ("conntrack", "-D", "-p", "udp", "--dport", str(flow.port))),
     )
     return Case(finding, PORT, frozenset((host.name,)))

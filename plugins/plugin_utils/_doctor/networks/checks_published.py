@@ -14,11 +14,12 @@ from dataclasses import dataclass, replace
 from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.flows.model import LIMITED, NODE, Passage
 from ....module_utils._networks.connectivity.untested_ports import in_range
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ..findings.cases import BALANCER, CHECK, REQUEST, RULES, TASKS, Case
-from ..findings.model import NOT_CHECKED, UNKNOWN, Finding, Note, listed
-from ..hosts.checks_hosts import is_ours, removal_fix
+from ..findings.model import NOT_CHECKED, UNKNOWN, Command, Finding, Note, listed
+from ..hosts.checks_flows import Hit, case_of, hits_of
 
 Answers = Mapping[tuple[str, int], Mapping[str, Document]]
 """The results of the connections to a port of a host, by their sender."""
@@ -149,9 +150,17 @@ class Failure:
         return f"{self.port['published']}/tcp"
 
     @property
-    def limit(self) -> str:
-        """Return the rule that closes the port for other nodes."""
-        return str(((self.host.firewall.get("published") or {}).get(self.name) or {}).get("limit") or "") if self.outside else ""
+    def stopped(self) -> list[Passage]:
+        """Return the connections of other nodes that end at a rule or a route."""
+        return [passage for passage in self.host.passages_to(self.name, NODE) if passage.end and self.outside]
+
+    @property
+    def is_limited(self) -> bool:
+        return any(obstacle.kind == LIMITED for passage in self.stopped for obstacle in passage.obstacles)
+
+    @property
+    def hits(self) -> list[Hit]:
+        return [hit for passage in self.stopped for hit in hits_of(passage)]
 
 
 def check_requests(cluster: Cluster) -> Iterator[Case]:
@@ -171,6 +180,8 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
         seen = f"{count} to port {ports} on {listed(hosts)} failed ({', '.join(sorted(outcomes))})"
         where, impact = hosts[0] if len(hosts) == 1 else "swarm", "clients get no answer from these ports"
         finding = Finding(identity, where, "published ports", seen, "each one gets an answer", cause, impact, fix)
+        commands = [Command((each.host.name,), line) for each in failures for passage in each.stopped for line in passage.commands]
+        finding = replace(finding, commands=tuple(dict.fromkeys(commands)))
         # the routing mesh sends connections to any other node
         place, networks = (frozenset(hosts), frozenset((GWBRIDGE,))) if mode == "host" else (frozenset(), ingress)
         services = frozenset(failure.service["name"] for failure in failures)
@@ -179,8 +190,9 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
 
 def _cause(failure: Failure) -> tuple[str, str, str]:
     """Return the ID, the cause and the fix."""
-    if failure.limit:
-        return "F63", f"a rule drops the packets of other nodes: {failure.limit}", removal_fix(failure.limit)
+    if failure.hits:
+        finding = case_of(failure.host, failure.hits).finding
+        return finding.id, str(failure.hits[0].obstacle), finding.fix
     unread: Mapping[str, str] = failure.host.firewall.get("unread") or {}
     local = ". The port answers connections of the host itself" if failure.outside else ""
     if unread:
@@ -218,8 +230,8 @@ def _failures(cluster: Cluster) -> Iterator[tuple[list[Failure], str]]:
             nodes = {task["node"] for task in running}
             hosts = [host for host in cluster.active if port["mode"] == "ingress" or host.node_id in nodes]
             failures = [failure for failure in (_failure(service, port, host, answers) for host in hosts) if failure]
-            ours = [failure for failure in failures if is_ours(failure.limit)]
-            others = [failure for failure in failures if not is_ours(failure.limit)]
+            ours = [failure for failure in failures if failure.is_limited]
+            others = [failure for failure in failures if not failure.is_limited]
             tested = sum(bool(answers.get((host.name, port["published"]), {}).keys() - {host.name}) for host in hosts)
             yield ours, "`swarm_published` closes it for the other nodes, so each node has tested only itself"
             yield others, _excuse(cluster, service, others, tested) if others else ""
@@ -246,7 +258,7 @@ def _excuse(cluster: Cluster, service: Document, failures: Sequence[Failure], te
     if changed < SETTLED_SECONDS or service["updating"] in IN_PROGRESS:
         return "some connections failed while its tasks start or stop"
     if len(failures) == tested > 1 and all(failure.outside and not failure.host.firewall.get("unread") for failure in failures):
-        rule = failures[0].limit or "no rule of the hosts does that"
+        rule = next((hit.obstacle.place for hit in failures[0].hits), "no rule of the hosts does that")
         return f"each node answers itself, but the port is closed between all nodes ({rule}). Test it from a client"
     return ""
 

@@ -13,6 +13,7 @@ from ipaddress import ip_address
 
 from ....module_utils._diagnosis.evidence.activity import Activity, FailedConnection
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from ....module_utils._diagnosis.flows.model import FAILED
 from ..findings.directory import Directory, Peer
 from ..findings.model import ADDRESS, HINT, LIMIT, NAME, Note, duration, listed
 from ..findings.observations import Observation, Weight
@@ -30,7 +31,7 @@ def observe_reach(cluster: Cluster) -> Iterator[Observation]:
             if task.task not in current or task.service not in directory.services:
                 continue
             client = directory.services[task.service]
-            attempts = (*_names(directory, client, task, logged), *_connections(directory, client, task))
+            attempts = (*_names(directory, client, task, logged), *_connections(directory, client, task, host))
             for observation in (*attempts, *_unsent(directory, client, task)):
                 yield replace(observation, service=client.name, host=host.name)
     for client in directory.services.values():
@@ -157,7 +158,7 @@ def _without_tasks(client: Peer, peer: Peer, seen: str) -> Observation:
     )
 
 
-def _connections(directory: Directory, client: Peer, task: Activity) -> Iterator[Observation]:
+def _connections(directory: Directory, client: Peer, task: Activity, host: HostState) -> Iterator[Observation]:
     overridden = _overridden(directory, client)
     for failed in task.failed_connections:
         outcome = "are refused" if failed.refused else "get no answer"
@@ -172,14 +173,30 @@ def _connections(directory: Directory, client: Peer, task: Activity) -> Iterator
         elif ip_address(failed.address).is_loopback:
             yield from _loopback(directory, client, task, failed.port, seen)
         elif not network:
-            weight = Weight.SUSPECT if failed.count > 1 else Weight.LIKELY
-            cause = f"{failed.address} is on no overlay network"
-            yield Observation(ADDRESS, weight, seen, cause, "Check the address, its server, and the firewalls on the way")
+            yield _outside_address(host, failed, seen)
         elif peer is None:
             yield _unused_address(directory, task, failed, network, seen)
         # what has failed before a change, or during it, says nothing about now
         elif failed.age + SETTLED_SECONDS < min(peer.unchanged, client.unchanged):
             yield from _peer_address(client, peer, failed, network, seen)
+
+
+def _outside_address(host: HostState, failed: FailedConnection, seen: str) -> Observation:
+    """Say where a connection to a server outside of the swarm is lost. checks_flows.py names an obstacle on the host."""
+    weight = Weight.SUSPECT if failed.count > 1 else Weight.LIKELY
+    cause = f"{failed.address} is on no overlay network"
+    fix = "Check the address, its server, and the firewalls on the way"
+    for passage in host.passages_to(f"{failed.port}/tcp", FAILED):
+        if passage.flow.destination != failed.address:
+            continue
+        steps = dict(passage.steps)
+        if passage.end:
+            cause = str(passage.end)
+            fix = passage.end.advice or fix
+            weight = Weight.LIKELY if passage.commands else weight
+        elif "route" in steps and not failed.refused:
+            cause = f"the host sends the packets {steps['route']}, and no reply arrives"
+    return Observation(ADDRESS, weight, seen, cause, fix)
 
 
 def _unsent(directory: Directory, client: Peer, task: Activity) -> Iterator[Observation]:

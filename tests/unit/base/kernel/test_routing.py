@@ -37,7 +37,7 @@ subprocess.run(["ip", "-batch", "-"], check=True)
 from module_utils._base.kernel import host_network, routes, routing
 found = {"routes": host_network.routes(), "gateways": host_network.gateways(), "paths": routes.paths(sys.argv[1:])}
 found["imports pyroute2"] = "pyroute2" in sys.modules
-found["rules"] = routing.rules()
+found["rules"] = [rule[:3] for rule in routing.rules()]
 found["ip rule"] = subprocess.check_output(["ip", "rule"], text=True)
 for route in ("10.5.0.0/16 via inet6 fe80::5 dev eth0", "10.6.0.0/16 via 203.0.113.1 dev eth0 onlink metric 7 advmss 1200"):
     subprocess.run(["ip", "route", "add", *route.split()], check=True)

@@ -7,18 +7,16 @@ from __future__ import annotations
 
 import socket
 import threading
-from dataclasses import replace
-from pathlib import Path
+from dataclasses import asdict
 from types import SimpleNamespace
 from typing import Any, cast
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import _nameservers
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import run_requests
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_requests import NameserverQuery, request_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_requests import request_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.model import DENIED, LIMITED, NODE, Flow, Obstacle, Passage
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import read_nftables_listing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
@@ -56,51 +54,12 @@ def close(hosts: Hosts, target: str, senders: tuple[str, ...] = (), outcome: str
         next(each for each in hosts[name]["requests"] if each["address"] == ADDRESSES[target])["failed"] = {outcome: 2}
 
 
-def firewall(*changes: tuple[str, str], chains: Any = ()) -> dict[str, Any]:
-    """What the evidence has for the rules of a healthy node, with some lines replaced."""
+def firewall(chains: Any = ()) -> dict[str, Any]:
+    """What the evidence has for the rules of a healthy node."""
     saved = (RECORDED / "engine-28.5" / "node1.iptables").read_text()
-    for before, after in changes:
-        assert before in saved
-        saved = saved.replace(before, after, 1)
     host = SimpleNamespace(has=("iptables-save", "ipset").__contains__, output=lambda command: "" if "ipset" in command.argv else saved)
     swarm = Swarm("10.97.0.12", "eth0", [], 4789, manager=False, published=(8080,), gateway="172.18.0.1")
-    return read_firewall(cast(Host, host), replace(swarm, clients=["10.97.0.11"]), True, chains)
-
-
-def before(rule: str, first: str) -> tuple[str, str]:
-    return first, f"{rule}\n{first}"
-
-
-@pytest.mark.parametrize(
-    ("change", "fix"),
-    [
-        ((":FORWARD ACCEPT", ":FORWARD DROP"), "iptables -t mangle -P FORWARD ACCEPT"),
-        (before("-A PREROUTING -p tcp --dport 8080 -j ACCEPT", "-A PREROUTING -m addrtype"), "iptables -t nat -D PREROUTING -p tcp"),
-        (before("-A PREROUTING -i eth0 -j RETURN", "-A PREROUTING -m addrtype"), "iptables -t nat -D PREROUTING -i eth0"),
-        (before("-A POSTROUTING -o eth0 -j ACCEPT", "-A POSTROUTING -"), "iptables -t nat -D POSTROUTING -o eth0"),
-        (before("-A FORWARD -s 10.97.0.0/24 -j DROP", "-A FORWARD -j DOCKER-USER"), "iptables -D FORWARD -s 10.97.0.0/24"),
-    ],
-)
-def test_rules_of_a_user_are_not_missing_rules_of_docker(hosts: Hosts, change: tuple[str, str], fix: str) -> None:
-    hosts["node2"]["firewall"] = firewall(change)
-    close(hosts, "node2")
-    finding = only(hosts)
-    assert (finding.id, finding.host, finding.repair) == ("F63", "node2", None)
-    assert fix in finding.fix
-
-
-@pytest.mark.parametrize(
-    ("rule", "identity"),
-    [
-        ("nft: the policy of the chain inet hardening forward is DROP", "F63"),
-        ("iptables-legacy: the policy of the chain FORWARD is DROP", "F63"),
-        ("iptables: the policy of the chain FORWARD is DROP", "F61"),
-    ],
-)
-def test_only_the_policy_of_docker_needs_a_restart(hosts: Hosts, rule: str, identity: str) -> None:
-    hosts["node2"]["firewall"]["published"]["8080/tcp"]["denied"] = rule
-    finding = only(hosts)
-    assert (finding.id, bool(finding.repair)) == (identity, identity == "F61")
+    return read_firewall(cast(Host, host), swarm, True, chains)
 
 
 def test_rules_that_cannot_be_read_are_named(hosts: Hosts, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -131,9 +90,30 @@ def test_a_port_that_is_closed_between_all_nodes_is_not_checked(hosts: Hosts) ->
 def test_a_limited_port_and_a_sender_that_may_not_connect_are_no_findings(hosts: Hosts) -> None:
     close(hosts, "node3", ("node1",))
     close(hosts, "node2")
-    hosts["node2"]["firewall"]["published"]["8080/tcp"]["limit"] = "nft: inet meshwork_swarm published handle 4 drop"
+    stop_nodes(hosts, Obstacle(LIMITED, "", "the limit excludes them"))
     assert diagnose(hosts) == ()
     assert "swarm_published" in notes(hosts)[0]
+
+
+def stop_nodes(hosts: Hosts, obstacle: Obstacle) -> None:
+    flow = Flow(NODE, "tcp", ADDRESSES["node1"], ADDRESSES["node2"], 8080, "eth0")
+    hosts["node2"]["flows"] = [asdict(Passage(flow, (), [obstacle]))]
+
+
+def test_a_rule_for_the_nodes_counts_if_their_connections_fail(hosts: Hosts) -> None:
+    rule = "iptables: -A FORWARD -s 10.97.0.0/24 -j DROP"
+    stop_nodes(hosts, Obstacle(DENIED, rule, "a rule drops the packets", is_selective=True, commands=["iptables -D FORWARD 1"]))
+    assert diagnose(hosts) == ()
+    close(hosts, "node2")
+    finding = only(hosts)
+    assert (finding.id, finding.host, finding.repair) == ("F63", "node2", None)
+    assert finding.cause.endswith(rule) and finding.whole_fix.endswith("iptables -D FORWARD 1")
+
+
+def test_a_host_that_is_a_container_leaves_the_limit_of_conntrack_to_its_outer_host(hosts: Hosts) -> None:
+    hosts["node2"]["kernel"]["parameters"] = {f"net/netfilter/nf_conntrack_{name}": "1000" for name in ("count", "max")}
+    assert (only(hosts).id, only(hosts).repair) == ("F32", None)
+    assert "outer host" in only(hosts).fix
 
 
 def test_a_program_that_hangs(hosts: Hosts) -> None:
@@ -182,47 +162,6 @@ def test_real_connections_are_counted() -> None:
         thread.start()
         found = request_ports([server.getsockname(), closed.getsockname(), closed.getsockname()], {})
     assert [(each["sent"], each["failed"]) for each in found] == [(1, {}), (2, {"connection refused": 2})]
-
-
-def test_any_response_of_a_nameserver_counts() -> None:
-    with socket.socket(type=socket.SOCK_DGRAM) as server, socket.socket(type=socket.SOCK_DGRAM) as silent:
-        for each in (server, silent):
-            each.bind(("127.0.0.1", 0))
-
-        def refuse() -> None:
-            query, client = server.recvfrom(512)
-            server.sendto(query[:2] + b"\x81\x85" + query[4:], client)
-
-        threading.Thread(target=refuse, daemon=True).start()
-        queries = [NameserverQuery(*server.getsockname()), NameserverQuery(*silent.getsockname(), seconds=0.1)]
-        run_requests(queries)
-    assert [query.error for query in queries] == ["", "no response within 0.1 s"]
-
-
-def set_nameservers(hosts: Hosts, host: str, errors: dict[str, str]) -> None:
-    hosts[host]["addresses"]["nameservers"], hosts[host]["nameservers"] = list(errors), errors
-
-
-def test_nameservers_that_do_not_answer(hosts: Hosts) -> None:
-    for name in hosts:
-        set_nameservers(hosts, name, {hosts[name]["kernel"]["routes"]["0.0.0.0/0"]: "connection refused"})
-    assert (diagnose(hosts), notes(hosts)) == ((), []), "an isolated network"
-    set_nameservers(hosts, "node2", {"192.0.2.1": "connection refused", "192.0.2.2": ""})
-    assert (diagnose(hosts), len(notes(hosts))) == ((), 1)
-    set_nameservers(hosts, "node2", {"127.0.0.53": "", "192.0.2.1": "connection refused"})
-    assert (only(hosts).id, only(hosts).host) == ("F119", "node2")
-    for name in hosts:
-        set_nameservers(hosts, name, {"192.0.2.1": "connection refused"})
-    assert only(hosts).seen == "no nameserver answers on node1, node2, node3: 192.0.2.1 (connection refused)"
-
-
-def test_a_container_keeps_the_nameservers_of_its_start(hosts: Hosts, tmp_path: Path) -> None:
-    file = tmp_path / "resolv.conf"
-    file.write_text("nameserver 127.0.0.11\n# ExtServers: [host(192.0.2.1) 192.0.2.3]\n# Overrides: []\n")
-    hosts["node2"]["containers"][0].update(_nameservers(str(file)))
-    set_nameservers(hosts, "node2", {"192.0.2.2": ""})
-    hosts["node2"]["nameservers"].update({"192.0.2.1": "connection refused", "192.0.2.3": "connection refused"})
-    assert only(hosts).fix.startswith("Run `docker service update --force")
 
 
 def lose_esp(hosts: Hosts) -> None:

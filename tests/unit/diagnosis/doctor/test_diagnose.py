@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import held
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.model import MISDIRECTED, OUTSIDE, Flow, Obstacle, Passage
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from fakes.evidence import Hosts, balancer, container, destroy, network, recorded, simulate
 from fakes.growth import QUADRATIC, assert_growth
@@ -205,6 +207,7 @@ def close_way_to_manager(hosts: Hosts) -> None:
     rule = "iptables: -A OUTPUT -p tcp -m tcp --dport 2377 -j DROP"
     peers = [hosts["node1"]["membership"]["node_addr"]]
     hosts["node3"]["firewall"]["denied"].append({"port": "2377/tcp", "direction": "out", "rule": rule, "partial": False, "peers": peers})
+    hosts["node3"]["firewall"]["denied"][0]["fixes"] = {peer: {"commands": ["iptables -D OUTPUT 1"]} for peer in peers}
 
 
 def fail_to_start(hosts: Hosts) -> None:
@@ -260,7 +263,11 @@ def copy_hostname(hosts: Hosts) -> None:
 
 def redirect_port(hosts: Hosts) -> None:
     rule = "iptables: -t nat -A PREROUTING -p tcp -m tcp --dport 8080 -j REDIRECT --to-ports 9999"
-    hosts["node2"]["firewall"]["published"]["8080/tcp"] = {"to": ":9999", "rule": rule, "foreign": True, "denied": ""}
+    hosts["node2"]["firewall"]["published"]["8080/tcp"] = {"to": ":9999"}
+    deletion = "iptables -t nat -D PREROUTING 1"
+    flow = Flow(OUTSIDE, "tcp", "192.0.2.1", "10.97.0.12", 8080, "eth0")
+    obstacle = Obstacle(MISDIRECTED, rule, "a rule sends the packets to port 9999 of this host", commands=[deletion])
+    hosts["node2"]["flows"] = [asdict(Passage(flow, (), [obstacle]))]
 
 
 def drop_large_packets(hosts: Hosts) -> None:
@@ -631,26 +638,9 @@ def test_a_closed_port_is_opened_only_for_the_nodes(hosts: Hosts, rule: str, rep
     close_port(hosts)
     hosts["node2"]["firewall"]["denied"][0]["rule"] = f"iptables: {rule}"
     (finding,) = diagnose(hosts)
-    assert f"Run `iptables {rule.replace('-A', '-D')}` on this host" in finding.fix
     commands = finding.repair.commands if finding.repair else ()
     assert bool(commands) is repaired
     assert all(("-I" in command, "-s" in command, command[-1]) == (True, True, "ACCEPT") for command in commands)
-
-
-@pytest.mark.parametrize(
-    ("rule", "fix"),
-    [
-        ("inet filter input handle 7 udp dport 4789 drop", "Run `nft delete rule inet filter input handle 7` on this host"),
-        ("inet firewalld filter_INPUT handle 9 reject", "Run the playbook site with `--tags firewall`"),
-        ("the policy of the chain inet filter input is DROP", "Run the playbook site with `--tags firewall`"),
-    ],
-)
-def test_only_rules_of_the_user_are_removed_from_nftables(hosts: Hosts, rule: str, fix: str) -> None:
-    close_port(hosts)
-    hosts["node2"]["firewall"]["denied"][0]["rule"] = f"nft: {rule}"
-    (finding,) = diagnose(hosts)
-    assert finding.fix.startswith(fix)
-    assert finding.repair is None
 
 
 def test_docker_is_not_restarted_if_its_library_is_missing(hosts: Hosts) -> None:
@@ -733,7 +723,7 @@ def test_the_file_that_turns_forwarding_off_is_named(hosts: Hosts) -> None:
     lose_parameter(hosts)
     hosts["node2"]["settings"]["against_forwarding"] = ["/etc/sysctl.d/60-hardening.conf"]
     (finding,) = diagnose(hosts)
-    assert "60-hardening.conf" in finding.cause and "--tags host" in finding.fix and finding.repair
+    assert "60-hardening.conf" in finding.cause and "--tags host" in finding.whole_fix and finding.repair
 
 
 def test_a_node_that_was_briefly_unreachable_has_no_closed_port(hosts: Hosts) -> None:

@@ -5,11 +5,8 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.user_chain import user_rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_user_rules import check_user_rules, user_rule_hints
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import hosts
 from fakes.site import report, run_of
 
@@ -99,15 +96,3 @@ def test_a_set_of_allowed_clients_closes_a_port_but_can_have_the_listed_source(r
 )
 def test_other_rules_leave_the_port_open(rules):
     assert notes(rules) == ["Any client can reach 9000/tcp. To limit the clients, set swarm_published."]
-
-
-def test_doctor_has_one_finding_for_the_listed_source_and_a_hint_for_the_other_port():
-    firewall = {"user_rules": user_rules(saved(PRIVATE + DROP)), "published": {port: {"to": "172.18.0.2", "denied": ""} for port in PORTS}}
-    limit = {"port": 8000, "protocol": "tcp", "sources": ["198.51.100.0/24", "peers"]}
-    evidence = {"addresses": ADDRESSES, "own_rules": {"published": [limit]}}
-    cluster = SimpleNamespace(active=[SimpleNamespace(name=name, firewall=firewall, evidence=evidence) for name in ("node1", "node2")])
-    (case,) = check_user_rules(cluster)
-    assert (case.finding.id, case.finding.subject) == ("F63", "port 8000/tcp")
-    assert case.finding.seen.startswith(f"on node1, node2, your own rule `{DROP}`")
-    (hint,) = user_rule_hints(cluster)
-    assert hint.text.endswith("outside clients of 9000/tcp")

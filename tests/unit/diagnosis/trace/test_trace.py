@@ -93,6 +93,8 @@ def close_port(hosts: Hosts) -> None:
     hosts["node3"]["firewall"]["denied"].append(
         {"port": "4789/udp", "direction": "in", "rule": rule, "partial": False, "peers": ["10.97.0.13"]}
     )
+    (denied,) = hosts["node3"]["firewall"]["denied"]
+    denied["fixes"] = {peer: {"commands": ["iptables -D INPUT 1"]} for peer in denied["peers"]}
     lose_pings(hosts)
 
 

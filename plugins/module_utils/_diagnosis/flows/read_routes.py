@@ -1,0 +1,57 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the routes of the network namespace of this thread, and asks its kernel for the route of a packet."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Mapping
+from contextlib import suppress
+
+from ..._base.core.errors import MissingLibrary
+from ..._base.kernel import netlink, routes, routing
+from ..._firewall.ruleset.packet import Packet
+from ..._hosts.settings.read import read_parameter
+from .routes import Route, Routing, RoutingRule
+
+NUMBERS = {"tcp": socket.IPPROTO_TCP, "udp": socket.IPPROTO_UDP}
+
+
+def read_routing(networks: Mapping[str, str]) -> Routing:
+    """`networks` are those of Docker by their bridge. Raises OSError."""
+    links = netlink.links()
+    indexes = {name: link["index"] for name, link in links.items()}
+    names = {index: name for name, index in indexes.items()}
+
+    def ask(packet: Packet) -> Route | None:
+        sender = (packet.source, packet.source_port or 0)
+        receiver = (packet.destination, packet.port or 0)
+        incoming = indexes.get(packet.incoming or "", 0)
+        found = routes.route_of(NUMBERS[packet.protocol], sender, receiver, incoming, packet.mark or 0)
+        return _route(found, names) if found else None
+
+    rules = []
+    # the kernel still applies the rules, and only their names are missing
+    with suppress(MissingLibrary):
+        rules = [RoutingRule(*rule) for rule in routing.rules()]
+    entries = [_route(route, names) for route in routes.all_routes(socket.AF_INET)]
+    return Routing(links, entries, rules, networks, ask, _setting)
+
+
+def _setting(interface: str, name: str) -> int:
+    return int(read_parameter(f"net/ipv4/conf/{interface}/{name}") or 0)
+
+
+def _route(route: routes.Route, names: Mapping[int, str]) -> Route:
+    return Route(
+        text=routing.described(route, names),
+        subnet=route.subnet,
+        table=routes.table_name(route.table),
+        kind=routing.KINDS.get(route.kind, ""),
+        interface=names.get(route.interface_index, ""),
+        gateways=route.gateways,
+        metric=route.metric,
+        protocol=route.protocol,
+    )

@@ -1,0 +1,136 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Chooses the fix for a route. A VPN or a second uplink keeps all other traffic."""
+
+from __future__ import annotations
+
+import ipaddress
+import shlex
+from collections.abc import Iterator
+
+from ..._base.core.bridge_subnets import GWBRIDGE
+from .follow import Stop
+from .model import NOT_FORWARDED, REVERSE_PATH, Fix
+from .routes import MAIN, REJECTING, STRICT, Route, Routing
+
+MARK_BITS, FIRST_MARK = 0x0F000000, 0x01000000
+"""Docker's IPsec, Tailscale, wg-quick and Kubernetes use lower bits."""
+FIRST_TABLE = 7900
+AT_BOOT = "To keep the change, also make it in the network configuration of the host"
+
+
+def parameter_of(stop: Stop) -> str:
+    """Return the kernel parameter at which a packet ends, "" for a route."""
+    name = {NOT_FORWARDED: "forwarding", REVERSE_PATH: "rp_filter"}.get(stop.kind)
+    return _parameter(stop.packet.incoming or "", name) if name else ""
+
+
+def route_fix(stop: Stop, routing: Routing) -> Fix:
+    """Return how to give a packet its right route."""
+    route, rule = stop.choice
+    if stop.kind == REVERSE_PATH:
+        return Fix("Make the filter loose. Set `host_rp_filter: 2` to keep it", [_line(f"sysctl -w {parameter_of(stop)}=2")])
+    if stop.kind == NOT_FORWARDED:
+        return Fix(f"Turn forwarding on. {AT_BOOT}", [_line(f"sysctl -w {parameter_of(stop)}=1")])
+    if stop.expected in routing.networks:
+        return _to_bridge(stop, routing)
+    if route and routing.is_dead_end(route.interface):
+        return _overlap(stop, route, routing)
+    if route and route.kind in REJECTING and (route.length > 1 or not stop.expected):
+        return Fix(f"Delete the route. {AT_BOOT}", [_deletion(route)])
+    if rule and not route:
+        return Fix(f"Delete the rule. {AT_BOOT}", [_line(f"ip rule del pref {rule.priority} {rule.text}")])
+    if not stop.expected:
+        return Fix("Add a route to this address in the network configuration of the host")
+    advice = f"Let the replies of published ports leave where their requests arrive. {_to_keep(route, routing)}"
+    return Fix(advice, list(_way_back(stop, routing)))
+
+
+def _to_bridge(stop: Stop, routing: Routing) -> Fix:
+    address = stop.packet.destination
+    subnet = ipaddress.ip_interface(routing.bridge_of(address)[1]).network
+    route = stop.choice.route
+    if not any(other.interface == stop.expected and other.table == MAIN for other in routing.covering(address)):
+        return Fix("Restore the route to the bridge", [_line(f"ip route replace {subnet} dev {stop.expected}")])
+    if route and route.table == MAIN:
+        return Fix(f"Delete the route, or move {stop.expected} to a free subnet. {_to_keep(route, routing)}", [_deletion(route)])
+    command = f"ip rule add pref {_priority(routing)} to {subnet} lookup main"
+    return Fix(f"Route the subnet of {stop.expected} by the main table. {_to_keep(route, routing)}", [command])
+
+
+def _overlap(stop: Stop, route: Route, routing: Routing) -> Fix:
+    bridge = route.interface
+    network = routing.networks.get(bridge)
+    is_empty = all(link["master"] != routing.links[bridge]["index"] for link in routing.links.values())
+    if network and is_empty and network not in ("bridge", GWBRIDGE):
+        advice = "No running container uses the network. Remove it, and give it a free subnet if you create it again"
+        return Fix(advice, [shlex.join(("docker", "network", "rm", network))])
+    advice = f"Move {f'network {network}' if network else bridge} to a free subnet"
+    if is_empty:
+        return Fix(f"{advice}. Until then, delete its route", [_deletion(route)])
+    if stop.expected:
+        return Fix(f"{advice}. Until then, let the replies leave where their requests arrive", list(_way_back(stop, routing)))
+    address = stop.packet.destination
+    others = [other for other in routing.covering(address) if other.table == MAIN and not other.kind and other.interface != bridge]
+    commands = [_line(f"ip route replace {address} {_next_hop(other)}") for other in others[:1]]
+    return Fix(f"{advice}. Until then, route this address past it", commands)
+
+
+def _way_back(stop: Stop, routing: Routing) -> Iterator[str]:
+    """Mark the connections that arrive on an interface, and route their replies by this mark.
+
+    A rule for the address of the host would not match: a reply has that of its container until it is routed.
+    """
+    interface, bridge = stop.expected, stop.packet.incoming
+    cards = [name for name in dict.fromkeys(routing.addresses.values()) if name not in routing.networks]
+    number = [*cards, interface].index(interface) % 15 + 1
+    mark = f"{number * FIRST_MARK:#x}/{MARK_BITS:#x}"
+    table = MAIN
+    in_main = routing.best(MAIN, stop.packet.destination)
+    if not in_main or in_main.interface != interface:
+        table = str(FIRST_TABLE + number)
+        own = [route for route in routing.routes if route.interface == interface and not route.kind]
+        for route in sorted(own, key=lambda route: -route.length):
+            yield _line(f"ip route replace {route.subnet} {_next_hop(route)} table {table}")
+    yield f"ip rule add pref {_priority(routing)} fwmark {mark} lookup {table}"
+    yield _line(f"iptables -t mangle -A FORWARD -i {interface} -m conntrack --ctstate DNAT --ctdir ORIGINAL -j CONNMARK --set-mark {mark}")
+    yield _line(f"iptables -t mangle -A PREROUTING -i {bridge} -m connmark --mark {mark} -j MARK --set-mark {mark}")
+    route = stop.choice.route
+    # even the loose filter needs some route to the client
+    if routing.rp_filter(interface) and (not route or route.kind in REJECTING):
+        yield _line(f"sysctl -w {_parameter('all', 'rp_filter')}=0 {_parameter(interface, 'rp_filter')}=0")
+    elif routing.rp_filter(interface) == STRICT:
+        yield _line(f"sysctl -w {_parameter(interface, 'rp_filter')}=2")
+
+
+def _to_keep(route: Route | None, routing: Routing) -> str:
+    if not route or not routing.is_tunnel(route.interface):
+        return AT_BOOT
+    if routing.links[route.interface]["kind"] == "wireguard":
+        return f"To keep the change, add the commands as PostUp to /etc/wireguard/{route.interface}.conf"
+    return f"To keep the change, run the commands after each start of {route.interface}"
+
+
+def _priority(routing: Routing) -> int:
+    """Return a priority before all rules of other programs."""
+    return min((rule.priority for rule in routing.rules if rule.priority), default=2) - 1
+
+
+def _parameter(interface: str, name: str) -> str:
+    return f"net.ipv4.conf.{interface.replace('.', '/')}.{name}"
+
+
+def _next_hop(route: Route) -> str:
+    gateway = route.gateways[0]
+    return f"via {gateway} dev {route.interface} onlink" if gateway else f"dev {route.interface}"
+
+
+def _deletion(route: Route) -> str:
+    return _line(f"ip route del {route.text}")
+
+
+def _line(command: str) -> str:
+    """Quote the words of a command. The name of an interface can have any character but a space."""
+    return shlex.join(command.split())

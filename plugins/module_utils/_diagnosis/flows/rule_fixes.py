@@ -1,0 +1,124 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Chooses the fix for a rule. A command of its owner comes first, because that change survives a reload."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ..._firewall.removal.commands import allow_commands
+from ..._firewall.removal.verdicts import End
+from ..._firewall.ruleset.docker_rules import USER_CHAIN
+from ..._firewall.ruleset.model import Place, Rule, Ruleset
+from ..._firewall.ruleset.packet import Packet
+from .exceptions import exceptions, for_peer
+from .follow import Stop
+from .model import DENIED, EGRESS, NODE, Fix, Flow
+from .owners import CROWDSEC, FAIL2BAN, FIREWALLD, UFW, Installed, owner_of_rule
+from .rule_edits import deletion, exception_target, insertion, only_closes_port
+
+UFW_FORWARD = "ufw-user-forward"
+_FIREWALLD_CHAIN = re.compile(r"(?:filter|nat|mangle)_(?:FWD|PRE)_(policy_)?(.+?)(?:_pre|_deny|_allow|_post)?")
+
+
+def rule_fix(flow: Flow, stop: Stop, place: Place, ruleset: Ruleset, installed: Installed) -> tuple[Fix, Place, str]:
+    """Return the fix, the place that it changes, and the target that the packet then has there ("" for none)."""
+    owner = owner_of_rule(place)
+    if flow.kind == NODE and stop.packet.original and not stop.is_selective:
+        # the rule closes the port for all, and the limits come before the DNAT
+        flow = replace(flow, sources="")
+    # an exception must come before the rule at which the packet has left the base chain
+    before = place if place.rule else stop.left_at or place
+    lifted = _unban(owner, flow.source if flow.is_inbound else flow.destination, installed)
+    if lifted and place.rule:
+        return lifted, place, ""
+    if owner == FIREWALLD:
+        return _firewalld(flow, stop, place), before, "ACCEPT"
+    if "ufw" in installed.programs and _follows_ufw(stop, place, ruleset):
+        return Fix("Allow these packets in ufw", _ufw(flow, stop, place)), before, "ACCEPT"
+    if place.rule and (stop.kind != DENIED or (flow.is_inbound and only_closes_port(place.rule))):
+        return deletion(place, place.rule, installed), place, ""
+    return insertion(before, exceptions(flow, stop), installed), before, exception_target(before)
+
+
+def peer_fix(packet: Packet, place: Place, installed: Installed) -> Fix:
+    """Return the fix for a rule that keeps a packet from another node, or to it."""
+    lifted = _unban(owner_of_rule(place), packet.destination if packet.from_host else packet.source, installed)
+    if lifted:
+        return lifted
+    # an exception would also lead past the later rules for encryption
+    hides_encryption = any(rule.on("vni", "policy") for rule in place.chain.rules[place.position :])
+    if place.rule and (packet.original or hides_encryption or only_closes_port(place.rule)):
+        return deletion(place, place.rule, installed)
+    return insertion(place, [for_peer(packet)], installed)
+
+
+def _unban(owner: str, address: str, installed: Installed) -> Fix | None:
+    if owner == FAIL2BAN and "fail2ban-client" in installed.programs:
+        return Fix("Lift the ban, and add the address to ignoreip in /etc/fail2ban/jail.local", [f"fail2ban-client unban {address}"])
+    if owner == CROWDSEC and "cscli" in installed.programs:
+        return Fix("Lift the ban, and add the address to an allowlist of CrowdSec", [f"cscli decisions delete --ip {address}"])
+    return None
+
+
+def _follows_ufw(stop: Stop, place: Place, ruleset: Ruleset) -> bool:
+    """Return whether the packet has passed the rules that the command ufw manages."""
+    if stop.kind != DENIED or stop.packet.is_reply or place.chain.name.startswith("ufw-before"):
+        return False
+    if owner_of_rule(place) == UFW:
+        return True
+    for chain in ruleset.find("filter", USER_CHAIN):
+        earlier = chain.rules[: place.position] if place.chain.name == USER_CHAIN else chain.rules
+        if place.chain.name.startswith((USER_CHAIN, "ufw")) and any(rule.calls == UFW_FORWARD for rule in earlier):
+            return True
+    return False
+
+
+def _ufw(flow: Flow, stop: Stop, place: Place) -> Sequence[str]:
+    if stop.hook != "FORWARD":
+        return _for_host(UFW, flow, stop, place)
+    packet = stop.packet
+    if flow.is_inbound:
+        # ufw sees the port of the container, whose address changes with each task
+        match = f"out on {packet.outgoing} proto {flow.protocol} from {flow.sources or 'any'} to any port {packet.port}"
+    elif flow.kind == EGRESS:
+        match = f"in on {flow.incoming} out on {packet.outgoing}"
+    else:
+        match = f"in on {flow.incoming} proto {flow.protocol} to {flow.destination} port {flow.port}"
+    return [shlex.join(f"ufw route prepend allow {match}".split())]
+
+
+def _for_host(firewall: str, flow: Flow, stop: Stop, place: Place) -> Sequence[str]:
+    packet = replace(stop.packet, source=flow.sources or flow.source)
+    return allow_commands(firewall, packet, End("DROP", place.chain.name, place.position))
+
+
+def _firewalld(flow: Flow, stop: Stop, place: Place) -> Fix:
+    """Only firewalld can change its table."""
+    rule = place.rule or Rule("")
+    if stop.hook in ("INPUT", "OUTPUT"):
+        return Fix("Allow these packets in firewalld", _for_host(FIREWALLD, flow, stop, place))
+    if rule.on("nat"):
+        setting = "sed -i s/^StrictForwardPorts=.*/StrictForwardPorts=no/ /etc/firewalld/firewalld.conf"
+        return Fix("Let firewalld pass the ports that Docker publishes", [shlex.join(setting.split()), "firewall-cmd --reload"])
+    found = _FIREWALLD_CHAIN.fullmatch(place.chain.name)
+    is_policy = bool(found and found[1])
+    scope = [f"--{'policy' if is_policy else 'zone'}={found[2]}"] if found else []
+    if stop.kind != DENIED:
+        forward = f"port={rule.value('port')}:proto={flow.protocol}:toport={rule.to.port}:toaddr={rule.to.address}"
+        return Fix("Remove the forward port from firewalld", _twice(*scope, f"--remove-forward-port={forward}"))
+    if is_policy or flow.is_inbound:
+        server = "" if flow.kind == EGRESS else f" port port={stop.packet.port} protocol={flow.protocol}"
+        rich = f"rule priority=-32768 family=ipv4 source address={flow.sources or '0.0.0.0/0'}{server} accept"
+        return Fix("Allow these packets in firewalld", _twice(*scope, f"--add-rich-rule={rich}"))
+    return Fix("Move the bridge back to the zone docker", _twice("--zone=docker", f"--change-interface={flow.incoming}"))
+
+
+def _twice(*options: str) -> list[str]:
+    """Return a command for now and one for the boot, since a reload can remove rules of Docker."""
+    return [shlex.join(("firewall-cmd", *permanent, *options)) for permanent in ((), ("--permanent",))]
