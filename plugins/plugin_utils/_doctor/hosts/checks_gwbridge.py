@@ -92,7 +92,7 @@ def _free_subnet(cluster: Cluster) -> str:
 
 def _recreated(case: Case, option: str, value: object) -> Case:
     """Give a case the fix that recreates the bridge with another value."""
-    fix = f"Recreate the bridge, which drains the node. Also set `{option}: {value}` in `swarm_gwbridge` of this host"
+    fix = f"Recreate the bridge, which drains the node and restarts Docker. Also set `{option}: {value}` in `swarm_gwbridge` of this host"
     settings = variables(host_gwbridge={option: value}, host_gwbridge_replace="drained")
     commands = run_playbook("site", "--tags", "host", "--limit", case.finding.host, *settings)
     return replace(case, finding=replace(case.finding, fix=fix, commands=commands))

@@ -12,13 +12,13 @@ from ipaddress import ip_interface
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.evidence.resolvers import EMBEDDED_DNS
 from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, TASKS, Case
-from ..findings.model import Finding, Repair, observed
+from ..findings.model import Arguments, Finding, Repair, observed, run_on
 from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, text
 from .checks_overlay import short_name
 from .overlay_mtu import expected_mtu
 
-EMBEDDED_DNS = "127.0.0.11"
 NO_LINK: Document = {}
 FILTERS = ("ingress", "clsact")
 
@@ -138,7 +138,11 @@ def _other_addresses(cluster: Cluster, host: HostState, container: Document, nam
 
 
 def _case(host: HostState, container: Document, identity: str, seen: str, expected: str, impact: str, change: Repair | None) -> Case:
-    replace = f"Replace the container: `docker rm --force {container['id']}`. The swarm starts a new task"
+    replace = "Replace the container. The swarm starts a new task"
+    command: Arguments = ("docker", "rm", "--force", container["id"])
+    if not container["task"]:
+        # nothing would create it again
+        replace, command = "Restart the container", ("docker", "restart", container["id"])
     finding = Finding(
         id=identity,
         host=host.name,
@@ -148,6 +152,7 @@ def _case(host: HostState, container: Document, identity: str, seen: str, expect
         cause=observed("the container is not as Docker has started it"),
         impact=impact,
         fix=text(change, replace),
+        commands=() if change else run_on(host.name, command),
         repair=change,
     )
     return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PATH, SIZE, PORT)))
