@@ -22,6 +22,7 @@ from .findings.model import HINT, NOT_CHECKED, Note, listed
 from .findings.observations import hints
 from .hosts.checks_nameservers import nameserver_hints
 from .hosts.checks_user_rules import user_rule_hints
+from .hosts.failed_units import unit_notes
 from .networks.checks_networks import ipv6_hints
 from .networks.checks_overlay import hidden_namespaces
 from .networks.checks_published import untested_ports
@@ -36,6 +37,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
     sources = (
         _nodes,
         _unread,
+        unit_notes,
         hidden_namespaces,
         untested_ports,
         backup_notes,
