@@ -18,12 +18,12 @@ from .findings.cases import Case, fold, fold_dependents
 from .findings.observations import Group, faults, grouped, with_observations
 from .hosts import (
     checks_engines,
+    checks_flows,
     checks_gwbridge,
     checks_hosts,
     checks_nameservers,
     checks_nodes,
     checks_routes,
-    checks_user_rules,
     checks_ways,
 )
 from .mend import reason
@@ -72,7 +72,6 @@ CAUSES: tuple[Check, ...] = (
     checks_destinations.check_virtual_ips,
     checks_gwbridge.check_gwbridge,
     checks_gwbridge.check_bridge_ports,
-    checks_user_rules.check_user_rules,
     checks_hosts.check_parameters,
     checks_overlay.check_stale_interfaces,
     checks_overlay.check_interfaces,
@@ -80,6 +79,7 @@ CAUSES: tuple[Check, ...] = (
     checks_published.check_listeners,
     checks_modes.check_modes,
     checks_port_changes.check_port_changes,
+    checks_flows.check_flows,
     checks_hosts.check_docker_rules,
     checks_encryption.check_tunnels,
 )

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from ...module_utils._base.core.distribution import NO_MEMORY_CGROUP
 from ...module_utils._cluster.nodes.windows import untested_nodes
@@ -20,8 +19,8 @@ from .data.checks_backups import backup_notes
 from .findings.cases import Case
 from .findings.model import HINT, NOT_CHECKED, Note, listed
 from .findings.observations import hints
+from .hosts.checks_flows import flow_hints
 from .hosts.checks_nameservers import nameserver_hints
-from .hosts.checks_user_rules import user_rule_hints
 from .hosts.failed_units import unit_notes
 from .networks.checks_networks import ipv6_hints
 from .networks.checks_overlay import hidden_namespaces
@@ -45,7 +44,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         nameserver_hints,
         lookup_hints,
         ipv6_hints,
-        _dropped_clients,
+        flow_hints,
         _unconfined,
         _unlimited,
         _shared_names,
@@ -55,10 +54,6 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
     notes = [note for source in sources for note in source(cluster)]
     observations = hints(observe_tasks(cluster, answers), cases)
     return (*untested_checks(answers), *notes, *observations)
-
-
-def _dropped_clients(cluster: Cluster) -> Iterator[Note]:
-    return (replace(note, is_failure=True) for note in user_rule_hints(cluster))
 
 
 def _nodes(cluster: Cluster) -> Iterator[Note]:

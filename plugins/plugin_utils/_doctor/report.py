@@ -14,7 +14,7 @@ from ...module_utils._services.http_checks.answers import Answer
 from .._preflight.model import Result
 from .._runtime.text_table import Line, text_table, wrapped
 from .findings.merging import merged
-from .findings.model import NOT_CHECKED, Finding, Note, by_place
+from .findings.model import NOT_CHECKED, Command, Finding, Note, by_place
 from .investigation import FIRST_LINES
 from .services.checks_applications import sent_checks
 
@@ -45,6 +45,7 @@ def render(
     for note in notes:
         label = "not checked" if note.kind == NOT_CHECKED else "hint"
         lines += [(line, "purple") for line in wrapped(f"{note.host}: {note.subject}: {note.text}", WIDTH, f"{label:<13}")]
+        lines += [(f"{'':<13}{text}", "") for text in _script(note.commands)]
     result = summary(findings, evidence, notes, answers)
     if not causes:
         return [*lines, ("", ""), (result, "purple" if any(note.is_failure for note in notes) else "green")]
@@ -104,10 +105,13 @@ def _items(name: str, texts: Sequence[str]) -> list[str]:
 def fix_lines(finding: Finding) -> list[str]:
     """Return the fix. Each command stays on one line below a comment with its hosts, so that users can paste it."""
     lines = _rows([("fix", finding.advice)]) if finding.advice else []
-    for place, commands in by_place(finding.steps):
-        for text in (f"# on {place}", *commands):
-            lines.append(_label("" if lines else "fix") + text)
+    for text in _script(finding.steps):
+        lines.append(_label("" if lines else "fix") + text)
     return lines
+
+
+def _script(commands: Sequence[Command]) -> list[str]:
+    return [text for place, lines in by_place(commands) for text in (f"# on {place}", *lines)]
 
 
 def _rows(rows: Sequence[tuple[str, str]]) -> list[str]:

@@ -25,6 +25,7 @@ from ..._services.local_data.read_containers import read_loose_database
 from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
 from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
+from .resolvers import listed_nameservers
 
 Shown = dict[str, Any]
 SERVICE = "com.docker.swarm.service.name"
@@ -171,7 +172,7 @@ def _running_container(engine: Any, container: Document, folder: str, systems: F
         "ports": sorted(public_ports),
         "bindings": bindings,
         "networks": addresses,
-        **_nameservers(f"{folder}/{container['Id']}/resolv.conf"),
+        "nameservers": _nameservers(f"{folder}/{container['Id']}/resolv.conf"),
         "labels": owner_labels(container.get("Labels")),
         "full": full_mounts(engine, container, systems),
         "covered": covered_mounts(engine, container, systems),
@@ -207,18 +208,12 @@ def _is_suspended(container: str) -> bool:
     return False
 
 
-def _nameservers(path: str) -> Shown:
-    """Return the `nameservers` of a container, from the file that dockerd mounts into it. None if it cannot be read.
-
-    `inherited` are those that the host had when the container started. Engine 26 and newer lists them in a comment.
-    """
+def _nameservers(path: str) -> list[str] | None:
+    """Return the nameservers of a container, from the file that dockerd mounts into it. None if it cannot be read."""
     try:
-        text = Path(path).read_text(encoding="utf-8", errors="replace")
+        return listed_nameservers(Path(path).read_text(encoding="utf-8", errors="replace"))
     except OSError:
-        return {"nameservers": None, "inherited": []}
-    listed = "" if re.search(r"^# Overrides: .*nameservers", text, re.M) else "".join(re.findall(r"^# ExtServers: \[(.*)\]", text, re.M))
-    inherited = re.sub(r"host\(|\)|%\S+", "", listed).split()
-    return {"nameservers": re.findall(r"^\s*nameserver[ \t]+(\S+)", text, re.M), "inherited": inherited}
+        return None
 
 
 def _is_public(port: Document) -> bool:

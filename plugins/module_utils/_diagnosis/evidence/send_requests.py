@@ -2,24 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Sends what clients and containers send: connections to the published ports, and queries to the nameservers of the host."""
+"""Sends what clients send: connections to the published ports."""
 
 from __future__ import annotations
 
-import os
-import socket
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing
 from typing import Any
 
 from ..._base.core.table import Document
 from ..._base.kernel.namespaces import Namespace
 from ..._cluster.nodes.model import WINDOWS
-from ..._networks.connectivity import dns
 from ..._networks.connectivity.results import ANSWERED
-from ..._networks.connectivity.send_loop import Request
-from ..._networks.connectivity.send_requests import RESEND_SECONDS
 from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
 from .namespaces import sandbox_of
 from .send_packets import CONNECT_SECONDS, run_requests
@@ -29,8 +24,7 @@ CLIENTS = 2
 """How many other nodes test the routing mesh of each node."""
 CONNECTIONS = 3
 """For each port, if it has as many tasks. The load balancer sends them to different tasks."""
-ANSWER_SECONDS, QUERY_SECONDS = 5.0, 3.0
-DNS_PORT = 53
+ANSWER_SECONDS = 5.0
 
 
 def ring(networks: Mapping[str, Document], own: str) -> list[str]:
@@ -74,43 +68,3 @@ def request_ports(wanted: Iterable[tuple[str, int]], unread: dict[str, str]) -> 
         {"address": address, "port": port, "sent": sum(found.values()), "failed": {key: found[key] for key in found if key != ANSWERED}}
         for (address, port), found in outcomes.items()
     ]
-
-
-class NameserverQuery(Request):
-    """A query that a nameserver answers without asking other ones. Each response counts. `error` is "" after one."""
-
-    def __init__(self, address: str, port: int = DNS_PORT, seconds: float = QUERY_SECONDS) -> None:
-        super().__init__()
-        self.error = f"no response within {seconds:g} s"
-        self._server, self._seconds, self._until = (address, port), seconds, 0.0
-        self._identifier = int.from_bytes(os.urandom(2), "big")
-
-    def start(self, now: float) -> None:
-        self.socket = socket.socket(socket.AF_INET6 if ":" in self._server[0] else socket.AF_INET, socket.SOCK_DGRAM)
-        self.socket.setblocking(False)
-        self.socket.connect(self._server)
-        self._until = now + self._seconds
-        self.on_timeout(now)
-
-    def on_timeout(self, now: float) -> None:
-        self.done = now >= self._until
-        if self.socket is not None and not self.done:
-            self.socket.send(dns.query(self._identifier, "localhost"))
-            self.timeout_at = min(now + RESEND_SECONDS, self._until)
-
-    def on_event(self, now: float) -> None:
-        if self.socket is not None and dns.parse_response(self._identifier, self.socket.recv(65535)) is not None:
-            self.error, self.done = "", True
-
-    def on_error(self, error: OSError) -> None:
-        self.error = os.strerror(error.errno or 0).lower()
-
-    def on_deadline(self) -> None:
-        """Keep the error."""
-
-
-def ask_nameservers(addresses: Sequence[str]) -> dict[str, str]:
-    """Return the error of each nameserver, or "". A link-local one is left out, since its interface is not known."""
-    queries = {address: NameserverQuery(address) for address in addresses if not address.lower().startswith("fe80:")}
-    run_requests(queries.values())
-    return {address: query.error for address, query in queries.items()}

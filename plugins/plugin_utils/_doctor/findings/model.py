@@ -132,11 +132,7 @@ class Finding:
     @property
     def whole_fix(self) -> str:
         """The fix with its commands in one line."""
-        sentences = [self.advice] if self.advice else []
-        for place, lines in by_place(self.steps):
-            beginning = ON_THIS_HOST if place == self.host else f"Run on {place}: "
-            sentences.append(beginning + "; ".join(lines))
-        return ". ".join(sentences)
+        return _in_one_line(self.advice, self.steps, self.host)
 
     def shown(self) -> dict[str, Any]:
         """Return the finding as JSON."""
@@ -165,10 +161,11 @@ class Note:
     text: str
     is_failure: bool = False
     """Whether it names traffic that fails now, be it on purpose."""
+    commands: tuple[Command, ...] = ()
 
     def shown(self) -> dict[str, str]:
         """Return the note as JSON."""
-        return {"kind": self.kind, "host": self.host, "subject": self.subject, "text": self.text}
+        return {"kind": self.kind, "host": self.host, "subject": self.subject, "text": _in_one_line(self.text, self.commands, self.host)}
 
 
 def observed(state: str) -> str:
@@ -186,6 +183,14 @@ def duration(seconds: float) -> str:
     units = ((86400, "days"), (3600, "h"), (60, "min"))
     unit, name = next(((length, label) for length, label in units if seconds >= 2 * length), (1, "s"))
     return f"{max(seconds, 0) / unit:.0f} {name}"
+
+
+def _in_one_line(text: str, commands: Sequence[Command], host: str) -> str:
+    sentences = [text] if text else []
+    for place, lines in by_place(commands):
+        beginning = ON_THIS_HOST if place == host else f"Run on {place}: "
+        sentences.append(beginning + "; ".join(lines))
+    return ". ".join(sentences)
 
 
 def _lists(commands: Sequence[Arguments]) -> list[list[str]]:

@@ -41,15 +41,16 @@ def restarts_last(cluster: Cluster, findings: Sequence[Finding]) -> list[Finding
     for place, finding in enumerate(findings):
         if _restarts(finding):
             before = cheaper.get(finding.host, {})
-            placed.append((max([place, *before]), _by_mend(finding, sorted(set(before.values())), arguments)))
+            placed.append((max([place, *before]), True, _by_mend(finding, sorted(set(before.values())), arguments)))
         else:
-            placed.append((place, finding))
-    placed.sort(key=lambda entry: (entry[0], _restarts(entry[1])))
-    return [finding for _place, finding in placed]
+            placed.append((place, False, finding))
+    placed.sort(key=lambda entry: entry[:2])
+    return [finding for _place, _is_restart, finding in placed]
 
 
 def _restarts(finding: Finding) -> bool:
-    return finding.repair is not None and finding.repair.restarts_docker
+    """Return whether only a restart helps. A finding can have commands for the user that are not safe for the playbook mend."""
+    return finding.repair is not None and finding.repair.restarts_docker and not finding.commands
 
 
 def _by_mend(finding: Finding, cheaper: Sequence[str], arguments: Sequence[str]) -> Finding:
@@ -58,4 +59,4 @@ def _by_mend(finding: Finding, cheaper: Sequence[str], arguments: Sequence[str])
         fix = f"Apply the fix of {listed(cheaper)} first. Only if this problem remains: {fix}"
     if arguments:
         fix = f"{fix}. {WITHOUT_LEADER}"
-    return replace(finding, fix=fix, commands=(*run_playbook("mend", *arguments), *finding.commands))
+    return replace(finding, fix=fix, commands=run_playbook("mend", *arguments))

@@ -48,8 +48,8 @@ def nameserver_hints(cluster: Cluster) -> Iterator[Note]:
         if not any(failure.is_certain for failure in failures):
             finding = _finding(cluster, failures)
             hosts = _distinct(failure.host.name for failure in failures)
-            text = f"{finding.seen}, so {finding.impact}. Cause: {finding.cause}. {finding.whole_fix}"
-            yield Note(HINT, listed(hosts), finding.subject, text, is_failure=True)
+            text = f"{finding.seen}, so {finding.impact}. Cause: {finding.cause}. {finding.fix}"
+            yield Note(HINT, listed(hosts), finding.subject, text, is_failure=True, commands=finding.commands)
 
 
 def _by_cause(cluster: Cluster) -> Iterable[list[_Failure]]:

@@ -223,3 +223,12 @@ def test_new_tasks_do_not_help_against_the_default_servers_of_docker(swarm: Swar
     (found,) = swarm.findings()
     assert "default bridge" in found.cause
     assert not found.steps
+
+
+@pytest.mark.parametrize(("name", "hints"), [("api", 0), ("example.org", 1)])
+def test_the_router_is_blamed_only_for_names_outside_of_the_swarm(swarm: Swarm, name: str, hints: int) -> None:
+    shell("ip address add 10.97.0.1/32 dev lo")
+    for host, evidence in swarm.hosts.items():
+        swarm.configure(host, "nameserver 10.97.0.1")
+        evidence["failed_lookups"] = {name: evidence["clock"]}
+    assert (swarm.findings(), len(swarm.hints())) == ((), hints)

@@ -170,12 +170,6 @@ def test_images_differ_by_platform_and_during_an_update(hosts: Hosts, image: dic
     assert findings(hosts, "shop") == []
 
 
-def test_the_router_is_blamed_only_for_names_outside_of_the_swarm(hosts: Hosts) -> None:
-    assert "router" not in notes(hosts)
-    hosts["node12"]["failed_lookups"]["example.org"] = hosts["node12"]["clock"]
-    assert "router" in notes(hosts)
-
-
 def test_a_reference_needs_a_failed_lookup_to_be_a_finding(hosts: Hosts) -> None:
     hosts["node12"]["failed_lookups"] = {}
     assert findings(hosts, "proxy") == []
