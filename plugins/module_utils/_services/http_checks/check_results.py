@@ -13,10 +13,17 @@ from dataclasses import asdict, dataclass, field, replace
 
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
-from ..spec.names import aliases_of
 from .answers import Answer, read_answers
-from .send_names import NameTarget, virtual_ips
 from .targets import Target
+
+
+@dataclass(frozen=True)
+class NameTarget(Target):
+    """A query for a `name` in a `container`. The response must have the address, and not the `old_address`."""
+
+    container: str = ""
+    name: str = ""
+    old_address: str = ""
 
 
 @dataclass(frozen=True)
@@ -146,7 +153,7 @@ def list_services(services: Sequence[Document]) -> CheckResults:
     return CheckResults(
         fingerprints={name: fingerprint(service) for name, service in by_name.items()},
         stacks={name: stack_of(service) for name, service in by_name.items()},
-        virtual_ips={name: virtual_ips(service) for name, service in by_name.items() if aliases_of(service["Spec"], {})},
+        virtual_ips={name: virtual_ips(service) for name, service in by_name.items() if dig(service, ("Spec", "TaskTemplate", "Networks"))},
         stopped=[name for name, service in by_name.items() if dig(service, ("Spec", "Mode", "Replicated", "Replicas")) == 0],
     )
 
@@ -163,3 +170,11 @@ def fingerprint(service: Document) -> str:
     compared = {**spec, "TaskTemplate": {**spec["TaskTemplate"], "ContainerSpec": container}}
     # too short to confirm a guess of a password in the environment
     return hashlib.sha256(json.dumps(compared, sort_keys=True).encode()).hexdigest()[:4]
+
+
+def virtual_ips(service: Document) -> dict[str, str]:
+    """Return the virtual IP of a service on each network, by its ID."""
+    if dig(service, ("Spec", "EndpointSpec", "Mode")) == "dnsrr":
+        return {}
+    entries = dig(service, ("Endpoint", "VirtualIPs")) or ()
+    return {entry["NetworkID"]: entry["Addr"].partition("/")[0] for entry in entries if entry.get("Addr")}

@@ -13,37 +13,21 @@ import os
 import socket
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import closing
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from ..._base.core.errors import SwarmError
-from ..._base.core.table import Document, dig
+from ..._base.core.table import Document
 from ..._base.engine.plain import local_engine
 from ..._base.kernel.namespaces import Namespace
 from ..._networks.connectivity import dns
 from .answers import FAILED, PASSED, UNSENT, Answer
+from .check_results import NameTarget, virtual_ips
 from .read_health import container_of
 from .send import Sender
 from .targets import Swarm, Target, overlay_addresses, running_tasks
 
 QUERY_SECONDS = 3.0
 KEEPS_MODE = "Docker has kept the old endpoint_mode there"
-
-
-@dataclass(frozen=True)
-class NameTarget(Target):
-    """A query for a `name` in a `container`. The response must have the address, and not the `old_address`."""
-
-    container: str = ""
-    name: str = ""
-    old_address: str = ""
-
-
-def virtual_ips(service: Document) -> dict[str, str]:
-    """Return the virtual IP of a service on each network, by its ID."""
-    if dig(service, ("Spec", "EndpointSpec", "Mode")) == "dnsrr":
-        return {}
-    entries = dig(service, ("Endpoint", "VirtualIPs")) or ()
-    return {entry["NetworkID"]: entry["Addr"].partition("/")[0] for entry in entries if entry.get("Addr")}
 
 
 def name_targets(swarm: Swarm, service: Document, old_ips: Mapping[str, str]) -> list[Target]:
