@@ -38,7 +38,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.ch
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.counts import plan_counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat, undeployed_owners
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import check_routes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
@@ -71,7 +71,7 @@ class ActionModule(ActionBase):
         planned = variables.get("__doctor_checks") or {}
         answers = read_answers(variables["checks_found"]["results"]) if planned.get("send") else []
         notes += [Note(NOT_CHECKED, "swarm", "checks", problem) for problem in planned.get("problems", ())]
-        cases = [*find_causes(cluster, answers), *defined]
+        cases = [*find_causes(cluster, answers, planned.get("undeployed")), *defined]
         findings = investigate(cluster, cases)
         earlier = self._task.args.get("confirm")
         known = set(map(same_problem, earlier or ()))
@@ -105,11 +105,17 @@ class ActionModule(ActionBase):
             problems = settings.problems_of(*VARIABLES)
             entries = settings.value("swarm_checks") or ()
             exist = bool(entries) or any(service["has_check"] for service in cluster.services)
-            checks = () if problems else collect_checks(entries, {}).by_name.values()
+            checks = {} if problems else collect_checks(entries, {}).by_name
         except (SwarmError, AnsibleError) as error:
             return {"send": False, "problems": [str(error)]}
-        of_services = [check.without_secrets() for check in checks if check.service]
-        return {"send": exist and not problems, "manager": cluster.live, "problems": problems, "checks": of_services}
+        of_services = [check.without_secrets() for check in checks.values() if check.service]
+        return {
+            "send": exist and not problems,
+            "manager": cluster.live,
+            "problems": problems,
+            "checks": of_services,
+            "undeployed": undeployed_owners(cluster, checks),
+        }
 
     def _against_inventory(self, cluster: Cluster, variables: dict[str, Any]) -> tuple[list[Case], list[Note]]:
         """Run the checks that need the inventory. A mistake there must not stop a diagnosis."""

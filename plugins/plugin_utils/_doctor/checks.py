@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from ...module_utils._base.core.values import host_part
@@ -118,8 +118,8 @@ def observe_tasks(cluster: Cluster, answers: Sequence[Answer]) -> list[Group]:
     return grouped([*observe_waits(cluster, working_services(answers)), *observe_reach(cluster)])
 
 
-def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case, ...]:
-    """Return the findings with what they can explain."""
+def find_causes(cluster: Cluster, answers: Sequence[Answer] = (), undeployed: Mapping[str, str] | None = None) -> tuple[Case, ...]:
+    """Return the findings with what they can explain. `undeployed` has the missing owner of each check of a URL."""
 
     def run(checks: tuple[Check, ...]) -> list[Case]:
         return [case for check in checks for case in check(cluster)]
@@ -129,7 +129,7 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case,
     unexplained = [case for case in folded if not case.finding.id]
     lost = losses(cluster, unexplained)
     observed = observe_tasks(cluster, answers)
-    symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers)]
+    symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers, undeployed or {})]
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
     cases = fold_dependents(cases, lambda case: _lost_managers(cluster, case))
     cases.extend(check_certificates(answers))

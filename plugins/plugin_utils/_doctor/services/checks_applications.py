@@ -7,17 +7,27 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
+from ....module_utils._base.core.item import STACK_LABEL
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._diagnosis.evidence.cluster import Cluster
 from ....module_utils._services.http_checks.answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, describe
 from ....module_utils._services.http_checks.certificates import expires_soon, first_to_expire, time_left
+from ....module_utils._services.http_checks.model import Check
 from ..findings.cases import CHECK, Case
 from ..findings.model import CERTIFICATE, FAILED_CHECK, NOT_CHECKED, UNKNOWN, Finding, Note
 
 
-def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]:
+def undeployed_owners(cluster: Cluster, checks: Mapping[str, Check]) -> dict[str, str]:
+    """Return the stack or service that the check of a URL names, if the swarm lacks it."""
+    if not cluster.live:
+        return {}
+    stacks = {service["name"]: service["labels"].get(STACK_LABEL, "") for service in cluster.services}
+    return {name: check.owner for name, check in checks.items() if check.owner and not check.owners(stacks)}
+
+
+def check_answers(cluster: Cluster, answers: Sequence[Answer], undeployed: Mapping[str, str]) -> Iterator[Case]:
     """Return one case for each service and each URL whose check fails."""
     failures: dict[str, list[Answer]] = {}
     for answer in answers:
@@ -26,7 +36,7 @@ def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]
             failures.setdefault(subject, []).append(answer)
     for subject, failed in failures.items():
         service = failed[0].service
-        cause, fix = _why_failed(cluster, service)
+        cause, fix = _not_deployed(undeployed[subject]) if subject in undeployed else _why_failed(cluster, service)
         impact = "clients do not get the answer that the check expects"
         finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", cause, impact, fix)
         tasks = cluster.running(service) if service in cluster.tasks_of else []
@@ -35,15 +45,19 @@ def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]
         yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}), running_for=running_for)
 
 
+def _not_deployed(owner: str) -> tuple[str, str]:
+    fix = "If the inventory defines it, run the playbook site. Otherwise correct its name in swarm_checks"
+    return f"{owner} has a check, but is not deployed", fix
+
+
 def _why_failed(cluster: Cluster, name: str) -> tuple[str, str]:
     """Return the cause and the fix for the check of a service, or of a URL."""
     others = "If there are other findings, repair them first"
     if not name:
-        return UNKNOWN, f"Check the name, the certificate and the proxy of this URL, and that its service is deployed and runs. {others}"
+        return UNKNOWN, f"Check the name, the certificate and the proxy of this URL, and the logs of its service. {others}"
     service = next((service for service in cluster.services if service["name"] == name), None)
     if service is None and cluster.live:
-        fix = "If the inventory defines the service or its stack, run the playbook site. Otherwise correct the name in swarm_checks"
-        return f"service {name} has a check, but is not deployed", fix
+        return _not_deployed(f"service {name}")
     if service and service["mode"] == "replicated" and not service["replicas"]:
         return f"service {name} is scaled to 0 replicas", "Scale it up, or remove its check"
     return UNKNOWN, f"Read `docker service logs {name}`. {others}"

@@ -10,12 +10,14 @@ from dataclasses import replace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, Answer
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.merging import merged
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import HINT, Finding, Note, run_on, run_playbook
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART, RESTART_FIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import undeployed_owners
 from fakes.evidence import Hosts, recorded
 
 from .findings import diagnose
@@ -103,3 +105,10 @@ def test_a_service_with_a_check_that_is_not_deployed_has_no_logs_to_read(hosts: 
     (case,) = find_causes(read_cluster(hosts), [Answer("check shop:80/", "shop", state=FAILED)])
     assert (case.finding.id, case.finding.cause) == ("F146", "service shop has a check, but is not deployed")
     assert "logs" not in case.finding.fix
+
+
+def test_a_url_names_its_stack_that_is_not_deployed() -> None:
+    cluster = read_cluster(recorded("unusual-but-healthy"))
+    checks = collect_checks([{"url": "https://blog.example.org/", "stack": "blog"}], {}).by_name
+    (case,) = find_causes(cluster, [Answer(name, state=FAILED) for name in checks], undeployed_owners(cluster, checks))
+    assert case.finding.cause == "stack blog has a check, but is not deployed"
