@@ -97,7 +97,7 @@ def _flows(host: HostState, routing: Routing, rules: HostRules, limits: Sequence
             yield from clients.of(port, limit)
     # without conntrack, there is no NAT either
     with suppress(OSError):
-        yield from ([flow] for flow in _waiting(ports, routing, clients))
+        yield from ([flow] for flow in _waiting(ports, routing, clients) if flow.source not in nodes)
 
 
 def _ports(host: HostState, routing: Routing) -> Iterator[Flow]:

@@ -110,7 +110,8 @@ def _firewalld(flow: Flow, stop: Stop, place: Place) -> Fix:
     is_policy = bool(found and found[1])
     scope = [f"--{'policy' if is_policy else 'zone'}={found[2]}"] if found else []
     if stop.kind != DENIED:
-        forward = f"port={rule.value('port')}:proto={flow.protocol}:toport={rule.to.port}:toaddr={rule.to.address}"
+        parts = {"port": rule.value("port"), "proto": flow.protocol, "toport": rule.to.port, "toaddr": rule.to.address}
+        forward = ":".join(f"{name}={value}" for name, value in parts.items() if value)
         return Fix("Remove the forward port from firewalld", _twice(*scope, f"--remove-forward-port={forward}"))
     if is_policy or flow.is_inbound:
         server = "" if flow.kind == EGRESS else f" port port={stop.packet.port} protocol={flow.protocol}"

@@ -17,6 +17,7 @@ from ..._hosts.hidden_clients import HiddenClients, hidden_clients
 from ..._site.model.run import Run
 from ..findings.cases import RULES, Case
 from ..findings.model import HINT, NOT_CHECKED, Finding, Note, listed, observed, run_on, run_playbook
+from .failed_units import OF_RULES, failure
 
 RUN_THE_ROLE = "the playbook `site` with `--tags firewall`, or the role firewall"
 APPLY_FIREWALL = run_playbook("site", "--tags", "firewall")
@@ -35,12 +36,12 @@ def check_firewall(cluster: Cluster, run: Run) -> Iterator[Case]:
         if "backends" not in found:
             continue
         if found.get("unprotected") and found["can_mark"]:
-            yield Case(_unprotected(host.name, found["unprotected"]), RULES, proven=True)
+            yield Case(_unprotected(host, found["unprotected"]), RULES, proven=True)
         options = run.site[host.name].options("firewall", "state", "persistent", "published", "block_others")
         if options.get("state") == "absent" or options.get("persistent") is False:
             continue
         if found["lost"] or found["fallback"]:
-            yield Case(_lost(host.name, found), RULES, proven=True)
+            yield Case(_lost(host, found), RULES, proven=True)
         stored = parse_published(found["published"])
         opened = [limit.subject for limit in parse_published(options.get("published") or ()) if not is_enforced(limit, stored)]
         if found["backends"] and options.get("block_others", True) and not found["blocks_others"]:
@@ -61,7 +62,7 @@ def firewall_notes(cluster: Cluster) -> Iterator[Note]:
         found = own_rules(host)
         if "error" in found:
             yield Note(NOT_CHECKED, host.name, "firewall rules of the swarm", found["error"])
-        elif found.get("guard_stopped"):
+        elif found.get("guard_stopped") and not failure(host, guard.NAME):
             text = f"it does not run, so a reload of the firewall can end the encryption. Run `systemctl enable --now {guard.NAME}`"
             yield Note(HINT, host.name, guard.NAME, text)
         elif found.get("unprotected") and not found["can_mark"]:
@@ -97,21 +98,21 @@ def _unanswered(clients: HiddenClients, hosts: Sequence[str]) -> Finding:
     )
 
 
-def _lost(host: str, found: OwnRules) -> Finding:
+def _lost(host: HostState, found: OwnRules) -> Finding:
     limited = [limit.subject for limit in parse_published(found["published"])]
     impact = f"any client can reach {', '.join(['the ports of the swarm', *limited])}, unless another rule blocks it"
     commands = APPLY_FIREWALL
     if found["fallback"]:
         impact = f"{guard.NAME} keeps the ports of the swarm and the limited ports closed, but the zones of firewalld may not apply"
     if "firewalld" in found["backends"]:
-        commands = run_on(host, ("systemctl", "reload-or-restart", "firewalld")) + commands
+        commands = run_on(host.name, ("systemctl", "reload-or-restart", "firewalld")) + commands
     return Finding(
         id="F190",
-        host=host,
+        host=host.name,
         subject="firewall rules of the swarm",
         seen=f"the kernel lacks rules that the last run has created in {' and '.join(found['backends'])}",
         expected="the rules in force are those that load at boot",
-        cause=observed("another program has removed them, or they did not load at boot"),
+        cause=failure(host, *OF_RULES) or observed("another program has removed them, or they did not load at boot"),
         impact=impact,
         fix="Let the role firewall restore them",
         commands=commands,
@@ -132,14 +133,14 @@ def _open(host: str, ports: Sequence[str]) -> Finding:
     )
 
 
-def _unprotected(host: str, networks: Sequence[str]) -> Finding:
+def _unprotected(host: HostState, networks: Sequence[str]) -> Finding:
     return Finding(
         id="F210",
-        host=host,
+        host=host.name,
         subject=guard.NAME,
         seen=f"it has {guard.no_table(networks)}",
         expected="a table in each encrypted network with a container on this host",
-        cause="the guard is stopped or older than this Engine, or it cannot reach the namespace",
+        cause=failure(host, guard.NAME) or "the guard is stopped or older than this Engine, or it cannot reach the namespace",
         impact="a reload or flush of the firewall can cause cleartext",
         fix=guard.UNPROTECTED_FIX,
     )

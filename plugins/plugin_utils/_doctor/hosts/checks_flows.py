@@ -13,7 +13,8 @@ from typing import NamedTuple
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ....module_utils._diagnosis.flows import model as flows
 from ....module_utils._diagnosis.flows.model import Flow, Obstacle, Passage
-from ....module_utils._diagnosis.flows.owners import DOCKER
+from ....module_utils._diagnosis.flows.owners import CROWDSEC, DOCKER, FAIL2BAN
+from ....module_utils._firewall.ruleset.matches import inside
 from ..findings.cases import NAMES, PORT, RULES, Case
 from ..findings.model import HINT, Command, Finding, Note, listed
 
@@ -73,8 +74,11 @@ def faults(host: HostState, passage: Passage) -> list[Hit]:
 
 
 def _is_fault(host: HostState, flow: Flow, obstacle: Obstacle) -> bool:
-    if flow.kind in (flows.LISTED, flows.POSSIBLE):
-        return flow.kind == flows.LISTED
+    if flow.kind == flows.LISTED:
+        return True
+    if flow.kind == flows.POSSIBLE:
+        # no person has decided on such a ban
+        return obstacle.owner in (FAIL2BAN, CROWDSEC) and _is_listed(host, flow.source)
     if flow.kind == flows.WAITING:
         return obstacle.kind == flows.DETOUR
     if flow.kind == flows.QUERY:
@@ -91,6 +95,10 @@ def _is_fault(host: HostState, flow: Flow, obstacle: Obstacle) -> bool:
     if obstacle.kind == flows.DENIED and _is_standalone(host, flow):
         return False
     return flow.kind == flows.NODE or all(passage.end for passage in host.passages_to(flow.named_port, flows.NODE))
+
+
+def _is_listed(host: HostState, address: str) -> bool:
+    return any(inside(address, passage.flow.sources) for passage in host.passages if passage.flow.kind == flows.LISTED)
 
 
 def _is_standalone(host: HostState, flow: Flow) -> bool:

@@ -51,6 +51,7 @@ ip address add 100.64.0.3/32 dev vpn0
 for name in lo eth0 eth1 veth0 docker_gwbridge vpn0; do ip link set $name up; done
 ip route add default via 10.97.0.1
 sysctl -qw net.ipv4.ip_forward=1 net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.eth0.rp_filter=0
+sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_syn_recv=3600
 iptables -t mangle -N MESHWORK-PUBLISHED
 iptables -t mangle -A PREROUTING -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL -j MESHWORK-PUBLISHED
 iptables -t mangle -A MESHWORK-PUBLISHED -s 10.99.0.0/24 -p tcp --dport 8080 -j RETURN

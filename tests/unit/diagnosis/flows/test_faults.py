@@ -72,6 +72,8 @@ FAULTS = {
     "bogons in raw": ("iptables -t raw -I PREROUTING -s 172.16.0.0/12 -j DROP", LIMITED, "-t raw"),
     "the published port in raw": (f"iptables -t raw -I PREROUTING -d {ADDRESS} -p tcp --dport 9100 -j DROP", OPEN, "-t raw"),
     "the original port": ("iptables -I DOCKER-USER -m conntrack --ctorigdstport 9100 --ctdir ORIGINAL -j DROP", OPEN, "9100"),
+    "a ban of a listed client": (FAIL2BAN, LIMITED, "fail2ban"),
+    "a listed client in a set of bans": (CROWDSEC, LIMITED, "CrowdSec"),
     "NOTRACK": ("iptables -t raw -I PREROUTING -p tcp --dport 8080 -j NOTRACK", LIMITED, "-t raw"),
     "REDIRECT": ("iptables -t nat -I PREROUTING -p tcp --dport 9100 -j REDIRECT --to-ports 9", OPEN, "REDIRECT"),
     "DNAT of nftables": (nft("prerouting priority -110", "tcp dport 8080 dnat ip to 10.97.0.99", "nat"), LIMITED, "10.97.0.99"),
@@ -118,8 +120,6 @@ HEALTHY = {
 }
 INTENDED = {
     "ufw-docker": (UFW_DOCKER, OPEN, "ufw route prepend allow out on docker_gwbridge proto tcp from any to any port 8080"),
-    "fail2ban": (FAIL2BAN, LIMITED, f"fail2ban-client unban {CLIENT}"),
-    "CrowdSec": (CROWDSEC, LIMITED, f"cscli decisions delete --ip {CLIENT}"),
     "a ban by a route": (f"ip route add unreachable {CLIENT}", LIMITED, f"ip route del unreachable {CLIENT}/32"),
     "a forbidden server": (
         f"iptables -I DOCKER-USER -d {SERVER} -j DROP",
@@ -210,6 +210,13 @@ def test_a_trace_shows_the_limit_and_sends_no_probe_from_an_excluded_node(node):
     assert [path.arrives for path in trace(node.evidence(), "node1", "node3:8080")] == [False]
 
 
+@pytest.mark.parametrize(("script", "command"), [(FAIL2BAN, "fail2ban-client unban"), (CROWDSEC, "cscli decisions delete --ip")])
+def test_a_ban_is_lifted_in_its_program(node, script, command):
+    shell(script)
+    node.installed = Installed(PROGRAMS)
+    assert (lines(node.findings()), node.hints()) == ([f"{command} {CLIENT}"], [])
+
+
 def test_only_a_lost_rule_of_docker_needs_its_restart(node):
     shell("iptables -F FORWARD")
     assert [(finding.id, finding.repair.restarts_docker) for finding in node.findings()] == [("F61", True)]
@@ -267,3 +274,23 @@ def test_the_rule_that_drops_the_queries_of_the_host_is_found(node):
     node.more = {"nameservers": {SERVER: "timed out"}}
     (query,) = (passage for passage in node.evidence()["node3"]["flows"] if passage["flow"]["kind"] == "query")
     assert query["obstacles"][0]["commands"] == [f"iptables -I OUTPUT 2 -d {SERVER} -p udp --dport 53 -j ACCEPT"]
+
+
+@pytest.mark.parametrize(
+    ("base", "chain", "rule", "last"),
+    [
+        ("filter hook forward", "filter_FORWARD", "ct state new ct status dnat reject", "--reload"),
+        ("filter hook forward", "filter_FWD_public", "ct status dnat accept; reject", "--zone=docker --change-interface=docker_gwbridge"),
+        (
+            "nat hook prerouting",
+            "nat_PRE_public_allow",
+            "tcp dport 9100 redirect to :81",
+            "--zone=public --remove-forward-port=port=9100:proto=tcp:toport=81",
+        ),
+    ],
+)
+def test_only_firewalld_changes_its_table(node, base, chain, rule, last):
+    shell(f"nft 'table inet firewalld {{ chain {chain} {{ type {base} priority -110; {rule}; }}; }}'")
+    commands = lines(node.findings())
+    assert len(commands) == 2
+    assert commands[-1].replace(" --permanent", "") == f"firewall-cmd {last}"
