@@ -43,7 +43,7 @@ def read_flows(evidence: dict[str, Any], rules: HostRules) -> list[dict[str, Any
     networks = {network["interface"]: network["name"] for network in evidence["addresses"]["networks"]}
     limits = parse_published(evidence.get("own_rules", {}).get("published") or ())
     deadline = time.monotonic() + SECONDS
-    found = []
+    found: list[dict[str, Any]] = []
     try:
         routing = read_routing(networks)
         for flows in filter(None, _flows(host, routing, rules, limits)):

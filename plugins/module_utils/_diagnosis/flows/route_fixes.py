@@ -97,9 +97,9 @@ def _way_back(stop: Stop, routing: Routing) -> Iterator[str]:
     yield f"ip rule add pref {_priority(routing)} fwmark {mark} lookup {table}"
     yield _line(f"iptables -t mangle -A FORWARD -i {interface} -m conntrack --ctstate DNAT --ctdir ORIGINAL -j CONNMARK --set-mark {mark}")
     yield _line(f"iptables -t mangle -A PREROUTING -i {bridge} -m connmark --mark {mark} -j MARK --set-mark {mark}")
-    route = stop.choice.route
+    wrong = stop.choice.route
     # even the loose filter needs some route to the client
-    if routing.rp_filter(interface) and (not route or route.kind in REJECTING):
+    if routing.rp_filter(interface) and (not wrong or wrong.kind in REJECTING):
         yield _line(f"sysctl -w {_parameter('all', 'rp_filter')}=0 {_parameter(interface, 'rp_filter')}=0")
     elif routing.rp_filter(interface) == STRICT:
         yield _line(f"sysctl -w {_parameter(interface, 'rp_filter')}=2")

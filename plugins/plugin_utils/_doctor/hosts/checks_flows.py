@@ -39,7 +39,7 @@ def check_flows(cluster: Cluster) -> Iterator[Case]:
 
 def flow_hints(cluster: Cluster) -> Iterator[Note]:
     """Name what keeps some clients or servers away. That is often its purpose."""
-    hosts: dict[tuple[str, str], list[str]] = {}
+    hosts: dict[tuple[str, str, tuple[str, ...]], list[str]] = {}
     for host in cluster.active:
         by_cause: dict[str, list[Hit]] = {}
         fixed = {line for passage in host.passages for hit in faults(host, passage) for line in hit.obstacle.commands}
@@ -49,11 +49,12 @@ def flow_hints(cluster: Cluster) -> Iterator[Note]:
                 by_cause.setdefault(_cause(hits[0].obstacle), []).extend(hits)
         for hits in by_cause.values():
             finding = case_of(host, hits).finding
-            commands = "; ".join(command.line for command in finding.commands)
-            text = f"{finding.seen}: {hits[0].obstacle.named_place}. If that is not intended, run `{commands}`"
-            hosts.setdefault((finding.subject, text), []).append(host.name)
-    for (subject, text), names in hosts.items():
-        yield Note(HINT, listed(names), subject, text, is_failure=True)
+            lines = tuple(command.line for command in finding.commands)
+            text = f"{finding.seen}: {hits[0].obstacle.named_place}. If that is not intended: {finding.fix}"
+            hosts.setdefault((finding.subject, text, lines), []).append(host.name)
+    for (subject, text, lines), names in hosts.items():
+        commands = tuple(Command(tuple(names), line) for line in lines)
+        yield Note(HINT, listed(names), subject, text, is_failure=True, commands=commands)
 
 
 def _cause(obstacle: Obstacle) -> str:

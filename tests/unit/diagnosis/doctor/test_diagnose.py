@@ -456,12 +456,6 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
         "node2",
         "ip route add 172.18.0.0/16 dev docker_gwbridge",
     ),
-    "a rule that rejects the packets of containers": (
-        lambda hosts: hosts["node2"]["kernel"]["rules"].append("from 172.18.0.0/16 blackhole"),
-        "F13",
-        "node2",
-        "ip rule del from 172.18.0.0/16 blackhole",
-    ),
     "the MAC address of another node": (copy_mac, "F115", "node3", "also the one of node2"),
     "the hostname of another node": (copy_hostname, "F43", "node2", "hostnamectl"),
     "a redirected port": (redirect_port, "F63", "node2", "iptables -t nat -D PREROUTING"),

@@ -113,8 +113,8 @@ class Node:
     def findings(self) -> list[Any]:
         return [case.finding for case in find_causes(read_cluster(self.evidence()))]
 
-    def hints(self) -> list[str]:
-        return [note.text for note in flow_hints(read_cluster(self.evidence()))]
+    def hints(self) -> list[Any]:
+        return list(flow_hints(read_cluster(self.evidence())))
 
     def connects(self, source: str, address: str, port: int, seconds: float) -> bool:
         with self._within(self._inside if source == WEB else self._outside):

@@ -83,6 +83,7 @@ FAULTS = {
     "a lost SNAT": ("iptables -t nat -D POSTROUTING 2", OUT, "no such rule"),
     "SNAT to an old address": ("iptables -t nat -I POSTROUTING -s 172.18.0.0/16 -j SNAT --to 10.97.0.99", OUT, "10.97.0.99"),
     "a blackhole route": ("ip route add blackhole 10.99.0.0/16", LIMITED, "blackhole 10.99.0.0/16"),
+    "a rule that rejects the containers": ("ip rule add from 172.18.0.0/16 blackhole", OPEN, "from 172.18.0.0/16 blackhole"),
     "a rule that prohibits": (f"ip rule add to {SERVER} prohibit", OUT, "prohibit"),
     "containers use a second uplink": (f"{UPLINK}; ip rule add from 172.18.0.0/16 lookup 100", OPEN, "dev eth1 table 100"),
     "a mark selects the uplink": (
@@ -185,8 +186,8 @@ def test_a_block_that_can_be_intended_is_a_hint_with_the_command_of_its_owner(no
     (plain,) = node.hints()
     node.installed = Installed(PROGRAMS)
     (hint,) = node.hints()
-    assert hint.endswith(f"run `{command}`")
-    shell(plain.split("`")[-2])
+    assert lines([hint]) == [command]
+    shell("\n".join(lines([plain])))
     assert node.connects(*connection, LONG)
 
 
