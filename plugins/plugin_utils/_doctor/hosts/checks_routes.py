@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....module_utils._base.core.values import overlap
-from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, Cluster, HostState, addresses_of
 from ..findings.cases import BALANCER, NAMES, NETWORK, UNDERLAY, Case
 from ..findings.model import Command, Finding, observed, run_on
 from ..findings.repairs import link_up, parameter, repair, text
@@ -86,16 +86,14 @@ def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
 
 
 def check_rules(cluster: Cluster) -> Iterator[Case]:
-    """Report rules for routing that reject the packets of containers or nodes. The comparison of nodes shows all others."""
+    """Report rules for routing that reject the packets between the nodes. Those of containers are in checks_flows.py."""
     addresses = [f"{address}/32" for address in cluster.by_address if ":" not in address]
     for host in cluster.active:
-        bridge_subnets = (host.networks.get(GWBRIDGE) or {"subnets": ()})["subnets"]
-        own = [subnet for subnet in bridge_subnets if ":" not in subnet] + addresses
         for rule in filter(REJECTS.fullmatch, host.kernel.get("rules") or ()):
             subnets = [word if "/" in word else f"{word}/32" for word in rule.split() if IPV4.fullmatch(word)]
-            if subnets and all(any(overlap(subnet, used) for used in own) for subnet in subnets):
+            if subnets and all(any(overlap(subnet, used) for used in addresses) for subnet in subnets):
                 seen, expected = f"the host has the rule `{rule}`", "no rule for the packets of the swarm"
-                impact, fix = "packets of this host or of its containers are lost", f"If the rule is not intended, delete it. {PERMANENTLY}"
+                impact, fix = "packets between the nodes are lost", f"If the rule is not intended, delete it. {PERMANENTLY}"
                 finding = Finding("F13", host.name, "rules for routing", seen, expected, "the rule rejects these packets", impact, fix)
                 finding = replace(finding, commands=run_on(host.name, ("ip", "rule", "del", *rule.split())))
                 yield Case(finding, NETWORK, frozenset((host.name,)), causes=UNDERLAY | {NAMES, NETWORK})
