@@ -51,8 +51,8 @@
       community.docker.docker_swarm:
         state: present
         advertise_addr: "{{ ansible_host }}"
-        default_addr_pool: "{{ swarm_settings.default_addr_pool }}"
-        subnet_size: "{{ swarm_settings.subnet_size }}"
+        default_addr_pool: "{{ swarm_settings.default_addr_pool | default(omit) }}"
+        subnet_size: "{{ swarm_settings.subnet_size | default(omit) }}"
       when: inventory_hostname in groups['swarm_managers']
       no_log: true
       register: bench_swarm

@@ -5,7 +5,8 @@
 
 For each number of networks and services in ``BENCH_SIZES`` (1,5,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
 (bench), and then runs again without anything to do: the whole job, and only the networks and services. The playbook ``stack`` is compared
-with ``docker stack deploy``. ``BENCH_PARTS`` selects some of large (15 nodes and 200 services), sizes, deploys, output and controller.
+with ``docker stack deploy``. ``BENCH_PARTS`` selects some of large (15 nodes and 200 services), sizes, deploys, roles, output and
+controller. With ``BENCH_EXISTING_LAB=1``, the part roles uses a running lab of three nodes, of which only node1 can be a manager.
 Prints tables, and updates the measured parts in .build/bench/results.json.
 """
 
@@ -17,7 +18,8 @@ import shlex
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
 
@@ -30,6 +32,7 @@ RESULTS = FOLDER / "results.json"
 LOGS = FOLDER / "logs"
 INVENTORY = FOLDER / "inventory"
 PEER = FOLDER / "peer"
+"""The newest package `ansible`. Both tools run on its ansible-core."""
 HOME = FOLDER / "home"
 CACHES = HOME / "meshwork.swarm"
 """What the controller keeps between runs. A cold run begins without it, as a CI job does."""
@@ -37,10 +40,13 @@ LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
 SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,5,20").split(","))
-ALL_PARTS = ("large", "sizes", "deploys", "output", "controller")
+ALL_PARTS = ("large", "sizes", "deploys", "roles", "output", "controller")
 PARTS = (os.environ.get("BENCH_PARTS") or ",".join(ALL_PARTS)).split(",")
+EXISTING_LAB = os.environ.get("BENCH_EXISTING_LAB") == "1"
+BYTECODE = "/usr/lib/python3/dist-packages/meshlab_bytecode.pth"
+"""Turns on the cache of the lab. Real hosts compile the modules on each run."""
 
-SITE, COMMUNITY = "site.yml", "community.docker"
+SITE, ROLES, COMMUNITY = "site.yml", "roles", "community.docker"
 SITE_COMMAND = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/site.yml"]
 IMAGE = "meshwork-lab:1"
 POOL, POOL_SIZE = "10.30.0.0/16", 24
@@ -61,6 +67,8 @@ LIMITS = (
     ("whole job on 15 nodes, converged", 200, "converged", "converged", 0.1),
 )
 """The goals: a name, the number of services, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
+ROLE_RATIO, ROLE_TASKS = 0.5, 45
+"""The goals for a converged run of six roles: its time against that of community.docker, and the tasks in its log."""
 DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
@@ -110,13 +118,14 @@ def objects(job: Job) -> Json:
 
 def tools() -> list[Tool]:
     """All tools. The playbook `site` is the last one, so that its swarm remains."""
-    peer = ["env", f"ANSIBLE_COLLECTIONS_PATH={PEER}", f"{PEER}/bin/ansible-playbook", "-i", str(INVENTORY)]
+    peer = ["env", f"ANSIBLE_COLLECTIONS_PATH={PEER}", "ansible-playbook", "-i", str(INVENTORY)]
     community = [*peer, "tests/bench/community_docker.yml"]
     return [Tool(COMMUNITY, community, "objects"), Tool(SITE, SITE_COMMAND, "networks,services")]
 
 
 def environment() -> dict[str, str]:
     return os.environ | {
+        "PATH": f"{PEER}/bin:{os.environ['PATH']}",
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
         # both tools keep their bytecode, as they do by default
         "PYTHONDONTWRITEBYTECODE": "",
@@ -138,12 +147,35 @@ def write_variables(variables: Mapping[str, Any]) -> None:
     path.write_text(json.dumps(variables, indent=1))
 
 
+def in_lab(title: str, *commands: str) -> None:
+    perform(Phase(title, ["sh", "-c", " && ".join(f"{LAB} {command}" for command in commands)], LOGS / "lab.log"))
+
+
+def on_each_node(job: Job, command: str) -> list[str]:
+    return [f"exec node{number} -- {command}" for number in range(1, job.nodes + 1)]
+
+
+def prepare_nodes(job: Job) -> None:
+    in_lab("prepare the nodes", f"inventory --managers 1 > {INVENTORY}/hosts.yml", *on_each_node(job, f"mv {BYTECODE} {BYTECODE}.off"))
+
+
 def new_nodes(job: Job) -> None:
-    new_lab = f"{LAB} down && {LAB} up --nodes {job.nodes} {job.lab_options} && {LAB} inventory --managers 1 > {INVENTORY}/hosts.yml"
-    # real hosts compile the modules on each run
-    for number in range(1, job.nodes + 1):
-        new_lab += f" && {LAB} exec node{number} -- rm /usr/lib/python3/dist-packages/meshlab_bytecode.pth"
-    perform(Phase("new nodes", ["sh", "-c", new_lab], LOGS / "lab.log"))
+    in_lab("new nodes", "down", f"up --nodes {job.nodes} {job.lab_options}")
+    prepare_nodes(job)
+
+
+@contextmanager
+def lab_for(job: Job) -> Iterator[None]:
+    """New nodes, or those of the existing lab, which gets its cache back."""
+    if not EXISTING_LAB:
+        new_nodes(job)
+        yield
+        return
+    prepare_nodes(job)
+    try:
+        yield
+    finally:
+        in_lab("restore the cache of the lab", *on_each_node(job, f"mv {BYTECODE}.off {BYTECODE}"))
 
 
 def measure(job: Job) -> Json:
@@ -167,6 +199,26 @@ def measure(job: Job) -> Json:
         if tool.name == SITE:
             repeated = {"converged": again, "objects": part} if job.with_tags else {"converged": again}
             results[SITE]["cold"] = {kind: cold_seconds(phase) for kind, phase in repeated.items()}
+    return results
+
+
+def measure_roles() -> Json:
+    """The seconds and the tasks of a converged run with one service, for the roles and for community.docker."""
+    job = Job(services=1, networks=1, running=1)
+    variables = objects(job)
+    if EXISTING_LAB:
+        # the address pool of a swarm cannot change
+        del variables["swarm_settings"]
+    write_variables(variables)
+    community, _site = tools()
+    commands = {COMMUNITY: community.command, ROLES: ["ansible-playbook", "-i", str(INVENTORY), "tests/bench/roles.yml"]}
+    results = {}
+    for name, command in commands.items():
+        with lab_for(job):
+            perform(Phase(f"{name}: create one service", command, LOGS / f"roles-{name}-first.log"))
+            again = Phase(f"{name}: run again", command, LOGS / f"roles-{name}-converged.log")
+            results[name] = converged(again, check_recap=True)
+        results[name]["tasks"] = count_output(again.log.read_text())["tasks"]
     return results
 
 
@@ -258,7 +310,7 @@ def count_output(output: str) -> dict[str, int]:
 
 def measure_controller(hosts: int) -> Json:
     """The CPU seconds and the memory of the controller, with replayed hosts."""
-    command = [sys.executable, "tests/bench/controller.py", str(hosts)]
+    command = [f"{PEER}/bin/python", "tests/bench/controller.py", str(hosts)]
     phase = Phase(f"controller with {hosts} replayed hosts", command, LOGS / f"controller-{hosts}.log")
     perform(phase)
     result: Json = json.loads(phase.log.read_text())
@@ -282,6 +334,14 @@ def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
     return rows
 
 
+def roles_comparison(roles: Json) -> list[Json]:
+    """The table of the part roles."""
+    return [
+        {"tool": name, "time": f"{result['converged']:.1f} s", "tasks": result["tasks"], "module runs per host": module_runs(result)}
+        for name, result in roles.items()
+    ]
+
+
 def module_runs(result: Mapping[str, Any]) -> int:
     """The module runs on the host with the most of them."""
     return max(result["module_runs"].values(), default=0)
@@ -298,6 +358,9 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
     for name, size, own, other, limit in LIMITS:
         if size in sizes:
             found.append((f"size {size}: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
+    if roles := results.get("roles"):
+        found.append(("size 1: six roles, converged", roles[ROLES]["converged"] / roles[COMMUNITY]["converged"], ROLE_RATIO))
+        found.append(("tasks of six roles, converged", roles[ROLES]["tasks"], ROLE_TASKS))
     if results["deploys"]:
         longer = results["deploys"]["stack.yml"] - results["deploys"]["docker"]
         found.append(("seconds that a new image takes more than with the docker CLI", longer, DEPLOY_SECONDS))
@@ -313,6 +376,7 @@ def print_report(results: Mapping[str, Any]) -> None:
     for heading, rows in (
         ("Converged run", comparison(results["sizes"], "converged")),
         ("Only networks and services, converged", comparison(results["sizes"], "objects")),
+        ("Six roles with one service, converged", roles_comparison(results.get("roles", {}))),
         ("Seconds of a deploy", [{name: f"{seconds:.1f}" for name, seconds in results["deploys"].items()}]),
         ("First run on new nodes, until all tasks run", comparison(results["sizes"], "first")),
         ("Diagnosis of the healthy swarm", list(results["diagnoses"].values())),
@@ -324,9 +388,8 @@ def print_report(results: Mapping[str, Any]) -> None:
         print(f"\n{heading}")
         for line in table(rows):
             print(f"  {line}")
-    print(
-        f"\n{COMMUNITY} {results['community_docker']}. Load of this machine at the start: {results['load']:.1f} on {os.cpu_count()} cores."
-    )
+    print(f"\n{COMMUNITY} {results['community_docker']}, ansible-core {results['ansible_core']}.")
+    print(f"Load of this machine at the start: {results['load']:.1f} on {os.cpu_count()} cores.")
     print(f"The results are in {RESULTS.relative_to(CHECKOUT)}.")
 
 
@@ -353,9 +416,12 @@ def measure_parts(results: Json) -> None:
         perform(Phase("create the swarm", SITE_COMMAND, LOGS / "deploy-swarm.log"))
     if "deploys" in PARTS:
         results["deploys"] = measure_deploys()
+    if "roles" in PARTS:
+        results["roles"] = measure_roles()
     if "output" in PARTS:
         results["output"] = measure_output()
-    perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
+    if not EXISTING_LAB:
+        perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
     if "controller" in PARTS:
         results["controller"] = [measure_controller(hosts) for hosts in REPLAYED]
 
@@ -364,11 +430,16 @@ def main() -> int:
     if not set(PARTS) <= set(ALL_PARTS):
         print(f"BENCH_PARTS is {','.join(PARTS)}. Choose from {','.join(ALL_PARTS)}.", file=sys.stderr)
         return 2
+    if EXISTING_LAB and PARTS != ["roles"]:
+        print("BENCH_EXISTING_LAB: the other parts need new nodes. Set BENCH_PARTS=roles.", file=sys.stderr)
+        return 2
     INVENTORY.mkdir(parents=True, exist_ok=True)
     LOGS.mkdir(parents=True, exist_ok=True)
     (manifest,) = PEER.glob("lib/*/site-packages/ansible_collections/community/docker/MANIFEST.json")
     version = json.loads(manifest.read_text())["collection_info"]["version"]
-    results = {**earlier_results(), "community_docker": version, "load": os.getloadavg()[0]}
+    (core,) = PEER.glob("lib/*/site-packages/ansible_core-*.dist-info")
+    versions = {"community_docker": version, "ansible_core": core.stem.removeprefix("ansible_core-")}
+    results = {**earlier_results(), **versions, "load": os.getloadavg()[0]}
     try:
         measure_parts(results)
     except (PhaseFailed, KeyboardInterrupt) as error:

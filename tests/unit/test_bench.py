@@ -57,9 +57,14 @@ def test_the_real_playbook_finds_the_replayed_hosts_converged() -> None:
     assert json.loads(done.stdout)["hosts"] == 6
 
 
-def test_the_parts_add_up_to_one_report(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+@pytest.fixture
+def commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Collects the commands of the benchmark in place of running them."""
+    found = []
+
     def perform(*phases: bench.Phase) -> None:
         for phase in phases:
+            found.append(" ".join(phase.command))
             phase.seconds = 2.0
             phase.log.write_text(json.dumps({"hosts": 5, "site": 2, "two pings": 1, "MiB": 90}))
 
@@ -73,8 +78,26 @@ def test_the_parts_add_up_to_one_report(tmp_path: Path, monkeypatch: pytest.Monk
     manifest.write_text('{"collection_info": {"version": "5"}}')
     for size in (*bench.SIZES, bench.LARGE.services):
         (tmp_path / f"{size}-findings.json").write_text("[]")
+    (tmp_path / "lib/python/site-packages/ansible_core-2.22.1.dist-info").mkdir()
+    return found
+
+
+def test_an_existing_lab_is_never_removed(commands: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(bench, "EXISTING_LAB", True)
+    monkeypatch.setattr(bench, "PARTS", ["roles", "sizes"])
+    assert (bench.main(), commands) == (2, [])
+    monkeypatch.setattr(bench, "PARTS", ["roles"])
+    assert bench.main() == 0
+    assert [command for command in commands if "down" in command.split()] == []
+    assert commands[-1].endswith(f".off {bench.BYTECODE}")
+
+
+@pytest.mark.usefixtures("commands")
+def test_the_parts_add_up_to_one_report(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     for part in bench.ALL_PARTS:
         monkeypatch.setattr(bench, "PARTS", [part])
         assert bench.main() == 0
     last_goals = capsys.readouterr().out.rpartition("Goals")[2]
-    assert all(figure in last_goals for figure in ("size 5", "15 nodes", "a new image", "of the demo", "two pings"))
+    assert all(
+        figure in last_goals for figure in ("size 5", "15 nodes", "a new image", "six roles", "of the demo", "two pings", "core 2.22.1")
+    )
