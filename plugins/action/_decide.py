@@ -12,10 +12,11 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT, Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import inventory_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal, variable_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import role_refusal
 
@@ -59,6 +60,14 @@ class ActionModule(ActionBase):
         if what == "role" and (problem := read_gate(run).problem):
             return {"problems": [problem]}
         try:
-            return DECISIONS[what](run)
+            result = DECISIONS[what](run)
+            return self._with_work(run, result, variables) if what == "role" else result
         except SwarmError as error:
             return {"problems": [str(error)]}
+
+    def _with_work(self, run: Run, compared: dict[str, Any], variables: dict[str, Any]) -> dict[str, Any]:
+        """Add which rare work the role has. That depends on the comparison, which Ansible has not registered yet."""
+        find_work = WORK_OF_ROLES.get(run.roles[0]) if run.roles else None
+        if not find_work or compared["problems"]:
+            return compared
+        return {**compared, **find_work(current_run(self, {**variables, HOSTS_RESULT: compared}))}

@@ -32,7 +32,7 @@ from .._site.options.networks import limit_verdict, network_test, networks
 from .._site.options.services import role_timers, services
 from .._site.plan import compare
 from .._verify import role as verify
-from . import own_play
+from . import own_play, role_work
 
 IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
     # each decision first checks that the inventory is complete
@@ -59,6 +59,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "view": compare.compare_reports,
     "role": compare.compare_for_role,
     "needed_hosts": one_manager.needed_hosts,
+    "engine_work": role_work.engine_work,
     "engine_waiting": engine.waiting,
     "engine_restarts": restarts.engine,
     "gwbridge_members": hosts.gwbridge_members,

@@ -33,10 +33,17 @@ def our_roles(variables: Mapping[str, Any]) -> list[str]:
 
 def find_skipping(run: Run) -> Json:
     """Return the hosts that have not entered this call of a role. Ansible still lists them as hosts of the play."""
-    call = run.own.text("__live_manager_entered")
     batch = run.own.raw["ansible_play_batch"]
-    skipping = [host for host in batch if run.site[host].text("__live_manager_entered") != call]
+    skipping = [host for host in batch if host != run.caller and not _has_entered(run.site[host].result(CALL_RESULT))]
     return {"role": run.roles[-1], "skipping": skipping}
+
+
+def _has_entered(call: Mapping[str, Any]) -> bool:
+    """Return whether a host has the result of the include in the role's main.yml.
+
+    The result of `find_skipping` then replaces it on all hosts, so it does not count for a later call.
+    """
+    return bool(call) and not call.get("skipped") and "skipping" not in call
 
 
 def skipping_hosts(variables: Mapping[str, Any]) -> frozenset[str]:

@@ -10,18 +10,6 @@
   run_once: true
   delegate_to: "{{ __checks_manager | default(live_manager_host) | default(inventory_hostname, true) }}"
 
-- name: Send checks from other nodes
-  ansible.builtin.include_tasks: remote.yml
-  vars:
-    __checks_step: note
-    __checks_errands: "{{ __checks_notes.errands }}"
-  when: __checks_notes.errands | length > 0
-
-# The plan of site knows whether its changes concern the edge.
-- name: Prepare the edge
-  ansible.builtin.include_role:
-    name: meshwork.swarm.edge
-    tasks_from: prepare
-    apply:
-      tags: [always]
-  when: groups.edge | default([]) | length > 0 and site_phase is not defined
+- name: Send checks from other nodes, and prepare the edge
+  ansible.builtin.include_tasks: note_elsewhere.yml
+  when: __checks_notes.errands | length > 0 or (groups.edge | default([]) | length > 0 and site_phase is not defined)

@@ -2,18 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: once
+- name: Check the play, the variables and the state of all hosts
+  meshwork.swarm._decide:
+    what: role
+  register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+  run_once: true
 
-- name: Limit the clients on new nodes
-  ansible.builtin.include_role:
-    name: meshwork.swarm.firewall
-    tasks_from: limits
-    apply:
-      tags: [always]
-  when: __live_manager_hosts.hosts.limits | default([]) | length > 0
+- name: Prepare new hosts, and unlock managers
+  ansible.builtin.include_tasks: prepare.yml
+  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
 
-- name: Create the swarm, and join the hosts
-  ansible.builtin.import_tasks: apply.yml
+- name: Create or update the swarm, and join new hosts
+  ansible.builtin.import_tasks: swarm.yml

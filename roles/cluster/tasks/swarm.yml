@@ -8,9 +8,9 @@
     _phase: cluster
   register: cluster_result
   run_once: true
-  delegate_to: "{{ __live_manager_hosts.hosts.manager }}"
+  delegate_to: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname) }}"
 
-- name: Join the other hosts, and check all nodes
+- name: Join new hosts, and repair nodes
   ansible.builtin.include_tasks: "{{ cluster_next }}"
   loop: "{{ cluster_result.tasks }}"
   loop_control:

@@ -3,14 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Check the play and the variables
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: once
+  meshwork.swarm._decide:
+    what: role
+  register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+  run_once: true
 
-- name: Use the system's Python until the virtual environment exists
-  ansible.builtin.set_fact:
-    ansible_python_interpreter: "{{ engine_system_python }}"
-  when: engine_python == 'venv'
+- name: Choose the Python for the installation
+  ansible.builtin.include_tasks: prepare.yml
+  when: __live_manager_hosts is skipped or engine_python == 'venv'
 
 # If nothing is missing, this is the only module that runs. It needs neither facts nor the package manager.
 - name: Configure the Engine, or find out what is missing
@@ -19,13 +19,12 @@
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config
 
-- name: Choose an Engine that works with the swarm
-  ansible.builtin.include_tasks: follow.yml
-  when: engine_config._ask | default([]) | length > 0
+- name: Check whether a host needs packages or a restart
+  meshwork.swarm._decide:
+    what: engine_work
+  register: __engine_left
+  run_once: true
 
-- name: Install Docker and the Python libraries
-  ansible.builtin.include_tasks: install.yml
-  when: __engine_install | length > 0 and not ansible_check_mode
-
-- name: Restart the nodes of the swarm
-  ansible.builtin.import_tasks: restart.yml
+- name: Install, upgrade or restart Docker
+  ansible.builtin.include_tasks: finish.yml
+  when: __engine_left is skipped or __engine_left.any

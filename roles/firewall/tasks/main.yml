@@ -9,32 +9,20 @@
     __firewall_is_absent: "{{ swarm_firewall_state | default(__firewall_state) == 'absent' }}"
   block:
     - name: Check the play and the variables
-      ansible.builtin.import_role:
-        name: meshwork.swarm.live_manager
-        tasks_from: once
-
-    - name: Check whether Docker is running
-      ansible.builtin.stat:
-        path: /var/run/docker.sock
-      register: firewall_socket
-      when: live_manager_info is not defined and not __firewall_is_absent
+      meshwork.swarm._decide:
+        what: role
+      register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+      run_once: true
 
     - name: Read the nodes of the swarm
-      ansible.builtin.include_role:
-        name: meshwork.swarm.live_manager
-        apply:
-          tags: [firewall]
-      when: firewall_socket is not skipped and firewall_socket.stat.exists
+      ansible.builtin.include_tasks: read.yml
+      when:
+        - __live_manager_hosts.docker_runs | default(false)
+        - live_manager_info is not defined and not __firewall_is_absent
 
-    - name: Check the removal on all hosts before the first one changes
-      ansible.builtin.include_tasks: check_removal.yml
-      when: __firewall_is_absent and not ansible_check_mode
+    - name: Check that the rules will admit all nodes and the edge
+      ansible.builtin.include_tasks: prepare.yml
+      when: __live_manager_hosts is skipped or live_manager_info is not defined or __firewall_is_absent or groups.edge is defined
 
-    - name: Check that the limits admit the edge
-      meshwork.swarm._edge_routes:
-        step: limits
-      any_errors_fatal: true
-      when: groups.edge is defined and inventory_hostname == ansible_play_batch[0]
-
-    - name: Apply the rules
+    - name: Open the ports of the swarm for its nodes, and limit the published ports
       ansible.builtin.import_tasks: apply.yml

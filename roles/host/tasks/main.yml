@@ -6,12 +6,22 @@
   tags: [host]
   block:
     - name: Check the play and the variables
-      ansible.builtin.import_role:
-        name: meshwork.swarm.live_manager
-        tasks_from: once
+      meshwork.swarm._decide:
+        what: role
+      register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+      run_once: true
 
-    - name: Configure the kernel
+    - name: Stop if the first host skips the role
+      ansible.builtin.include_role:
+        name: meshwork.swarm.live_manager
+        tasks_from: skipped
+        apply:
+          tags: [always]
+      when: __live_manager_hosts is skipped
+
+    - name: Configure kernel modules and sysctls
       ansible.builtin.import_tasks: kernel.yml
 
     - name: Create or update docker_gwbridge
-      ansible.builtin.import_tasks: gwbridge.yml
+      ansible.builtin.include_tasks: gwbridge.yml
+      when: __live_manager_hosts.has_gwbridge

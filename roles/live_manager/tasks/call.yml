@@ -3,11 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The first tasks of the roles that support `when`. They treat the hosts that skip them like those outside of the play.
-- name: Record that this host runs the role
-  ansible.builtin.set_fact:
-    __live_manager_entered: "{{ role_uuid }}"
-
-- name: List the hosts that skip the role
+- name: Select the hosts for this role
   meshwork.swarm._decide:
     what: skipping_hosts
   register: __live_manager_call

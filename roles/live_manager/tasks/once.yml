@@ -9,7 +9,5 @@
   register: __live_manager_hosts
   run_once: true
 
-- name: Read the hosts, unless an earlier role has
-  ansible.builtin.include_tasks:
-    file: "{{ 'skipped' if __live_manager_hosts is skipped else 'main' }}.yml"
-  when: __live_manager_hosts is skipped or __live_manager_hosts.read
+- name: Find a live manager
+  ansible.builtin.import_tasks: unread.yml

@@ -5,7 +5,5 @@
 - name: Change the networks on the manager
   ansible.builtin.import_tasks: swarm.yml
 
-- name: Continue the replacement of a network on the hosts
-  ansible.builtin.include_tasks:
-    file: "{{ 'move' if networks_result._move is defined else 'test' }}.yml"
-  when: networks_result._move is defined or networks_result._test is defined
+- name: Continue the replacement of a network
+  ansible.builtin.import_tasks: replace.yml

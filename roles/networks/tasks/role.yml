@@ -2,34 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: call
-
-- name: Test ESP before a network is encrypted
-  ansible.builtin.include_role:
-    name: meshwork.swarm.preflight
-    tasks_from: encryption
-    apply:
-      tags: [always]
-  when: __live_manager_hosts.hosts.newly_encrypted | default([]) | length > 0
-
-- name: Check if any host has local networks
+- name: Select the hosts for this role
   meshwork.swarm._decide:
-    what: local_networks_used
-  register: networks_local_use
+    what: skipping_hosts
+  register: __live_manager_call  # noqa: var-naming[no-role-prefix]
   run_once: true
 
-- name: Compare the local networks of all hosts
-  ansible.builtin.include_tasks: compare.yml
-  when: networks_local_use.used
+- name: Check the play and the variables
+  meshwork.swarm._decide:
+    what: role
+  register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+  run_once: true
 
-- name: Create local networks
-  ansible.builtin.import_tasks: local.yml
+- name: Test encryption, and create local networks
+  ansible.builtin.include_tasks: prepare.yml
+  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
 
-- name: Manage the networks of the swarm
-  ansible.builtin.import_tasks: networks.yml
+- name: Create or update the networks of the swarm
+  ansible.builtin.import_tasks: swarm.yml
 
-- name: Remove local networks
-  ansible.builtin.import_tasks: absent_local.yml
+- name: Move containers to replaced networks, and remove local networks
+  ansible.builtin.include_tasks: finish.yml
+  when: networks_result._move is defined or networks_result._test is defined or networks_local_use.used | default(false)

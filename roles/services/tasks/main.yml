@@ -3,5 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
-- name: Manage secrets, configs and services
+- name: Deploy secrets, configs and services
   ansible.builtin.include_tasks: role.yml
+  # the result shows which hosts run the role
+  register: __live_manager_call  # noqa: var-naming[no-role-prefix]

@@ -2,23 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: call
+- name: Select the hosts for this role
+  meshwork.swarm._decide:
+    what: skipping_hosts
+  register: __live_manager_call  # noqa: var-naming[no-role-prefix]
+  run_once: true
 
-- name: Install the timers of jobs
-  ansible.builtin.import_tasks: role_timers.yml
-  vars:
-    __services_removed: []
+- name: Check the play and the variables
+  meshwork.swarm._decide:
+    what: role
+  register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+  run_once: true
 
-- name: Limit the clients of new ports
-  ansible.builtin.include_role:
-    name: meshwork.swarm.firewall
-    tasks_from: limits
-    apply:
-      tags: [always]
-  when: __live_manager_hosts.hosts.limits | default([]) | length > 0
+- name: Install the timers of jobs, and limit the clients of new ports
+  ansible.builtin.include_tasks: prepare.yml
+  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
 
 - name: Record which ports of the services answer
   ansible.builtin.import_role:
@@ -27,30 +25,18 @@
 
 - name: Deploy and check the release
   block:
-    - name: Manage secrets, configs and services
-      ansible.builtin.import_tasks: services.yml
+    - name: Create or update secrets and configs
+      ansible.builtin.import_tasks: contents.yml
 
-    - name: Clear stale conntrack entries for new UDP ports
-      ansible.builtin.include_role:
-        name: meshwork.swarm.ingress
-        tasks_from: udp
-        apply:
-          tags: [always]
-      when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
+    - name: Create, update or remove services
+      ansible.builtin.import_tasks: deploy.yml
 
-    - name: Remove the timers of removed jobs
-      ansible.builtin.include_tasks: role_timers.yml
-      vars:
-        __services_removed: "{{ __services_result._release.removed | default([]) }}"
-      when: __services_removed | length > 0
-
-    - name: Check that the updated services answer as before
-      ansible.builtin.include_role:
-        name: meshwork.swarm.checks
-        tasks_from: compare
-        apply:
-          tags: [always]
-      when: __services_result._release is defined
+    - name: Remove old objects, and check the updated services
+      ansible.builtin.include_tasks: finish.yml
+      when: >-
+        __services_result._release is defined
+        or __services_result._removes_contents is defined
+        or __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
   always:
     - name: Update the edge after a failure
       ansible.builtin.include_role:

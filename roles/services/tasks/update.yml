@@ -5,11 +5,7 @@
 - name: Apply the release
   block:
     - name: Create, update or remove services
-      meshwork.swarm.services:
-        _phase: services
-      register: __services_result
-      run_once: true
-      delegate_to: "{{ services_manager }}"
+      ansible.builtin.import_tasks: deploy.yml
   always:
     - name: Check the services after a failed release
       ansible.builtin.include_role:

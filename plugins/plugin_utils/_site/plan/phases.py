@@ -123,7 +123,19 @@ TASKS = {
     "stack_containers": Task(containers.after_stacks),
     "attachments": Task(networks.attachments, access.attachment_problems),
 }
-TASKS.update({name: replace(TASKS[name], after=with_unchecked) for name in ("services", "stacks")})
+
+
+def _after_services(run: Run, result: Json) -> Json:
+    """Add whether the role has secrets or configs to remove. In `site`, the plan knows that."""
+    result = with_unchecked(run, result)
+    removals = [TASKS[f"{state}_{kind}"] for state in ("old", "absent") for kind in services.USERS]
+    if not run.in_site and any(task.options(run) for task in removals):
+        return {**result, "_removes_contents": True}
+    return result
+
+
+TASKS["services"] = replace(TASKS["services"], after=_after_services)
+TASKS["stacks"] = replace(TASKS["stacks"], after=with_unchecked)
 
 
 def _publishing(task: Task) -> Task:

@@ -171,7 +171,10 @@ def after_swarm(run: Run, result: Json) -> Json:
             tasks.append("join_managers.yml")
         tasks.append("join.yml")
     changed = not run.check_mode and (roles or old_nodes or result.get("changed"))
-    tasks.append("changed.yml" if changed else "repair.yml")
+    if changed:
+        tasks.append("changed.yml")
+    elif repairs(run)["tasks"]:
+        tasks.append("repair.yml")
     return {**result, "tasks": tasks, "_old_nodes": old_nodes}
 
 

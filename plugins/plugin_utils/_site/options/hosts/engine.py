@@ -38,7 +38,7 @@ def waiting(run: Run) -> Json:
 
     The role does the latter also with engine_restart: never.
     """
-    return {"any": any(host["reason"] or host["saved_availability"] for host in engine_hosts(run))}
+    return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
 
 
 def incompatible_versions(run: Run, versions: Mapping[str, str]) -> tuple[list[str], list[str]]:

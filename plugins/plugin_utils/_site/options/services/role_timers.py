@@ -14,7 +14,7 @@ from .jobs import schedules
 
 def choose_managers(run: Run) -> Json:
     """Return the managers that get the timers, and warn about the others."""
-    if not (run.own_play and run.changes_swarm and (_schedules(run) or _removed(run))):
+    if not (run.own_play and run.changes_swarm and (role_schedules(run) or _removed(run))):
         return {"managers": []}
     managers = run.site.groups.managers
     excluded = [name for name in managers if not run.own_play.allows(name)]
@@ -36,12 +36,13 @@ def timers(run: Run) -> Json:
     """Return the options that leave the timers of all other jobs alone."""
     if _removed(run):
         # a job that was recreated still has its schedule
-        return {"unscheduled": sorted(set(_removed(run)).difference(_schedules(run))), "only_listed": True}
+        return {"unscheduled": sorted(set(_removed(run)).difference(role_schedules(run))), "only_listed": True}
     notifications = run.own.value("swarm_job_notifications") or []
-    return {"schedules": _schedules(run), "only_listed": True, "notifications": notifications}
+    return {"schedules": role_schedules(run), "only_listed": True, "notifications": notifications}
 
 
-def _schedules(run: Run) -> dict[str, str]:
+def role_schedules(run: Run) -> dict[str, str]:
+    """Return the schedule of each job that the role deploys."""
     acting = run.site[run.hosts.manager or run.host]
     return schedules(acting.stack_services if "stacks" in run.roles else acting.services_list)
 

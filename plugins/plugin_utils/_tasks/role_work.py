@@ -1,0 +1,72 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Whether a role needs its files of rare work. Each task costs time and lines in the log, also if Ansible skips it.
+
+The tasks in these files have their own conditions, and report the problems. So in doubt, the role includes the file.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+
+from ...module_utils._base.core.table import Json
+from .._site.model.run import HOSTS_RESULT, Run
+from .._site.options.hosts import cluster, engine, hosts
+from .._site.options.networks.networks import uses_local_networks
+from .._site.options.services.role_timers import role_schedules
+
+
+def engine_work(run: Run) -> Json:
+    """Return whether `any` host needs packages or a restart. All hosts take part in a restart."""
+    results = [run.site[name].result("engine_config") for name in run.active]
+    installs = any(result.get("_ask") or result.get("_install") for result in results)
+    return {"any": installs or engine.waiting(run)["any"]}
+
+
+def _host(run: Run) -> Json:
+    has_options = any(hosts.gwbridge(replace(run, host=name)) for name in run.active)
+    return {"has_gwbridge": has_options or bool(run.site.problems)}
+
+
+def _firewall(run: Run) -> Json:
+    """After the role engine, no task must look for Docker."""
+    results = [run.site[name].result("engine_config") for name in run.active]
+    return {"docker_runs": all(result.get("running") and not result.get("changed") for result in results)}
+
+
+def _cluster(run: Run) -> Json:
+    if _must_read(run) or run.hosts.limits:
+        return {"prepares": True}
+    states = cluster.prepare(run)
+    if states["tasks"] != ["swarm.yml"] or states["problems"] or run.site.problems:
+        return {"prepares": True}
+    return {"prepares": False, "warnings": [*states["warnings"], *run.site.warnings]}
+
+
+def _networks(run: Run) -> Json:
+    if _must_read(run) or run.hosts.newly_encrypted or uses_local_networks(run) or run.site.problems:
+        return {"prepares": True}
+    # the other tasks of the role read only the variables of the manager
+    misspelled = run.site.unknown_variables(run.active) if run.own_play else []
+    return {"prepares": False, "warnings": [*misspelled, *run.site.warnings]}
+
+
+def _services(run: Run) -> Json:
+    return {"prepares": bool(_must_read(run) or run.hosts.limits or role_schedules(run) or run.site.problems)}
+
+
+def _must_read(run: Run) -> bool:
+    return bool(run.result(HOSTS_RESULT)["read"])
+
+
+WORK_OF_ROLES: Mapping[str, Callable[[Run], Json]] = {
+    "host": _host,
+    "firewall": _firewall,
+    "cluster": _cluster,
+    "networks": _networks,
+    "services": _services,
+}
+"""What the first task of a role adds to its comparison of the hosts."""

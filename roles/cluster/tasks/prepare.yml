@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Find a live manager
+  ansible.builtin.import_role:
+    name: meshwork.swarm.live_manager
+    tasks_from: unread
+
+- name: Limit the clients on new nodes
+  ansible.builtin.include_role:
+    name: meshwork.swarm.firewall
+    tasks_from: limits
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.limits | default([]) | length > 0
+
+- name: Check the state of all hosts
+  meshwork.swarm._decide:
+    what: cluster_prepare
+  register: cluster_states
+  run_once: true
+
+- name: Unlock managers, or read joining hosts again
+  ansible.builtin.include_tasks: "{{ cluster_tasks }}"
+  # main.yml imports swarm.yml
+  loop: "{{ cluster_states.tasks | reject('eq', 'swarm.yml') }}"
+  loop_control:
+    loop_var: cluster_tasks

@@ -1,0 +1,9 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Continue the replacement of a network
+  ansible.builtin.import_tasks: replace.yml
+
+- name: Remove local networks
+  ansible.builtin.import_tasks: absent_local.yml

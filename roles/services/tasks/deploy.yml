@@ -1,0 +1,10 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Create, update or remove services
+  meshwork.swarm.services:
+    _phase: services
+  register: __services_result
+  run_once: true
+  delegate_to: "{{ services_manager }}"
