@@ -82,6 +82,7 @@ IMAGES = {
         config={"Cmd": ["python3", "/notes.py"], "User": "999:999"},
     ),
     "blog": Image("meshwork/blog:1", config={"Cmd": ["httpd", "-f", "-p", "8080", "-h", "/"], "User": _NOBODY}),
+    "nginx": Image("nginx:1.27", config={"Cmd": ["httpd", "-f", "-p", "80", "-h", "/"], "StopSignal": "SIGKILL"}),
     "traefik": Image("traefik:3", programs=("traefik",), config={"Entrypoint": ["traefik"]}),
     "prometheus": Image(
         "prom/prometheus:v2.53.3",

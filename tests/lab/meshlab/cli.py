@@ -12,11 +12,11 @@ import sys
 import time
 from collections.abc import Sequence
 
-from . import access, fault, image, inventory, kernels, layers, lifecycle, nfs, packages, registry, state
+from . import access, fault, image, inventory, kernels, layers, lifecycle, nfs, packages, registry, runner, state
 from .catalog import IMAGES
 from .errors import LabError
 from .recipe import SUITES
-from .requirements import PACKAGES_PROGRAMS, REGISTRY_PROGRAMS, require, require_root
+from .requirements import BUILD_PROGRAMS, PACKAGES_PROGRAMS, REGISTRY_PROGRAMS, require, require_root
 from .state import Lab, Options
 
 DEFAULT_TIMEOUT = 240.0
@@ -24,6 +24,11 @@ DEFAULT_TIMEOUT = 240.0
 
 def _print(line: str) -> None:
     print(line, flush=True)
+
+
+def _report(line: str) -> None:
+    """Show the progress of a command whose output a program reads."""
+    print(line, file=sys.stderr, flush=True)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -72,6 +77,7 @@ def parser() -> argparse.ArgumentParser:
     offer.add_argument("packages", nargs="+", metavar="PACKAGE")
     unpack = commands.add_parser("unpack", help="unpack packages of Debian on this machine, and print their folder")
     unpack.add_argument("packages", nargs="+", metavar="PACKAGE")
+    commands.add_parser("runner", help="prepare node1 for the molecule scenario on containers, and print its environment")
     commands.add_parser("nfs", help="give the nodes the kernel modules of NFS")
     _fault_parsers(commands.add_parser("fault", help="simulate failures of the network or of nodes, and end them"))
     return top
@@ -192,11 +198,8 @@ def _netns(args: argparse.Namespace) -> int:
 
 
 def _image(args: argparse.Namespace) -> int:
-    def report(line: str) -> None:
-        print(line, file=sys.stderr, flush=True)
-
-    kernel = None if args.cloud else kernels.best(report)
-    _print(str(image.ensure(args.suite, kernel, bare=args.bare, report=report)))
+    kernel = None if args.cloud else kernels.best(_report)
+    _print(str(image.ensure(args.suite, kernel, bare=args.bare, report=_report)))
     return 0
 
 
@@ -225,6 +228,14 @@ def _packages(args: argparse.Namespace) -> int:
 
 def _unpack(args: argparse.Namespace) -> int:
     _print(str(packages.unpacked(args.packages)))
+    return 0
+
+
+def _runner(args: argparse.Namespace) -> int:
+    lab = state.need(args.name)
+    require(BUILD_PROGRAMS | REGISTRY_PROGRAMS, {})
+    for name, value in runner.prepare(lab, _report).items():
+        _print(f"{name}={value}")
     return 0
 
 
@@ -271,6 +282,7 @@ _COMMANDS = {
     "registry": _registry,
     "packages": _packages,
     "unpack": _unpack,
+    "runner": _runner,
     "nfs": _nfs,
     "fault": _fault,
 }

@@ -12,7 +12,7 @@ import shlex
 import shutil
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from .command import run
@@ -152,18 +152,23 @@ class _Clock:
 def _bootstrap(recipe: Recipe, kernel: Kernel | None, root: Path, public_key: Path, log: Path) -> None:
     modules = kernel.modules if kernel else ""
     arguments = shlex.join([str(modules), str(RECIPE_FOLDER), str(public_key), recipe.iptables, *recipe.in_apt_source])
+    bootstrap(recipe.suite, recipe.packages, [f'--customize-hook="{RECIPE_FOLDER}/customize" "$1" {arguments}'], root, log)
+
+
+def bootstrap(suite: str, packages: Sequence[str], options: Sequence[str], target: Path, log: Path) -> None:
+    """Install a minimal Debian in a folder or a tar archive, with more ``options`` of mmdebstrap. Raises LabError if that fails."""
     argv = [
         "mmdebstrap",
         "--mode=root",
         "--variant=minbase",
-        f"--include={','.join(recipe.packages)}",
+        f"--include={','.join(packages)}",
         '--aptopt=Acquire::Check-Valid-Until "false"',
         '--aptopt=Acquire::Languages "none"',
         *(f"--aptopt={line}" for line in _proxies()),
         *(f"--dpkgopt={line}" for line in _EXCLUDED),
-        f'--customize-hook="{RECIPE_FOLDER}/customize" "$1" {arguments}',
-        recipe.suite,
-        str(root),
+        *options,
+        suite,
+        str(target),
     ]
     mirror = os.environ.get("MESHWORK_LAB_MIRROR")
     if mirror:
