@@ -29,3 +29,23 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes python3-venv shellcheck restic postgresql mariadb-server-core mariadb-client
       - name: Run the tests
         run: make ${{ matrix.target }}
+
+  containers:
+    name: molecule on containers
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the archive
+        run: |
+          make build
+          echo "$PWD/.venv/bin" >>"$GITHUB_PATH"
+      - name: Run the scenario in an empty folder
+        run: |
+          cd "$(mktemp -d)"
+          ansible-galaxy collection install "$GITHUB_WORKSPACE"/.build/meshwork-swarm-*.tar.gz
+          mkdir molecule
+          cp -r ~/.ansible/collections/ansible_collections/meshwork/swarm/extensions/molecule/containers molecule/default
+          molecule test

@@ -85,12 +85,12 @@ ON_ONE_CLUSTER = (
 )
 """The stories that use the cluster of molecule/default."""
 ON_THEIR_OWN_LABS = (
+    ("test_container_scenario.py",),
     ("test_stock_hosts.py",),
     ("test_changes.py",),
     ("test_guard.py",),
     ("test_takeover.py",),
     ("test_takeover_firewalld.py",),
-    ("test_own_roles.py",),
     ("test_failed_cutover.py",),
     ("test_source_addresses.py",),
 )

@@ -1,0 +1,14 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Each host becomes a container. After a change, run `molecule destroy`.
+swarm:
+  children:
+    swarm_managers:
+      hosts:
+        node1:
+    swarm_workers:
+      hosts:
+        node2:
+        node3:
