@@ -130,6 +130,12 @@ def test_a_mistyped_tag_gets_a_warning_and_no_false_summary(play: Play) -> None:
     assert "Nothing to do. Nothing was compared." in done.output.splitlines()
 
 
+def test_the_tags_that_molecule_skips_get_no_warning(play: Play) -> None:
+    done = play("site", PAIR, "--check", "--skip-tags", "molecule-notest,notest,molecule-idempotence-notest,service")
+    assert "--skip-tags service: no area" in done.text
+    assert "notest: no area" not in done.text
+
+
 def test_the_result_names_the_areas_and_a_peer_that_the_limit_keeps_from_others(play: Play) -> None:
     before, after = ({"in force": {"peers": peers}} for peers in (["10.97.0.11", "10.97.0.12"], ["10.97.0.11", "10.97.0.12", "10.97.0.13"]))
     plans = {"m1": {"firewall": {**CHANGED, "diff": [{"before": before, "after": after}]}}}

@@ -18,6 +18,8 @@ from .phases import PHASES
 
 AREAS = tuple(dict.fromkeys(phase.role for phase in PHASES if phase.role != "live_manager"))
 TAGS = tuple(sorted((*AREAS, "preflight")))
+OF_MOLECULE = ("notest", "molecule-notest", "molecule-idempotence-notest")
+"""Molecule skips these tags in each playbook."""
 OF_ANSIBLE = ("all", "always", "never", "tagged", "untagged")
 NEED_MANAGER = ("ingress", "services", "stacks")
 """These areas have nothing on a host."""
@@ -65,7 +67,7 @@ def warnings_without_areas(playbook: str, arguments: Sequence[str], tags: Sequen
 
 
 def _unknown_tags(option: str, tags: Sequence[str]) -> Iterator[str]:
-    for tag in sorted(set(tags).difference(TAGS, OF_ANSIBLE)):
+    for tag in sorted(set(tags).difference(TAGS, OF_ANSIBLE, OF_MOLECULE)):
         similar = difflib.get_close_matches(tag, TAGS, 1)
         meant = f" Did you mean {similar[0]}?" if similar else ""
         yield f"{option} {tag}: no area of site has this tag.{meant} The tags are {', '.join(TAGS)}."
