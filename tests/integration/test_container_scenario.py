@@ -51,7 +51,7 @@ def project(home: Project, tmp_path: Path) -> Iterator[Project]:
     team.types("\n".join(COPY))
     # All hosts share the one processor of the node.
     team.environment.update(ANSIBLE_TIMEOUT="300", ANSIBLE_GATHER_TIMEOUT="300")
-    with (team.scenario / "overrides.yml").open("a") as overrides:
+    with (team.scenario / "vars/overrides.yml").open("a") as overrides:
         overrides.write("swarm_wait_timeout: 1500\npreflight_seconds: 240\n")
     yield team
     team.types("molecule destroy")
@@ -127,7 +127,7 @@ def test_the_role_of_the_page_passes_molecule_and_ansible_lint(project: Project)
     for text, name in re.findall(r"^```yaml\n(# (\S+)\n.*?)^```", PAGE, flags=re.MULTILINE | re.DOTALL):
         (project.folder / name).parent.mkdir(parents=True, exist_ok=True)
         (project.folder / name).write_text(text)
-    project.types("ansible-lint --offline --strict --profile production")
+    project.types("git init; ansible-lint --offline --strict --profile production")
     shutil.rmtree(project.scenario / "inventory" / "group_vars")
     keep_one_worker(project)
     assert_all_passed(project.types(TEST))

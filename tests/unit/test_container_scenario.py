@@ -41,7 +41,7 @@ KEPT = {
         edge_drain_timeout edge_server_timeout edge_firewalld_zone edge_statistics edge_trusted_proxies
     """,
 }
-"""Why the scenario leaves a variable as it is. A new variable belongs here, in overrides.yml or in isolate.yml."""
+"""Why the scenario leaves a variable as it is. A new variable belongs here, in vars/overrides.yml or in isolate.yml."""
 
 
 def load(path: Path) -> Any:
@@ -51,7 +51,7 @@ def load(path: Path) -> Any:
 def replaced() -> set[str]:
     (play,) = load(SCENARIO / "isolate.yml")
     facts = {name for task in play["tasks"] for name in task.get("ansible.builtin.set_fact", ())}
-    return facts | set(load(SCENARIO / "overrides.yml"))
+    return facts | set(load(SCENARIO / "vars/overrides.yml"))
 
 
 def free_text_variables() -> set[str]:

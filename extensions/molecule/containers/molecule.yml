@@ -26,7 +26,7 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/hosts.yml
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/outside.yml
-        - --extra-vars=@${MOLECULE_SCENARIO_DIRECTORY}/overrides.yml
+        - --extra-vars=@${MOLECULE_SCENARIO_DIRECTORY}/vars/overrides.yml
 verifier:
   name: testinfra
 scenario:

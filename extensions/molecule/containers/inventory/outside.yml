@@ -7,7 +7,7 @@ outside:
   hosts:
     outsider:
 
-# Without Molecule, linked variables would lead to your real hosts. overrides.yml replaces this value.
+# Without Molecule, linked variables would lead to your real hosts. vars/overrides.yml replaces this value.
 all:
   vars:
     ansible_ssh_executable: "{{ undef(hint='This inventory works only in Molecule. Import the playbook in converge.yml.') }}"
