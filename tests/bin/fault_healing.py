@@ -26,6 +26,12 @@ HEALED, BY_HAND = "healed", "by hand"
 _FIX = re.compile(r"^  fix {6}(.*(?:\n {11}.*)*)", re.MULTILINE)
 REPEATED = "Fix first"
 """After these words, the report repeats its first fix."""
+ADDITIONS = {
+    r"^(iptables\S*(?: -t \w+)?) -[IA] (\S+)(?: \d+)? ": r"\1 -D \2 ",
+    r"^ip rule add ": "ip rule delete ",
+    r"^ufw route prepend ": "ufw route delete ",
+}
+"""The commands that add an exception, and those that remove it."""
 
 
 class Step(NamedTuple):
@@ -49,6 +55,14 @@ def printed_steps(output: str) -> list[Step]:
             else:
                 steps += [Step(place, line) for place in places]
     return steps
+
+
+def removals(steps: Sequence[Step]) -> list[Step]:
+    """The commands that remove the exceptions of a fix, which would hide a later fault."""
+    found = []
+    for place, line in reversed(steps):
+        found += [Step(place, re.sub(addition, removal, line)) for addition, removal in ADDITIONS.items() if re.match(addition, line)]
+    return found
 
 
 def follow(swarm: Swarm, fault: Fault, output: str) -> str:
@@ -97,6 +111,8 @@ def attempt(swarm: Swarm, fault: Fault) -> Outcome:
     try:
         outcome = examine(swarm, fault)
     finally:
+        for step in removals(printed_steps(swarm.log.read_text(encoding="utf-8", errors="replace"))):
+            swarm.shell(str(step))
         swarm.shell(fault.undo)
     if swarm.shell("clients_succeed || { ansible-playbook meshwork.swarm.mend; clients_succeed; }"):
         return replace(outcome, problem="NOT UNDONE")

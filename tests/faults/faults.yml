@@ -1311,6 +1311,24 @@ F63-ufw-denies-outgoing-packets:
   inject: on node2 'cp -n /etc/ufw/user*.rules $saved/; ufw allow out 53; ufw allow out 80,443/tcp; ufw default deny outgoing'
   undo: on node2 'mv $saved/user*.rules /etc/ufw/; ufw default allow outgoing'
 
+F63-ufw-filters-a-limited-port:
+  # as with ufw-docker, but only for one port
+  area: firewall
+  mixed: true
+  says: [ufw route]
+  inject: |
+    on node2 'iptables -I DOCKER-USER -j ufw-user-forward; ufw route deny 8443/tcp'
+  undo: on node2 'ufw route delete deny 8443/tcp; iptables -F DOCKER-USER'
+
+F63-firewalld-allows-only-its-own-forwarded-ports:
+  area: firewall
+  mixed: true
+  says: [StrictForwardPorts]
+  inject: on node1 'sed -i /^StrictForwardPorts/s/no/yes/ /etc/firewalld/firewalld.conf; firewall-cmd --reload'
+  undo: |
+    on node1 'grep ^StrictForwardPorts=yes /etc/firewalld/firewalld.conf || exit
+      sed -i /^StrictForwardPorts/s/yes/no/ /etc/firewalld/firewalld.conf; firewall-cmd --reload'
+
 F13-vpn-takes-the-replies:
   # a dummy interface stands in for the tunnel. The local networks and the servers of the tasks stay outside of it
   area: routes
@@ -1318,13 +1336,10 @@ F13-vpn-takes-the-replies:
   trace: -e to=node3:8080 -e probe=true
   says: [vpn0]
   inject: |
-    on node3 'iptables-save -t mangle >$saved/mangle
-      ip link add vpn0 up type dummy; ip address add 100.64.0.3/32 dev vpn0; ip route add default dev vpn0 table 52
+    on node3 'ip link add vpn0 up type dummy; ip address add 100.64.0.3/32 dev vpn0; ip route add default dev vpn0 table 52
       for subnet in 10.97.{0,1}.0/24 172.{17,18}.0.0/16 10.99.0.{53,54,80}; do ip route add throw $subnet table 52; done
       ip rule add pref 5270 lookup 52'
-  undo: |
-    on node3 'ip rule | cut -d: -f1 | grep -vxE "0|3276[67]" | xargs -rn1 ip rule delete pref
-      ip route flush table 52; ip link delete vpn0; iptables-restore <$saved/mangle'
+  undo: on node3 'ip rule delete pref 5270; ip route flush table 52; ip link delete vpn0'
 
 F21-gwbridge-without-its-address:
   area: routes

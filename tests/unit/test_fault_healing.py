@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding, run_on, run_playbook
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import recorded
-from fault_healing import attempt, printed_steps
+from fault_healing import Step, attempt, printed_steps, removals
 from fault_table import Fault, select
 
 FAULT = Fault("F63-drop", ("F63",), "on node2 inject", "undo", area="firewall")
@@ -72,3 +72,9 @@ def test_a_packet_that_arrives_despite_the_fault_is_a_wrong_trace(tmp_path, monk
 
 def test_faults_are_selected_by_their_area():
     assert select({"F63-drop": FAULT, "F13-route": replace(FAULT, area="routes")}, ["firewall"]) == [FAULT]
+
+
+def test_the_exceptions_of_a_fix_are_removed_before_the_next_fault():
+    lines = ["iptables -t raw -I PREROUTING 2 -p udp -j ACCEPT", "systemctl start docker", "ip rule add pref 9 lookup main"]
+    found = removals([Step("node2", line) for line in lines])
+    assert [step.line for step in found] == ["ip rule delete pref 9 lookup main", "iptables -t raw -D PREROUTING -p udp -j ACCEPT"]
