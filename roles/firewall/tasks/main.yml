@@ -14,15 +14,12 @@
       register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
       run_once: true
 
-    - name: Read the nodes of the swarm
-      ansible.builtin.include_tasks: read.yml
-      when:
-        - __live_manager_hosts.docker_runs | default(false)
-        - live_manager_info is not defined and not __firewall_is_absent
-
-    - name: Check that the rules will admit all nodes and the edge
-      ansible.builtin.include_tasks: prepare.yml
-      when: __live_manager_hosts is skipped or live_manager_info is not defined or __firewall_is_absent or groups.edge is defined
+    - name: Find the nodes that the rules must admit
+      ansible.builtin.include_tasks:
+        file: "{{ 'prepare' if __firewall_has_checks or not __live_manager_hosts.docker_runs else 'read' }}.yml"
+      vars:
+        __firewall_has_checks: "{{ __live_manager_hosts is skipped or __firewall_is_absent or groups.edge is defined }}"
+      when: __firewall_has_checks or live_manager_info is not defined
 
     - name: Open the ports of the swarm for its nodes, and limit the published ports
       ansible.builtin.import_tasks: apply.yml

@@ -11,17 +11,10 @@
       register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
       run_once: true
 
-    - name: Stop if the first host skips the role
-      ansible.builtin.include_role:
-        name: meshwork.swarm.live_manager
-        tasks_from: skipped
-        apply:
-          tags: [always]
-      when: __live_manager_hosts is skipped
-
     - name: Configure kernel modules and sysctls
       ansible.builtin.import_tasks: kernel.yml
+      when: __live_manager_hosts is not skipped
 
     - name: Create or update docker_gwbridge
-      ansible.builtin.include_tasks: gwbridge.yml
-      when: __live_manager_hosts.has_gwbridge
+      ansible.builtin.include_tasks: finish.yml
+      when: __live_manager_hosts is skipped or __live_manager_hosts.has_gwbridge

@@ -2,8 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
-- name: Deploy secrets, configs and services
-  ansible.builtin.include_tasks: role.yml
+# Each step is an include. With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
+- name: Check the play
+  ansible.builtin.include_tasks: check.yml
   # the result shows which hosts run the role
   register: __live_manager_call  # noqa: var-naming[no-role-prefix]
+
+- name: Install the timers of jobs, and limit the clients of new ports
+  ansible.builtin.include_tasks: prepare.yml
+  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
+
+- name: Deploy secrets, configs and services, and check that they answer as before
+  ansible.builtin.include_tasks: release.yml

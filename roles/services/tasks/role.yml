@@ -2,46 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Select the hosts for this role
-  meshwork.swarm._decide:
-    what: skipping_hosts
-  register: __live_manager_call  # noqa: var-naming[no-role-prefix]
-  run_once: true
-
-- name: Check the play and the variables
-  meshwork.swarm._decide:
-    what: role
-  register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
-  run_once: true
-
-- name: Install the timers of jobs, and limit the clients of new ports
-  ansible.builtin.include_tasks: prepare.yml
-  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
-
-- name: Record which ports of the services answer
-  ansible.builtin.import_role:
-    name: meshwork.swarm.checks
-    tasks_from: note
-
-- name: Deploy and check the release
-  block:
-    - name: Create or update secrets and configs
-      ansible.builtin.import_tasks: contents.yml
-
-    - name: Create, update or remove services
-      ansible.builtin.import_tasks: deploy.yml
-
-    - name: Remove old objects, and check the updated services
-      ansible.builtin.include_tasks: finish.yml
-      when: >-
-        __services_result._release is defined
-        or __services_result._removes_contents is defined
-        or __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
-  always:
-    - name: Update the edge after a failure
-      ansible.builtin.include_role:
-        name: meshwork.swarm.edge
-        tasks_from: follow
-        apply:
-          tags: [always]
-      when: __edge_has_changed is defined and inventory_hostname not in ansible_play_hosts
+# For `tasks_from: role`.
+- name: Manage secrets, configs and services
+  ansible.builtin.import_tasks: main.yml

@@ -115,3 +115,14 @@ def test_each_call_finds_its_own_hosts(play: Play, tmp_path: Path) -> None:
     done = play(playbook(tmp_path, tasks), PAIR)
 
     assert re.findall(r"without <(\w*)>", done.text) == ["", "w1", "m1"], done.output
+
+
+def test_the_hosts_move_their_containers_to_a_replaced_network(play: Play, tmp_path: Path) -> None:
+    """The simulated manager asks for the same move again, which ends the run."""
+    move = {"action": "connect", "source": "back", "target": "back-2", "containers": ["agent"], "cluster_info": {}}
+    hosts = {**PAIR, "m1": Node("manager", results={"networks": {"_move": move}})}
+
+    done = play(playbook(tmp_path, imported("networks")), hosts, **OBJECTS)
+
+    assert sorted(done.of("attachments")) == ["m1", "w1"], done.output
+    assert "the hosts did not connect these containers: agent" in done.text

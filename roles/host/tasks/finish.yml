@@ -1,0 +1,12 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Stop if the first host skips the role
+  ansible.builtin.import_role:
+    name: meshwork.swarm.live_manager
+    tasks_from: skipped
+  when: __live_manager_hosts is skipped
+
+- name: Create or update docker_gwbridge
+  ansible.builtin.import_tasks: gwbridge.yml

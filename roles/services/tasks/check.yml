@@ -1,0 +1,15 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Select the hosts for this role
+  meshwork.swarm._decide:
+    what: skipping_hosts
+  register: __live_manager_call  # noqa: var-naming[no-role-prefix]
+  run_once: true
+
+- name: Check the play and the variables
+  meshwork.swarm._decide:
+    what: role
+  register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
+  run_once: true
