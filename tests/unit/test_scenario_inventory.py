@@ -58,11 +58,11 @@ def test_groups_templates_and_the_vault_are_resolved(tmp_path: Path, monkeypatch
         "inventory/outside.yml": "outside: {hosts: {outsider: {}}}",
         "inventory/group_vars/all.yml": VARIABLES + textwrap.indent(office, "  "),
         "isolate.yml": "- {hosts: all, gather_facts: false}",
-        "overrides.yml": "ansible_connection: local",
+        "vars/overrides.yml": "ansible_connection: local",
         "password": "word",
     }
-    (tmp_path / "inventory/group_vars").mkdir(parents=True)
     for name, text in files.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
     monkeypatch.setenv("ANSIBLE_VAULT_PASSWORD_FILE", str(tmp_path / "password"))
 

@@ -11,7 +11,7 @@ from itertools import cycle
 from pathlib import Path
 from typing import Any, NamedTuple
 
-SOURCES = ["-i", "inventory/hosts.yml", "-i", "inventory/outside.yml", "-e", "@overrides.yml"]
+SOURCES = ["-i", "inventory/hosts.yml", "-i", "inventory/outside.yml", "-e", "@vars/overrides.yml"]
 Entry = dict[str, Any]
 
 
