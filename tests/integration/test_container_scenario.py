@@ -18,6 +18,7 @@ from pathlib import Path
 
 import pytest
 from stories import wire
+from stories.broken_scenario import assert_each_test_can_fail
 from stories.machines import CHECKOUT, LAB, LAB_NAME, PACKAGED_ENGINE, Machines, eventually, run
 from stories.runner import NODE, Project, prepare_home
 
@@ -84,12 +85,15 @@ def test_the_archive_has_the_page_and_no_tools_of_the_checkout(home: Project) ->
     assert [name for name in tools if (installed / name).exists()] == []
 
 
-def test_the_copy_passes_and_leaves_the_runner_as_it_was(project: Project) -> None:
+def test_the_copy_passes_notices_faults_and_leaves_the_runner_as_it_was(project: Project) -> None:
     if CLOUD:
         keep_one_worker(project)
     state = f"docker ps -aq; docker volume ls -q; docker network ls -q; {SHARED_SETTINGS}"
     before = project.machines.shell(NODE, state)
-    assert_all_passed(project.types(TEST))
+    assert_all_passed(project.types(f"{TEST} --destroy never"))
+    if not CLOUD:
+        assert_each_test_can_fail(project)
+    project.types("molecule destroy")
     assert project.machines.shell(NODE, state) == before
 
 

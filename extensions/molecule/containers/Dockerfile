@@ -7,10 +7,9 @@ ARG IMAGE
 FROM ${IMAGE}
 
 # The containers share the kernel, the devices and the clock of the runner. These units would change them.
-# sshd needs no port: see ssh_config.
 RUN mkdir -p /etc/systemd/system \
     && for unit in systemd-sysctl systemd-modules-load systemd-binfmt systemd-udevd systemd-udev-trigger \
-        systemd-timesyncd apparmor getty@ console-getty ssh; do \
+        systemd-timesyncd apparmor getty@ console-getty; do \
         ln -sf /dev/null "/etc/systemd/system/${unit}.service"; \
     done
 
@@ -23,7 +22,7 @@ RUN apt-get update \
     && truncate --size 0 /etc/machine-id \
     && systemctl mask apt-daily.timer apt-daily-upgrade.timer
 
-# Only `docker exec` starts an sshd with this file, so the login needs no key.
+# Only `docker exec` starts an sshd with this file, so the login needs no key. The sshd on port 22 refuses an empty password.
 RUN passwd --delete root \
     && printf 'PermitRootLogin yes\nPermitEmptyPasswords yes\nSubsystem sftp internal-sftp\n' >/etc/ssh/molecule.conf \
     && echo 'd /run/sshd' >/etc/tmpfiles.d/molecule.conf
