@@ -76,10 +76,16 @@ def follow(swarm: Swarm, fault: Fault, output: str) -> str:
     # before the new task, which alone would heal some faults
     if swarm.shell("clients_succeed"):
         return "not healed"
-    node = re.search(r"node\d", fault.inject)
-    if swarm.shell(f"on {node[0] if node else 'node3'} replace_task {fault.replaces} && clients_succeed"):
+    replacements = dict.fromkeys(map(_replacement, fault.parts or [fault]))
+    if swarm.shell(" && ".join([*replacements, "clients_succeed"])):
         return "relapsed"
     return HEALED if printed else BY_HAND
+
+
+def _replacement(fault: Fault) -> str:
+    """The command that replaces a task on the first node of a fault."""
+    node = re.search(r"node\d", fault.inject)
+    return f"on {node[0] if node else 'node3'} replace_task {fault.replaces}"
 
 
 def examine(swarm: Swarm, fault: Fault) -> Outcome:
@@ -91,7 +97,7 @@ def examine(swarm: Swarm, fault: Fault) -> Outcome:
         return Outcome(fault.name, "-", "-", (), "no client fails")
     named, false = judge(fault, swarm.diagnose(fault.name)[0])
     output = swarm.log.read_text(encoding="utf-8", errors="replace")
-    problem = _trace(swarm, fault, is_healthy) if fault.trace else ""
+    problem = max((_trace(swarm, part, is_healthy) for part in fault.parts or [fault] if part.trace), default="")
     return Outcome(fault.name, named, "-" if is_healthy else follow(swarm, fault, output), false, problem)
 
 

@@ -34,6 +34,7 @@ class Fault:
     trace: str = ""
     by_hand: str = ""
     replaces: str = "everywhere"
+    parts: tuple[Fault, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -84,6 +85,7 @@ def together(faults: Sequence[Fault]) -> Fault:
         "\n".join(each.inject for each in faults),
         "\n".join(each.undo for each in reversed(faults)),
         tuple(words for each in faults for words in each.says),
+        parts=tuple(faults),
     )
 
 

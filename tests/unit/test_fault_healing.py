@@ -11,7 +11,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.mo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import recorded
 from fault_healing import Step, attempt, printed_steps, removals
-from fault_table import Fault, select
+from fault_table import Fault, select, together
 
 FAULT = Fault("F63-drop", ("F63",), "on node2 inject", "undo", area="firewall")
 IN_WORDS = Finding("F63", "node2", "rule", "it drops", "", "a rule", "no answers", "Remove it, " * 20, evidence=("a line",))
@@ -78,3 +78,10 @@ def test_the_exceptions_of_a_fix_are_removed_before_the_next_fault():
     lines = ["iptables -t raw -I PREROUTING 2 -p udp -j ACCEPT", "systemctl start docker", "ip rule add pref 9 lookup main"]
     found = removals([Step("node2", line) for line in lines])
     assert [step.line for step in found] == ["ip rule delete pref 9 lookup main", "iptables -t raw -D PREROUTING -p udp -j ACCEPT"]
+
+
+def test_faults_at_the_same_time_each_get_a_new_task(tmp_path, monkeypatch):
+    monkeypatch.setattr(fault_healing, "RESULTS", tmp_path)
+    swarm = Scripted(tmp_path, WITH_COMMANDS, ())
+    attempt(swarm, together([FAULT, replace(FAULT, inject="on node1 inject", replaces="agent")]))
+    assert "on node2 replace_task everywhere && on node1 replace_task agent && clients_succeed" in swarm.done
