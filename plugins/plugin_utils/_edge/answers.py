@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._hosts.haproxy.model import UNIT
@@ -53,7 +52,11 @@ def judge(hosts: EdgeHosts) -> Json:
             findings.append(finding)
         if not findings:
             notes += [Note(HINT, host, "routes", text) for text in _hints(edge)]
-    return {"tests": [test.shown() for test in tests], "findings": list(map(asdict, findings)), "notes": list(map(asdict, notes))}
+    return {
+        "tests": [test.shown() for test in tests],
+        "findings": [finding.shown() for finding in findings],
+        "notes": [note.shown() for note in notes],
+    }
 
 
 def _why_untested(hosts: EdgeHosts, host: str) -> str:
@@ -136,5 +139,5 @@ def _hints(edge: Edge) -> Iterator[str]:
 def check_routes(run: Run) -> tuple[list[Case], list[Note]]:
     """Return the result of `judge` for the diagnosis."""
     judged = run.result("__edge_answers")
-    findings = [Finding(**{**finding, "explains": (), "evidence": ()}) for finding in judged.get("findings", ())]
+    findings = [Finding(**{**finding, "explains": (), "evidence": (), "commands": ()}) for finding in judged.get("findings", ())]
     return [Case(finding, CHECK, proven=True) for finding in findings], [Note(**note) for note in judged.get("notes", ())]
