@@ -110,7 +110,11 @@ def _ports(host: HostState, routing: Routing) -> Iterator[Flow]:
     for container in host.evidence["containers"]:
         targets = {f"{each['PublicPort']}/{each['Type']}": each["PrivatePort"] for each in container.get("bindings", ())}
         for name in container["ports"]:
-            port = _port(name, _of_container(host, routing, container))
+            receivers = _of_container(host, routing, container)
+            if receivers:
+                # it can also be on a bridge that has lost its address
+                receivers += _all_addresses(host, container)
+            port = _port(name, list(dict.fromkeys(receivers)))
             yield replace(port, target_port=targets.get(name, 0), service=container["service"])
 
 
@@ -185,8 +189,12 @@ def _outbound(routing: Routing, kind: str, sender: str, address: str, port: int)
 
 
 def _of_container(host: HostState, routing: Routing, container: Document) -> list[str]:
+    return _on_bridges(routing, _all_addresses(host, container))
+
+
+def _all_addresses(host: HostState, container: Document) -> list[str]:
     found = host.container_namespace(container)
-    return _on_bridges(routing, _addresses(found[1]) if found else container["networks"].values())
+    return _addresses(found[1]) if found else list(filter(None, container["networks"].values()))
 
 
 def _addresses(namespace: Document | None) -> list[str]:

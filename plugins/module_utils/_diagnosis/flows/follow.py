@@ -77,6 +77,9 @@ class Journey:
             self._check_receiver(first, way)
             self._step("firewall", f"port {self._flow.named_port} is forwarded to {_target(way.packet)}")
             expected = self._routing.bridge_of(way.packet.destination)[0]
+            if not expected:
+                # a bridge without its address has a finding of its own
+                raise _Ended
         elif way.translated_by:
             # a transparent proxy or a published port continues the connection
             if self._flow.kind == EGRESS or way.translated_by.chain in port_chains(self._rulesets[0]):
@@ -164,7 +167,8 @@ class Journey:
             return False
         if flow.receivers:
             return packet.destination in flow.receivers
-        return bool(self._routing.bridge_of(packet.destination)[0])
+        # a receiver that is not known can have any address but those of the host
+        return not packet.to_host
 
     def _check_receiver(self, first: Packet, way: Way) -> None:
         if self._reaches_receiver(way.packet):

@@ -295,3 +295,9 @@ def test_only_firewalld_changes_its_table(node, base, chain, rule, last):
     commands = lines(node.findings())
     assert len(commands) == 2
     assert commands[-1].replace(" --permanent", "") == f"firewall-cmd {last}"
+
+
+@pytest.mark.parametrize("damage", ["ip -4 address flush dev", "ip link delete", "ip link set down"])
+def test_a_damaged_bridge_makes_no_rule_wrong(node, damage):
+    shell(f"{damage} docker_gwbridge")
+    assert not [line for line in lines(node.findings() + node.hints()) if line.startswith("iptables")]
