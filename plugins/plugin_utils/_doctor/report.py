@@ -64,8 +64,8 @@ def summary(
         failures = sum(note.is_failure for note in notes)
         verdict = f"No findings, but see {_count(failures, 'hint')} above about what fails" if failures else "No problems found"
         return f"{verdict}: {', '.join(_count(number, name) for number, name in parts)}. {_examined(cluster, answers)}{incomplete}"
-    hosts = {finding.host for finding in findings if finding.host not in ANY_HOST}
-    where = f" on {', '.join(sorted(hosts))}" if 0 < len(hosts) <= MAX_HOSTS else ""
+    hosts = {finding.host for finding in findings}
+    where = f" on {', '.join(sorted(hosts))}" if hosts.isdisjoint(ANY_HOST) and len(hosts) <= MAX_HOSTS else ""
     return f"{_count(len(merged(findings)), 'problem')} found{where}."
 
 

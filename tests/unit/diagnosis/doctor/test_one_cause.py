@@ -112,3 +112,7 @@ def test_a_url_names_its_stack_that_is_not_deployed() -> None:
     checks = collect_checks([{"url": "https://blog.example.org/", "stack": "blog"}], {}).by_name
     (case,) = find_causes(cluster, [Answer(name, state=FAILED) for name in checks], undeployed_owners(cluster, checks))
     assert case.finding.cause == "stack blog has a check, but is not deployed"
+
+
+def test_a_problem_of_the_swarm_is_not_counted_for_a_host(hosts: Hosts) -> None:
+    assert summary([CHEAP, replace(COSTLY, host="swarm")], hosts) == "2 problems found."
