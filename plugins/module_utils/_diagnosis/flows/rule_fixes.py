@@ -103,7 +103,8 @@ def _firewalld(flow: Flow, stop: Stop, place: Place) -> Fix:
     rule = place.rule or Rule("")
     if stop.hook in ("INPUT", "OUTPUT"):
         return Fix("Allow these packets in firewalld", _for_host(FIREWALLD, flow, stop, place))
-    if rule.on("nat"):
+    # the match for DNAT can be on the jump to the rule
+    if any(passed and passed.rule and passed.rule.on("nat") for passed in (place, stop.left_at)):
         setting = "sed -i s/^StrictForwardPorts=.*/StrictForwardPorts=no/ /etc/firewalld/firewalld.conf"
         return Fix("Let firewalld pass the ports that Docker publishes", [shlex.join(setting.split()), "firewall-cmd --reload"])
     found = _FIREWALLD_CHAIN.fullmatch(place.chain.name)
@@ -113,10 +114,13 @@ def _firewalld(flow: Flow, stop: Stop, place: Place) -> Fix:
         parts = {"port": rule.value("port"), "proto": flow.protocol, "toport": rule.to.port, "toaddr": rule.to.address}
         forward = ":".join(f"{name}={value}" for name, value in parts.items() if value)
         return Fix("Remove the forward port from firewalld", _twice(*scope, f"--remove-forward-port={forward}"))
-    if is_policy or flow.is_inbound:
+    # the rich rules of a zone apply only to packets for the host
+    if is_policy:
         server = "" if flow.kind == EGRESS else f" port port={stop.packet.port} protocol={flow.protocol}"
         rich = f"rule priority=-32768 family=ipv4 source address={flow.sources or '0.0.0.0/0'}{server} accept"
         return Fix("Allow these packets in firewalld", _twice(*scope, f"--add-rich-rule={rich}"))
+    if flow.is_inbound:
+        return Fix("Add a policy to firewalld that accepts these packets for the zone docker")
     return Fix("Move the bridge back to the zone docker", _twice("--zone=docker", f"--change-interface={flow.incoming}"))
 
 

@@ -301,3 +301,11 @@ def test_only_firewalld_changes_its_table(node, base, chain, rule, last):
 def test_a_damaged_bridge_makes_no_rule_wrong(node, damage):
     shell(f"{damage} docker_gwbridge")
     assert not [line for line in lines(node.findings() + node.hints()) if line.startswith("iptables")]
+
+
+def test_strict_forward_ports_of_firewalld_are_found_by_their_jump(node):
+    base = "chain filter_FORWARD { type filter hook forward priority 10; ct state new ct status dnat jump filter_FORWARD_dnat; }"
+    shell(f"nft 'table inet firewalld {{ chain filter_FORWARD_dnat {{ reject; }}; {base}; }}'")
+    setting, reload = lines(node.findings())
+    assert "StrictForwardPorts=no" in setting
+    assert reload == "firewall-cmd --reload"
