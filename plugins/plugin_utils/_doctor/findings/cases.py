@@ -125,8 +125,12 @@ def fold(cases: Iterable[Case]) -> list[Case]:
     causes = _Causes()
     explained: dict[int, list[Case]] = {}
     for case in cases:
-        # failed requests alone are too little evidence for a minor case
-        possible = (index for index in causes.of(case) if case.kind != REQUEST or not kept[index].minor or index in explained)
+        possible = causes.of(case)
+        if case.kind == REQUEST:
+            # failed requests alone are too little evidence for a minor case
+            possible = [index for index in possible if not kept[index].minor or index in explained]
+            # a fault of the host that was asked is more likely than one of the host that has asked
+            possible = [index for index in possible if kept[index].finding.host == case.finding.host] + possible
         cause = next((index for index in possible if kept[index].explains(case)), None)
         if cause is None:
             causes.add(len(kept), case)

@@ -16,6 +16,8 @@ _TERM = re.compile(r"\d+(?:\.\d+){3}|(?<![\w.-])\d{4,5}(?![\w-])|\b[a-z0-9]+(?:_
 _DIVERTS = re.compile(r"\b(?:drop|reject|[sd]nat|masquerade|redirect|notrack|mark|tcpmss|nfqueue|queue|tproxy|set|ipsec)\b", re.I)
 _OF_STOCK_FIREWALL = re.compile(r"\bufw6?-|\bfirewalld\b|ip6tables|_redirects$|log_martians$|accept_source_route$")
 """What differs between hosts with different firewalls, also if all of them work."""
+QUOTED_END = 60
+"""An error ends with its reason. A finding that has so many of its last characters has said it already."""
 _PLAIN_PARTS = ("services", "modules")
 _OF_PACKETS = ("rules", "routes", "interfaces", "listeners", "network parameters", "settings")
 
@@ -34,7 +36,8 @@ class Relevance:
         self._of_runtime = of_runtime
 
     def of_error(self, text: str) -> bool:
-        if self._is_solved:
+        is_quoted = text[-QUOTED_END:].lower() in self._text
+        if self._is_solved or is_quoted:
             return False
         return self._is_named(text) or (self._is_unknown and self._of_runtime)
 

@@ -12,8 +12,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.cases import PORT, REQUEST, RULES, Case, fold
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.merging import merged
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import HINT, Finding, Note, run_on, run_playbook
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.relevance import Relevance
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART, RESTART_FIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
@@ -116,3 +118,17 @@ def test_a_url_names_its_stack_that_is_not_deployed() -> None:
 
 def test_a_problem_of_the_swarm_is_not_counted_for_a_host(hosts: Hosts) -> None:
     assert summary([CHEAP, replace(COSTLY, host="swarm")], hosts) == "2 problems found."
+
+
+def test_failed_requests_stand_under_the_fault_of_the_host_that_was_asked() -> None:
+    names = ("node1", "node2")
+    faults = [Case(replace(CHEAP, host=name), RULES, frozenset((name,)), causes=frozenset((PORT,))) for name in names]
+    requests = Case(replace(CHEAP, id="F118"), REQUEST, frozenset(names))
+    assert [len(case.finding.explains) for case in fold([*faults, requests])] == [0, 1]
+
+
+def test_an_error_that_the_cause_quotes_is_not_repeated() -> None:
+    error = "can't initialize raft node: irreparable WAL error: crc mismatch at position: 19576"
+    relevance = Relevance(replace(CHEAP, cause=error, commands=()), of_runtime=True)
+    assert not relevance.of_error(f"cluster exited with error: {error}")
+    assert relevance.of_error("cannot read at 19576")
