@@ -1307,6 +1307,7 @@ F63-stale-dnat-rule:
 F63-ufw-denies-outgoing-packets:
   area: firewall
   mixed: true
+  # the rules of its fix stay, so it works once on a lab
   says: [ufw]
   inject: on node2 'cp -n /etc/ufw/user*.rules $saved/; ufw allow out 53; ufw allow out 80,443/tcp; ufw default deny outgoing'
   undo: on node2 'mv $saved/user*.rules /etc/ufw/; ufw default allow outgoing'

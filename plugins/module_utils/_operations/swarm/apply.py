@@ -128,7 +128,7 @@ class ClusterWork(Reconciliation[Cluster]):
             if own_membership(self.engine).state != "inactive":
                 raise
             self._reverted = True
-            result = apply_detach.revert(self._detached, self.deadline) if self._detached else "Nothing was changed."
+            result = apply_detach.revert(self._detached, self.deadline) if self._detached else "This host is still in no swarm."
             fix = f"Choose another manager, or {restore_fix()}." if is_unreadable(error.message) else "Correct this, and run again."
             raise SwarmError(f"Docker cannot force a new cluster: {sentence(error.message, capital=False)} {result} {fix}") from None
 

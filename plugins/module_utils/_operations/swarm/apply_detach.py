@@ -24,14 +24,15 @@ class Detached:
     """What a restart outside of the swarm has changed in a state folder."""
 
     folder: str
-    was_member: bool
+    is_renamed: bool = False
     locked_key: str = field(default="", repr=False)
     plain_key: str = field(default="", repr=False)
 
 
 def restart_outside_the_swarm(detach: Detach, unlock_key: str, timeout: float) -> Detached:
     """Restart the Engine without its membership. The swarm state stays on disk. Raises SwarmError after it has reverted its changes."""
-    changes = Detached(detach.folder, Path(detach.folder, STATE_FILE).exists())
+    changes = Detached(detach.folder)
+    is_member = Path(detach.folder, STATE_FILE).exists()
     if detach.unlock:
         check_unlock_key(detach.folder, unlock_key)
         changes.locked_key = read_key(detach.folder)
@@ -41,6 +42,7 @@ def restart_outside_the_swarm(detach: Detach, unlock_key: str, timeout: float) -
             remove_lock(detach.folder, unlock_key)
             changes.plain_key = read_key(detach.folder)
         StateFolder(detach.folder).detach()
+        changes.is_renamed = is_member
         _start(timeout)
     except SwarmError as error:
         raise SwarmError(f"{sentence(str(error), capital=False)} {revert(changes, timeout)}") from None
@@ -63,7 +65,8 @@ def revert(changes: Detached, timeout: float) -> str:
 def _restore_files(changes: Detached) -> None:
     saved = Path(changes.folder, DETACHED)
     state = Path(changes.folder, STATE_FILE)
-    if changes.was_member and not state.exists():
+    if changes.is_renamed:
+        # Docker has saved the addresses of the new cluster before it refused it
         try:
             os.replace(saved, state)
         except OSError as error:

@@ -35,12 +35,13 @@ def recover(run_module, monkeypatch, tmp_path):
     calls = []
 
     def refuse(call):
+        state.write_text('{"AdvertiseAddr": "192.0.2.9:2377"}')
         raise EngineError(str(call), 500, DAMAGED)
 
     def run(error):
         member = Membership(state="error", error=error)
         monkeypatch.setattr(Membership, "role", "manager")
-        monkeypatch.setattr(apply, "own_membership", lambda _engine: member if state.exists() else replace(member, state="inactive"))
+        monkeypatch.setattr(apply, "own_membership", lambda _engine: replace(member, state="inactive") if calls else member)
         monkeypatch.setattr(apply, "state_folder", lambda _engine: str(tmp_path))
         monkeypatch.setattr(apply_detach, "control", lambda command, _timeout: calls.append(command))
         monkeypatch.setattr(apply_detach, "reset_start_limit", lambda _timeout: None)
@@ -60,6 +61,6 @@ def test_known_damage_is_refused_before_any_change(recover):
 def test_a_refused_cluster_puts_the_membership_back(recover, tmp_path):
     result, calls = recover("certificate has expired")
     assert calls == [STOP, START, STOP, START]
-    assert [file.name for file in tmp_path.glob("docker-state*")] == ["docker-state.json"]
+    assert {file.name: file.read_text() for file in tmp_path.glob("docker-state*")} == {"docker-state.json": "{}"}
     assert result["msg"].startswith(f"Docker cannot force a new cluster: {DAMAGED}. Docker runs with its previous state again. Choose")
     assert result["membership"]["state"] == "error"
