@@ -46,7 +46,7 @@ CONTROLLER_FLOORS = (
 IMPURE_FOLDERS = ("_base.engine", "_base.system", "_base.kernel")
 IMPURE_FILES = ("reconcile", "waiting", "work", "load")
 IMPURE_NAMES = ("read", "apply", "send")
-CODE_FOLDERS = (".ci", "molecule", "playbooks", "plugins", "roles", "tests")
+CODE_FOLDERS = (".ci", "extensions", "molecule", "playbooks", "plugins", "roles", "tests")
 HEADER = (
     "# Copyright: (c) 2026, the meshwork.swarm contributors",
     "# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)",

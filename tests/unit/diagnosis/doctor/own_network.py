@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import ctypes
-import shutil
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -29,8 +28,8 @@ def add_interface(name: str) -> None:
 def own_network() -> Iterator[None]:
     libc = ctypes.CDLL(None)
     with Path(OWN).open("rb") as before:
-        if not shutil.which("ip") or libc.unshare(CLONE_NEWNET):
-            pytest.skip("needs root and iproute2")
+        if libc.unshare(CLONE_NEWNET):
+            pytest.skip("this user cannot create a network namespace")
         try:
             add_interface("eth0")
             add_interface("vpn0")

@@ -30,6 +30,8 @@ from fakes.evidence import recorded
 from .findings import diagnose
 from .own_network import add_interface, own_network, shell
 
+pytestmark = pytest.mark.programs("ip")
+
 GOOD, DEAD, REFUSING, IGNORANT, STUB = "10.99.0.54", "10.99.0.53", "10.99.0.55", "10.99.0.56", "127.0.0.53"
 RCODES = {GOOD: 0, REFUSING: 5, IGNORANT: 3}
 RESTART_ALL = "ansible-playbook meshwork.swarm.restart -e service=agent,api,web"

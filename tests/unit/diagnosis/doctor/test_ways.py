@@ -16,6 +16,8 @@ from fakes.evidence import Hosts, recorded
 from .findings import diagnose
 from .own_network import own_network, shell
 
+pytestmark = pytest.mark.programs("ip")
+
 OWN = "10.97.0.13"
 SECOND_ADDRESS = "ip address add 10.97.0.113/24 dev eth0; ip route replace 10.97.0.0/24 dev eth0 src 10.97.0.113"
 FAULTS = {
