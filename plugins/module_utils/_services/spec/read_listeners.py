@@ -55,7 +55,9 @@ def read_published(engine: Engine) -> Json:
     published = {}
     by_service: dict[str, list[Json]] = {}
     registries = set()
+    states = set()
     for service in engine.get("/services") or ():
+        states.add(dig(service, ("UpdateStatus", "State")))
         registries.add(registry_of(dig(service, ("Spec", "TaskTemplate", "ContainerSpec", "Image")) or ""))
         for port in dig(service, ("Endpoint", "Ports")) or ():
             published[f"{port.get('PublishedPort')}/{port.get('Protocol') or 'tcp'}"] = port.get("PublishMode") or "ingress"
@@ -63,7 +65,8 @@ def read_published(engine: Engine) -> Json:
             if port.get("PublishedPort"):
                 fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp"}
                 by_service.setdefault(service["Spec"]["Name"], []).append(fixed)
-    return {"_published": published, "_service_ports": by_service, "_local_registries": sorted(filter(loopback_address, registries))}
+    ports = {"_published": published, "_service_ports": by_service, "_updates": sorted(filter(None, states))}
+    return {**ports, "_local_registries": sorted(filter(loopback_address, registries))}
 
 
 def known_listeners(engine: Engine, given: Sequence[Json]) -> list[Listeners]:

@@ -147,6 +147,16 @@ def test_the_firewall_alone_keeps_the_limit_of_a_port_that_its_service_will_leav
     assert moved_ports.firewall_with_old_limits(run).get("_leaving") == (ports if stays else None)
 
 
+@pytest.mark.parametrize("options", [{}, FIREWALL_ROLE], ids=["site", "role"])
+@pytest.mark.parametrize("state", ["updating", "paused", "rollback_started", "rollback_paused", "completed"])
+def test_an_old_port_keeps_its_limit_while_the_update_of_an_earlier_run_is_unfinished(options: Any, state: str) -> None:
+    programs = {"9000/tcp": "dockerd", "9001/tcp": "dockerd", "9002/tcp": "docker-proxy", "9003/tcp": "nginx"}
+    listeners = {"programs": programs, "containers": {"9002/tcp": "standalone"}}
+    run = run_with({"_published": {"9000/tcp": "ingress"}, "_updates": [state], "_listeners": listeners}, {}, **options)
+    kept = None if state == "completed" else [{"port": 9001, "protocol": "tcp"}]
+    assert moved_ports.firewall_with_old_limits(run).get("_leaving") == kept
+
+
 def test_a_deploy_sets_only_its_own_ports_of_a_range() -> None:
     variables = {"swarm_published": [{**LIMIT, "port": "8990-9010"}]}
     assert [request["limits"] for request in run_with({}, variables, **DEPLOY).hosts.limits] == [[LIMIT], [LIMIT]]

@@ -10,10 +10,12 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import NamedTuple
 
+from .....module_utils._base.core.docker_names import PORT_HOLDERS
 from .....module_utils._base.core.plan import planned
 from .....module_utils._base.core.table import Document, Json, Unfit
 from .....module_utils._firewall.limits import OPENS_PORT, is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import parse_published
+from .....module_utils._services.secrets.use import CAN_ROLL_BACK
 from .....module_utils._services.spec.ports import Port, parse_ports
 from ...._runtime.records import effects_of
 from ...model.partial_entries import partial_entries
@@ -154,6 +156,19 @@ def _later_entries(run: Run, manager: str) -> list[Json]:
     return entries
 
 
+def _of_old_tasks(run: Run, manager: str) -> list[Json]:
+    """Return the ports that only the old tasks of an unfinished update still have. After a rollback, no spec names them."""
+    swarm = run.info_of(manager)
+    if not any(state in CAN_ROLL_BACK for state in swarm.get("_updates", ())):
+        return []
+    held: set[str] = set()
+    for host in run.names:
+        found = run.info_of(host).get("_listeners") or {}
+        of_docker = {port for port, program in found.get("programs", {}).items() if program in PORT_HOLDERS}
+        held |= of_docker.difference(found.get("containers", ()), swarm["_published"])
+    return [{"port": int(number), "protocol": protocol} for number, protocol in sorted(port.split("/") for port in held)]
+
+
 def leaving_ports(run: Run, manager: str) -> list[Json]:
     """Return the ports that keep their limits: a later role or run will take them from their services, or their entry was not read."""
     if not manager or run.selection or not run.site[manager].source("firewall_published"):
@@ -161,7 +176,7 @@ def leaving_ports(run: Run, manager: str) -> list[Json]:
     if run.own_play and "firewall" not in run.roles:
         return []
     published = run.info_of(manager).get("_service_ports", {})
-    leaving = unread_limits(run.site[manager])
+    leaving = [*unread_limits(run.site[manager]), *_of_old_tasks(run, manager)]
     for entry in _later_entries(run, manager) if published else ():
         is_absent = entry.get("state") == "absent"
         if entry.get("publish") is None and not is_absent:
