@@ -40,7 +40,7 @@
       until: boot is succeeded
       retries: 60
       delay: 2
-      changed_when: false
+      changed_when: false  # the command only reads
 
     # systemd does this on a machine, but not in a container. Bind mounts with a propagation need it
     - name: Make the mounts shared

@@ -13,7 +13,7 @@
     - name: List the containers
       ansible.builtin.command: docker ps --all --quiet --filter label=molecule.swarm={{ scenario_name }}
       register: containers
-      changed_when: false
+      changed_when: false  # the command only reads
 
     - name: Remove the containers with their volumes
       ansible.builtin.command: docker rm --force --volumes {{ containers.stdout_lines | join(' ') }}

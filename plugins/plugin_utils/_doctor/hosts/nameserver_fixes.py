@@ -56,7 +56,7 @@ class Resolvers:
         self.behind_stub = [server for server in self.others if server.address not in self.configured]
 
     def asked(self, resolver: Resolver) -> Sequence[Server]:
-        """Return the servers that have to know the names: for the stub of systemd-resolved, those that it asks."""
+        """Return the servers that must know the names: for the stub of systemd-resolved, those that it asks."""
         if resolver.addresses == [STUB] and not resolver.servers[0].error:
             return self.behind_stub or resolver.servers
         return resolver.servers
