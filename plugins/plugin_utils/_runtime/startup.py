@@ -108,6 +108,8 @@ class BytecodeFinder:
 
 def keep_bytecode() -> None:
     """Keep our bytecode between runs. The loader of Ansible compiles each file on each run."""
-    # without the loader of Ansible, Python keeps the bytecode anyway
-    if not isinstance(__spec__.loader, SourceFileLoader):
-        sys.meta_path.insert(0, BytecodeFinder())
+    of_ansible = type(__spec__.loader).__module__
+    origins = [type(finder).__module__ for finder in sys.meta_path]
+    # Without the loader of Ansible, Python keeps the bytecode anyway. Finders of other tools stay before ours.
+    if of_ansible in origins:
+        sys.meta_path.insert(origins.index(of_ansible), BytecodeFinder())
