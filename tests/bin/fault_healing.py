@@ -22,7 +22,7 @@ from fault_swarm import RESULTS, Swarm
 from fault_table import FAULTS, HEALTHY, Fault, Outcome, judge, totals
 
 CONTROLLER = "the controller"
-HEALED, BY_HAND = "healed", "by hand"
+HEALED, BY_HAND, SECOND_FIX = "healed", "by hand", "second fix"
 _FIX = re.compile(r"^  fix {6}(.*(?:\n {11}.*)*)", re.MULTILINE)
 REPEATED = "Fix first"
 """After these words, the report repeats its first fix."""
@@ -72,7 +72,7 @@ def follow(swarm: Swarm, fault: Fault, output: str) -> str:
         return "no command"
     for command in printed or [fault.by_hand]:
         if swarm.shell(command, "-e"):
-            return "fix failed"
+            return _follow_second(swarm, fault) if fault.uncovers else "fix failed"
     # before the new task, which alone would heal some faults
     if swarm.shell("clients_succeed"):
         return "not healed"
@@ -80,6 +80,16 @@ def follow(swarm: Swarm, fault: Fault, output: str) -> str:
     if swarm.shell(" && ".join([*replacements, "clients_succeed"])):
         return "relapsed"
     return HEALED if printed else BY_HAND
+
+
+def _follow_second(swarm: Swarm, fault: Fault) -> str:
+    """Run `doctor` again, as its first fix says. This result does not count as healed."""
+    before = swarm.log.stat().st_size
+    findings = swarm.diagnose()[0]
+    if not any(fault.uncovers in finding["cause"] for finding in findings):
+        return "fix failed"
+    result = follow(swarm, replace(fault, uncovers=""), swarm.log.read_bytes()[before:].decode(errors="replace"))
+    return SECOND_FIX if result == HEALED else result
 
 
 def _replacement(fault: Fault) -> str:
@@ -140,4 +150,4 @@ def heal_all(faults: Sequence[Fault]) -> int:
         if swarm.injected.exists():
             break
     print(totals(outcomes, HEALED))
-    return int(any(outcome.failed or outcome.mended not in ("-", HEALED, BY_HAND) for outcome in outcomes))
+    return int(any(outcome.failed or outcome.mended not in ("-", HEALED, BY_HAND, SECOND_FIX) for outcome in outcomes))

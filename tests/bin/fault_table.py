@@ -33,6 +33,7 @@ class Fault:
     mixed: bool = False
     trace: str = ""
     by_hand: str = ""
+    uncovers: str = ""
     replaces: str = "everywhere"
     parts: tuple[Fault, ...] = ()
 
@@ -61,7 +62,7 @@ def read_faults(text: str) -> dict[str, Fault]:
     faults = {}
     for name, each in yaml.safe_load(text).items():
         ids = (each.get("finding", name.partition("-")[0]), *each.get("also", ()))
-        of_healing = {key: each[key] for key in ("area", "mixed", "trace", "by_hand", "replaces") if key in each}
+        of_healing = {key: each[key] for key in ("area", "mixed", "trace", "by_hand", "uncovers", "replaces") if key in each}
         faults[name] = Fault(name, ids, each["inject"], each["undo"], tuple(each.get("says", ())), **of_healing)
     return faults
 

@@ -10,6 +10,7 @@
 #
 # `--heal` runs those with an `area`: faults on a node that a client notices. One that is `mixed` needs its swarm and the functions of mixed.sh.
 # `trace` has the arguments for this playbook, `by_hand` the commands for a fix in words, and `replaces` the service that gets a new task.
+# `uncovers` are the words of a second finding, for damage that some Engines show only after the first fix.
 
 # --- events that are no fault: `doctor` must find nothing ---
 
@@ -460,7 +461,7 @@ F13-other-routing-table:
 F13-wrong-route-to-a-node:
   area: routes
   says: [via 10.97.0.99]
-  inject: on node2 ip route add 10.97.0.13/32 via 10.97.0.99
+  inject: on node2 ip route replace 10.97.0.13/32 via 10.97.0.99
   undo: on node2 ip route delete 10.97.0.13/32 via 10.97.0.99
 
 # --- services and tasks ---
@@ -791,7 +792,7 @@ F63-nftables-forward-policy-drop:
 
 F63-policy-of-the-table-mangle:
   area: firewall
-  says: [-t mangle -P FORWARD ACCEPT]
+  says: [the policy of the chain FORWARD in the table mangle is DROP]
   inject: on node2 iptables -t mangle -P FORWARD DROP
   undo: on node2 iptables -t mangle -P FORWARD ACCEPT
 
@@ -1390,6 +1391,7 @@ F102-bridge-in-another-zone:
   area: firewall
   mixed: true
   says: [ZONE_CONFLICT]
+  uncovers: networks have same bridge name
   inject: |
     on node1 'firewall-cmd --permanent --zone=trusted --add-interface=docker0
       systemctl stop docker.socket docker; firewall-cmd --reload; systemctl start docker || true'

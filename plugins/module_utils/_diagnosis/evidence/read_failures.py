@@ -14,7 +14,9 @@ from typing import Any
 from ..._base.core.commands import Command
 from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
+from ..._cluster.membership.read_files import data_root
 from ..._hosts.daemon.read_next_start import read_zones
+from ..._networks.definitions.read_config_only import STORE
 from .last_start import Entry, adds_command, last_error, load_error
 
 JOURNAL = ("journalctl", "--quiet", "--no-pager", "--boot", "--output=json", "--all", "--lines=2000")
@@ -22,7 +24,10 @@ DOCKER = "docker.service"
 
 
 def read_failure(host: Host, unit: str) -> dict[str, Any]:
-    """Return the last `error` of a unit. For Docker, `zone_commands` take its bridges out of other zones of firewalld."""
+    """Return the last `error` of a unit.
+
+    For Docker, `zone_commands` take its bridges out of other zones of firewalld, and `network_store` is the file of its local networks.
+    """
     found: dict[str, Any] = {"error": ""}
     # the log drivers journald and syslog write the output of containers in the name of Docker's unit
     transport = ["_TRANSPORT=stdout"] if unit == DOCKER else []
@@ -31,6 +36,8 @@ def read_failure(host: Host, unit: str) -> dict[str, Any]:
     if unit == DOCKER:
         with suppress(SwarmError):
             found["zone_commands"] = read_zones(host).commands()
+        with suppress(SwarmError):
+            found["network_store"] = f"{data_root(host)}/{STORE}"
     return found
 
 

@@ -15,7 +15,7 @@ from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ..findings.cases import EVERYTHING, NODE, TASKS, Case
 from ..findings.model import UNKNOWN, Finding, observed, run_on
 from ..findings.repairs import RESTART, RESTART_FIX, repair, text
-from .failed_units import ANY_ERROR, OF_ENGINE, failure, remedy, start_again, start_docker, unit_of, with_refusal
+from .failed_units import ANY_ERROR, OF_ENGINE, failure, preparations, remedy, start_again, start_docker, unit_of, with_refusal
 
 FULL_PERCENT = 2.0
 MANY_RESTARTS, STABLE_SECONDS = 3, 600.0
@@ -104,7 +104,7 @@ def _start_failure(cluster: Cluster, host: HostState, finding: Finding) -> Findi
     start = start_docker(host)
     # the zones belong to the administrator, so mend does not change them
     may_start = known.may_pass and not unit_of(host, "docker").get("zone_commands")
-    commands = run_on(host.name, *start.commands)
+    commands = run_on(host.name, *preparations(host, known), *start.commands)
     return replace(finding, id=known.id, cause=cause, fix=advice, commands=commands, repair=start if may_start else None)
 
 

@@ -225,7 +225,7 @@ def _port_impact(ports: Sequence[str], directions_of_2377: set[str]) -> str:
 
 def _port_causes(port: str) -> tuple[str, ...]:
     if port.startswith("7946"):
-        return (GOSSIP, CONNECT, "forwarding", TASKS)
+        return (GOSSIP, CONNECT, "forwarding", TUNNEL, TASKS)
     if port.startswith("2377"):
         return (CONNECT, NODE)
     return (ESP, PATH, SIZE) if _is_encrypted(port) else (PATH, SIZE)

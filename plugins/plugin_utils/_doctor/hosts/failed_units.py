@@ -13,7 +13,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from ..findings.model import HINT, Finding, Note, Repair, run_on
+from ..findings.model import HINT, Arguments, Finding, Note, Repair, run_on
 
 OF_ENGINE = ("docker", "docker.socket", "containerd")
 OF_RULES = ("meshwork-swarm-peers", "meshwork-swarm-firewall", "meshwork-swarm-nftables", "firewalld")
@@ -30,6 +30,12 @@ class Remedy(NamedTuple):
     """Whether another start can be enough."""
 
 
+STALE_BRIDGE = Remedy(
+    "networks have same bridge name",
+    "F102",
+    "A failed start has left a second record of this bridge, which Docker cannot remove. Put its store of networks aside. The node then"
+    " lacks its own bridge and macvlan networks: create them and their containers again. Volumes and the networks of the swarm stay",
+)
 REMEDIES = (
     Remedy(
         "live-restore .* incompatible with swarm mode", "F38", "Set `live-restore: false` in engine_daemon and in /etc/docker/daemon.json"
@@ -37,7 +43,12 @@ REMEDIES = (
     Remedy("unable to configure the Docker daemon", "F102", "Correct /etc/docker/daemon.json until `dockerd --validate` accepts it"),
     Remedy("no space left on device", "F104", "Free space in /var/lib/docker and /var/lib/containerd"),
     Remedy("could not find local IP address: .*network is unreachable", "F12", "Start the interface with {address}"),
-    Remedy("ZONE_CONFLICT", "F102", "The bridges of Docker must be in no other zone of firewalld than docker"),
+    Remedy(
+        "ZONE_CONFLICT",
+        "F102",
+        "The bridges of Docker must be in no other zone of firewalld than docker. If it still does not start, run doctor again",
+    ),
+    STALE_BRIDGE,
     Remedy("Start request repeated too quickly", "F102", "systemd limits the number of starts", may_pass=True),
 )
 ANY_ERROR = Remedy("", "F102", "Correct what this error names", may_pass=True)
@@ -85,6 +96,14 @@ def start_docker(host: HostState) -> Repair:
     zones = tuple(tuple(shlex.split(command)) for command in unit_of(host, "docker").get("zone_commands", ()))
     socket = ["docker.socket"] if unit_of(host, "docker.socket") else []
     return Repair(zones + start_again("docker", *socket).commands)
+
+
+def preparations(host: HostState, known: Remedy) -> list[Arguments]:
+    """Return the commands of a remedy that only the administrator may run."""
+    store = unit_of(host, "docker").get("network_store")
+    if known is not STALE_BRIDGE or not store:
+        return []
+    return [("mv", "--backup=numbered", store, f"{store}.old")]
 
 
 def unit_notes(cluster: Cluster) -> Iterator[Note]:

@@ -39,10 +39,15 @@ def check_containers(cluster: Cluster) -> Iterator[Case]:
             # the swarm still sends requests to a paused task. A standalone container is the user's to pause
             if container["task"] and container["state"] in ("paused", "suspended"):
                 yield _paused(host, container)
-            if container["host_network"] or host.now - (container["created"] - host.skew) < SETTLED_SECONDS:
+            if container["host_network"]:
+                continue
+            found = host.container_namespace(container)
+            if found is not None:
+                yield from _denials(host, container, found[1])
+            # Docker can still be setting up a new container
+            if host.now - (container["created"] - host.skew) < SETTLED_SECONDS:
                 continue
             yield from _disconnected(host, container, connected.get(str(container["task"]).rpartition(".")[2], ()))
-            found = host.container_namespace(container)
             if found is None:
                 continue
             namespace, state = found
@@ -50,7 +55,8 @@ def check_containers(cluster: Cluster) -> Iterator[Case]:
             yield from _rules(host, container, namespace, state, published)
             yield from _other_addresses(cluster, host, container, namespace, state)
             yield from _local(host, container, namespace, state)
-            for case in _way_out(host, container, namespace, state, sorted(address for address in gateway if ":" not in address)):
+            way_out = _way_out(host, container, namespace, state, sorted(address for address in gateway if ":" not in address))
+            for case in (*_dns(host, container, state), *way_out):
                 yield replace(case, causes=case.causes | {NAMES})
 
 
@@ -227,11 +233,15 @@ def missing_routes(state: Document, name: str) -> list[str]:
     return [subnet for subnet in subnets if not subnet.endswith("/32") and subnet not in state["routes"]]
 
 
-def _rules(host: HostState, container: Document, namespace: str, state: Document, published: dict[tuple[str, str], int]) -> Iterator[Case]:
-    """Check for rules that drop packets, the DNS server of the container, and the target of each port of the routing mesh."""
+def _denials(host: HostState, container: Document, state: Document) -> Iterator[Case]:
+    """Report the rules that drop packets, and are not Docker's."""
     for rule in state.get("denied") or ():
         seen, impact = f"a rule in its namespace drops packets: {rule}", "clients do not reach the container"
         yield _case(host, container, "F63", seen, "no such rule", impact, None)
+
+
+def _dns(host: HostState, container: Document, state: Document) -> Iterator[Case]:
+    """Check that the queries of a container reach the DNS server of dockerd."""
     servers = container.get("nameservers")
     if servers is not None and servers[:1] != [EMBEDDED_DNS]:
         seen = f"its /etc/resolv.conf has {', '.join(servers) or 'no nameserver'}"
@@ -239,6 +249,10 @@ def _rules(host: HostState, container: Document, namespace: str, state: Document
     if state.get("dns") is False:
         seen, impact = "no rule forwards its DNS queries to dockerd", "the container does not resolve the names of services"
         yield _case(host, container, "F107", seen, "queries to 127.0.0.11 reach the DNS server of dockerd", impact, None)
+
+
+def _rules(host: HostState, container: Document, namespace: str, state: Document, published: dict[tuple[str, str], int]) -> Iterator[Case]:
+    """Check the target of each port of the routing mesh."""
     address = next(
         (container["networks"][name] for name, network in host.networks.items() if network["ingress"] and name in container["networks"]), ""
     )

@@ -142,3 +142,12 @@ def test_a_unit_with_a_bad_setting_is_corrected_in_its_file(tmp_path, active):
 def test_only_the_user_unmasks_a_unit():
     found = not_loaded("masked")
     assert (found.steps[0].line, found.repair) == ("systemctl unmask docker.service", None)
+
+
+def test_only_the_user_puts_a_damaged_store_of_networks_aside():
+    error = "cannot create network 1a (docker0): conflicts with network 2b (docker0): networks have same bridge name"
+    (found,) = diagnose(without_engine("node3", error=error, network_store="/srv/kv.db"))
+    assert (found.steps[0].line, found.repair) == ("mv --backup=numbered /srv/kv.db /srv/kv.db.old", None)
+    assert "lacks its own bridge and macvlan networks" in found.fix
+    (other,) = diagnose(without_engine("node3", error=CONFLICT, network_store="/srv/kv.db"))
+    assert other.steps[0].line == "systemctl reset-failed docker"

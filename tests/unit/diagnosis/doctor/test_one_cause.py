@@ -22,7 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.check
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.checks_subnets import wide_route_hints
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import undeployed_owners
-from fakes.evidence import Hosts, recorded
+from fakes.evidence import Hosts, container, recorded
 
 from .findings import diagnose
 
@@ -165,3 +165,27 @@ def test_containers_without_a_way_out_also_lack_their_nameservers(identity: str)
     (case,) = find_causes(read_cluster(hosts))
     assert case.finding.id == identity
     assert case.explains(Case(CHEAP, NAMES, frozenset(["node2"])))
+
+
+def test_a_container_with_another_nameserver_explains_its_silence() -> None:
+    hosts = recorded()
+    next(each for each in hosts["node2"]["containers"] if each["service"] == "web")["nameservers"] = ["192.0.2.53"]
+    (case,) = find_causes(read_cluster(hosts))
+    assert case.explains(Case(CHEAP, NAMES, frozenset(["node2"])))
+
+
+def test_a_node_without_gossip_also_lacks_its_tunnels() -> None:
+    hosts = recorded()
+    peers = [hosts[name]["membership"]["node_addr"] for name in ("node1", "node3")]
+    denial = {"port": "7946/udp", "direction": "in", "rule": "iptables: -A INPUT -j DROP", "partial": False, "peers": peers}
+    hosts["node2"]["firewall"]["denied"].append(denial)
+    hosts["node2"]["kernel"]["ipsec"] = {"states": [], "policies": []}
+    assert [found.id for found in diagnose(hosts)] == ["F03"]
+
+
+def test_a_new_container_can_lack_a_rule_but_not_have_a_foreign_one() -> None:
+    hosts = recorded()
+    for each in hosts["node2"]["containers"]:
+        each["created"] = hosts["node2"]["clock"]
+    container(hosts, "node2", "web").update(denied=["-A INPUT -j DROP"], dns=False)
+    assert [found.id for found in diagnose(hosts)] == ["F63"]
