@@ -1436,11 +1436,11 @@ releases:
           Docker 28.2.2 counts as such a version, too.
         - firewall - a reboot before the confirmation restores the previous rules,
           so the host does not boot with rules that block SSH.
+        - firewall - the guard no longer drops the encrypted traffic of a node that
+          corrects its source address with SNAT.
         - firewall - the guard, the module and ``doctor`` know that a packet does
           not return from an iptables rule with ``-g``. Such a rule could hide an
           open port, or that packets skip Docker's rule for encryption.
-        - firewall - the guard no longer drops the encrypted traffic of a node that
-          corrects its source address with SNAT.
         - firewall - the module fails if its change has removed rules of Docker, and
           returns them in ``lost_docker_rules``. The role repairs them, or stops the
           run.
@@ -1536,3 +1536,224 @@ releases:
       - writes-of-services.yml
       - yaml-syntax.yml
     release_date: '2027-01-02'
+  1.9.0:
+    changes:
+      bugfixes:
+        - A deploy removes a node from a backend of HAProxy if another program answers
+          on its port.
+        - A run no longer repeats the warnings of its plan.
+        - During a deploy, each port of a route has the ``proxy_protocol`` of its
+          own release, and no health check has the other host name.
+        - No run stops Docker while one of its bridges is in another zone of firewalld.
+          The message has the commands that correct this.
+        - The cache of packed modules no longer fails each module if the file system
+          of ``~/.ansible`` refuses its lock.
+        - The caches of packed modules and of their bytecode work with ansible-core
+          2.22.
+        - The edge follows a new port or health check of a route whose domain is in
+          the vault. Changes of peers from the vault get their warnings.
+        - doctor - F119 names all services that still have an old nameserver, and
+          F146 says if a service is not deployed.
+        - doctor - a network inside of a wide route such as 10.0.0.0/8 is a hint,
+          and F15 no longer hides unrelated findings.
+        - doctor - advise ``restore`` for a Raft log that Docker cannot read, and
+          show all fields of a packet that the kernel has logged.
+        - doctor - advise a restart of Docker only after the cheaper fixes of the
+          same node.
+        - doctor - do not advise to remove a standalone container, or to run ``site``
+          for an ingress network that it does not manage.
+        - doctor - do not print "No problems found" after a hint about traffic that
+          fails.
+        - doctor - name a unit of Docker that is masked or has a bad setting.
+        - doctor - the name of a table of nftables no longer includes the program
+          that owns it.
+        - doctor, mend - The smaller MTU of Engine 29.10 on an IPv6 data path is no
+          longer a finding.
+        - edge - With SELinux, a reload of HAProxy keeps the state of the nodes. The
+          state file is now beside ``haproxy.cfg``.
+        - engine - ``firewall-backend`` cannot be ``nftables`` with Engine 29.8 and
+          29.9, which do not start in a swarm with it.
+        - engine, upgrade, reboot - The change to Engine 29.10 stops if services use
+          a registry on 127.0.0.1 that ``insecure-registries`` leaves out.
+        - engine, upgrade, reboot - The guard is updated before a node gets another
+          Engine.
+        - engine, upgrade, reboot, cluster - A node does not change to such an Engine,
+          or join with it, while another program has a published port.
+        - firewall - ``state=absent`` also checks the rules of nftables for IPv6.
+        - firewall - a host that filters its output, as with ``ufw default deny outgoing``,
+          did not reach its peers. It now gets rules for the ports of the swarm in
+          this direction, too. Other hosts do not change.
+        - firewall - a port of the routing mesh that another program uses is named,
+          and causes no restart of Docker.
+        - firewall - delete a stale rule that hides the rule of a port in host mode,
+          and do not restart Docker for it.
+        - firewall - do not restart Docker for a port of the routing mesh that another
+          program has freed. A new task is enough, and a warning says so.
+        - firewall - firewalld 1.3 of RHEL 9 removes the rules of Docker with its
+          first direct rule, as version 2 does. Without ``nft``, the module now asks
+          for this package there, too.
+        - firewall - the commands that ``absent`` prints now work with firewalld 2.5,
+          and for VRRP with ufw before 0.36.2.
+        - firewall - the guard and the role move Docker's rule for encryption before
+          a rule that may accept the packet, such as one with an ipset.
+        - firewall - warn, with the command, if the host's own firewall blocks a listed
+          source of a limited port, over IPv6 or on the network ``host``.
+        - firewall role - the documentation said that a manager restarts Docker only
+          if the majority holds. In a swarm with one or two managers, it restarts
+          anyway.
+        - firewall, doctor - other names of Docker's chains, or an unknown match in
+          its rule for encryption, no longer count as lost rules.
+        - firewall, preflight, doctor, trace - all judge the rules of a host in the
+          same way. For example, a rule that accepts only multicast no longer hides
+          that ESP is dropped.
+        - host - on a host that is a container, ``host_sysctls`` no longer changes
+          a kernel parameter that the outer host shares.
+        - ingress_network - A change of the encryption no longer warns about an MTU
+          that was never set, and each proposed MTU has room for the encryption. In
+          a playbook, a refusal names ``swarm_ingress`` with its file and line.
+        - inventory - An empty folder as a source, and a source whose plugin is not
+          enabled, stop a run.
+        - inventory - An unread file stops a run only if it is certainly a part of
+          the swarm's inventory. In doubt, the run warns, ``exclusive`` removes nothing,
+          and all port limits stay. ``inventory_ignore_patterns`` also applies to
+          named sources and links.
+        - inventory - Variables that Ansible leaves out or overrides, such as those
+          of another environment or of a dated copy, no longer stop a run, keep an
+          object or cause a warning. The exceptions are a misspelled group of the
+          swarm and a link without a target.
+        - maintenance - A node that returns without its routing mesh stays drained.
+          A ``docker_gwbridge`` without its interface is recreated first.
+        - networks - On an IPv6 data path, the plan does not subtract the larger header
+          again if the Engines already do.
+        - nodes - The hostname of a host that joined again means its current node,
+          except in a removal.
+        - recover - refuse a state that Docker cannot read. If Docker refuses the
+          new cluster, restart it with its previous state.
+        - secrets, configs, stacks - A new content that is one encrypted value of
+          SOPS, or a locked file of git-crypt, is refused.
+        - services - a change of ``endpoint_mode`` waits until a busy manager has
+          forgotten the old tasks. Playbooks and roles then ask the nodes for the
+          name of the service, and fail if one has kept the old mode.
+        - services, stacks - A new value in ``env`` that SOPS still encrypts is refused.
+        - services, stacks - From Engine 29.8 on, a port that a node uses at any address
+          closes all ports of the service there. The plan refuses such a new port.
+        - services, stacks - If Docker refuses the new service of ``recreate``, a
+          database returns to the node that has its data.
+        - services, stacks - The old node of a host that joined again no longer ends
+          the pin of a database. Its labels and tasks lead to the new node, and it
+          no longer counts for constraints, new pins, or a replacement of the ingress
+          network.
+        - services, stacks - The plan refuses the network ``host`` together with another
+          network or with a port of the routing mesh, since no task of such a service
+          starts.
+        - site - A constraint on the hostname of a host that joins in the same run
+          no longer causes a warning.
+        - site - One run can enlarge a network and add the tasks that need the new
+          addresses.
+        - site - a host outside of ``--limit`` whose address is an interface name
+          is no longer reported as one that did not answer.
+        - site playbook - the tags that Molecule skips, such as ``notest``, cause
+          no warning.
+        - site, mend - a restart of Docker that did not help is not repeated.
+        - trace - ``probe=true`` no longer connects from a node that the limit of
+          the port excludes.
+        - trace - a packet no longer "arrives" if a stale rule forwards it to another
+          address, a VPN takes its reply, or the port accepts no connection.
+        - validate - Like ``site``, it refuses an open port whose limit can be in
+          a misspelled file or behind a link without a target.
+        - validate - ``${NAME:+value}`` is accepted if an encrypted ``.env`` can set
+          the variable.
+        - verify - From Engine 29.8 on, a dead port of the routing mesh passed on
+          an IPv6 node.
+        - verify, doctor, mend, trace - a healthy swarm on Engine 29.10 passes, and
+          a namespace that was not found causes no restart of Docker.
+      minor_changes:
+        - Each run first probes the private interfaces of ansible-core that its safeguards
+          need, such as the masking of vault values. If a later ansible-core has changed
+          one, the run stops with one message.
+        - The archive has a Molecule scenario to copy, in ``extensions/molecule/containers``.
+          It tests your inventory or your role on containers, on any Linux runner
+          with Docker.
+        - The caches no longer depend on a list of versions of ansible-core. They
+          turn themselves off if an interface is missing.
+        - The manual is shorter. It has new examples for ``requirements.yml``, two
+          environments with shared variables, a bastion and SOPS.
+        - The roles ``engine``, ``host``, ``firewall``, ``cluster``, ``networks``
+          and ``services`` together run 45 tasks instead of 83 if nothing changes.
+          They include rare work only if a host needs it.
+        - doctor - F119 tests each DNS configuration of the containers, and F13 names
+          the route that takes the packets to another node.
+        - doctor - a fix lists its commands below the hosts on which to run them,
+          and findings return them in ``commands``. The last lines repeat the first
+          fix.
+        - doctor - if a unit has failed, the cause is the last error of its last start.
+          For a ``ZONE_CONFLICT``, the fix has the commands of firewalld.
+        - doctor - the report has one entry for each cause, and only the evidence
+          that bears on it. ``-v`` shows the rest.
+        - doctor, trace - follow each published port and its reply through the rules
+          and routes of a host, for the listed sources and for an outside client.
+          ``doctor`` does the same for the failed connections of tasks. A finding
+          names the rule or route, its probable owner, and the commands that let the
+          packets pass.
+        - engine, preflight - a data folder of Docker or containerd on overlayfs gets
+          a message with the volumes that the host needs.
+        - engine, upgrade - The plan has one line if it installs an Engine that is
+          newer than the tested ones.
+        - engine, upgrade - The plan warns that with Engine 29.8 and 29.9, a task
+          can fail to reach a published port at the address of its own node.
+        - host, preflight - on a host that is a container, the run names only what
+          the outer host lacks, with the command.
+        - networks, stacks - A full overlay network can be enlarged with ``swarm_allow_interruption=true``.
+          Without it, the refusal has the ``docker service scale`` command that makes
+          room.
+        - services - from ``-vvv`` on, the connection no longer prints the raw output
+          of this module. The result of the task is shown as before.
+      release_summary: 'Upgrade before you install Engine 29.10: with version 1.8.0,
+        its encrypted networks send cleartext after a flush of the firewall. A new
+        limited port is no longer open on a node that was down during the run. Inventories
+        that 1.8.0 refused work again, such as two environments with shared variables.
+        The archive has a Molecule scenario to copy, and ``doctor`` prints the commands
+        of its fixes.'
+      security_fixes:
+        - A value of the vault that has a template is now hidden, too. Such a service
+          gets a label that hides the option in later runs, so approve its plan again
+          if an earlier version saved it.
+        - With ``-vvv``, the connection plugin ssh no longer prints the raw results
+          of plans, stacks and checks.
+        - edge - the list of routes hides a domain from the vault, and a configuration
+          with such a value has no diff.
+        - firewall - after a canceled or failed change of a limited port, the next
+          run keeps the limit of the old port while old tasks still serve it.
+        - firewall - on Engine 29.10, the guard found no overlay network, so encrypted
+          networks sent cleartext after a flush of the firewall. It now finds them
+          wherever Docker mounts them. If it has no table for an encrypted network,
+          its journal, ``site``, ``verify`` and ``doctor`` (F210) name the network.
+        - firewall, mend - after a flush, programs on a host with Engine 29.8.2 or
+          25.0.19 could send into encrypted networks again (CVE-2026-92542).
+        - services - the returned labels for the edge no longer show a domain from
+          the vault. Neither do the messages of a deploy.
+        - site - a new limited port was open to any client on a node that was down
+          during the run. The playbooks, roles and modules now stop before they publish
+          such a port, and name the node and the way around. Other changes continue,
+          and the last lines name what the node has missed.
+    fragments:
+      - ansible-core.yml
+      - container-hosts.yml
+      - endpoint-mode.yml
+      - failed-units.yml
+      - findings.yml
+      - firewall-rules.yml
+      - follow-the-packet.yml
+      - full-networks.yml
+      - inventory.yml
+      - limits.yml
+      - manual.yml
+      - namespaces.yml
+      - newer-engines.yml
+      - old-ports.yml
+      - private-records.yml
+      - role-tasks.yml
+      - scenario.yml
+      - stale-nodes.yml
+      - summary.yml
+    release_date: '2027-01-03'
