@@ -38,6 +38,8 @@ HOME = SANITY / "home"
 EVERY_PYTHON = "--every-python"
 SETTINGS = ("tests/config.yml", "tests/sanity/")
 """They are not shipped, but ansible-test reads them."""
+IMPORT_BATCHES = 8
+"""The test `import` loads Ansible again for each file, and the old classes stay. In one process, each file is slower than the last."""
 OLDEST_MINOR = 9
 """plugins/ runs on nodes with Python 3.9 or newer."""
 
@@ -185,6 +187,12 @@ def search_path(every: bool) -> str:
     return os.pathsep.join(map(str, folders))
 
 
+def import_batches() -> list[list[str]]:
+    """The arguments for each run of the test `import`."""
+    files = sorted(str(path.relative_to(COLLECTION)) for path in COLLECTION.glob("plugins/**/*.py"))
+    return [["--test", "import", *files[first::IMPORT_BATCHES]] for first in range(IMPORT_BATCHES)]
+
+
 def main() -> int:
     copy_collection()
     write_home()
@@ -192,12 +200,15 @@ def main() -> int:
     environment = os.environ | {"HOME": str(HOME), "PATH": search_path(EVERY_PYTHON in sys.argv)}
     # ansible.cfg of the project refers to the checkout, and not to the copy.
     environment.pop("ANSIBLE_CONFIG", None)
-    command = ["ansible-test", "sanity", "--color", "no", *(each for each in sys.argv[1:] if each != EVERY_PYTHON)]
+    arguments = [each for each in sys.argv[1:] if each != EVERY_PYTHON]
+    command = ["ansible-test", "sanity", "--color", "no", *arguments]
     if "--test" not in command:
         subprocess.run([*command, "--test", "import", "--prime-venvs"], cwd=COLLECTION, env=environment, check=False)
     for packages in HOME.glob(".ansible/test/venv/sanity*/*/*/lib/*/site-packages"):
         (packages / "compile_once.pth").write_text(COMPILE_ONCE)
-    return subprocess.run(command, cwd=COLLECTION, env=environment, check=False).returncode
+    selections = [[]] if arguments else [["--skip-test", "import"], *import_batches()]
+    statuses = [subprocess.run([*command, *each], cwd=COLLECTION, env=environment, check=False).returncode for each in selections]
+    return int(any(statuses))
 
 
 if __name__ == "__main__":
