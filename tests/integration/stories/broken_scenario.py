@@ -64,12 +64,12 @@ def assert_each_test_can_fail(project: Project) -> None:
     for host, commands in TRAFFIC.items():
         project.on_host(host, " && ".join(commands))
     output = project.types("molecule verify", status=1)
-    assert _failures(output) == TRAFFIC_FAILURES
+    assert _failures(output) == TRAFFIC_FAILURES, _failures(output) ^ TRAFFIC_FAILURES
     assert "VXLAN, flags" in output, "the capture has no cleartext"
 
     project.types(DRIFT)
     output = project.types("PYTEST_ADDOPTS=\"-k 'the_inventory or its_role'\" molecule verify", status=1)
-    assert _failures(output) == DRIFT_FAILURES
+    assert _failures(output) == DRIFT_FAILURES, _failures(output) ^ DRIFT_FAILURES
 
 
 def _failures(output: str) -> set[str]:

@@ -35,6 +35,7 @@ def ports_of_containers() -> dict[tuple[str, Port], list[Task]]:
 
 UNTESTED = "meshwork.swarm.untested-ports"
 NO_LIMIT = "The inventory allows this client. If a role limits the port, repeat its swarm_published in the inventory"
+MOST_ATTEMPTS = 3
 STANDALONE = ports_of_containers()
 # Docker also lists the ports of stacks and of roles
 PUBLISHED = [(name, port) for name, service in swarm.services().items() for port in ports_of(service["Endpoint"])]
@@ -80,8 +81,10 @@ def test_a_port_is_open_for_its_clients(service: str, port: Port) -> None:
 @pytest.mark.parametrize(("service", "port"), LIMITED, ids=str)
 def test_a_limited_port_is_closed_for_others(service: str, port: Port) -> None:
     tasks = tasks_behind(service, port)
+    # the routing mesh takes the tasks in turn, and one that does not answer looks like a closed port
+    attempts = min(len(tasks), MOST_ATTEMPTS) if port.mode == "ingress" else 1
     for node in nodes_with(port, tasks):
-        for client in clients(node, port, allowed=False):
+        for client in clients(node, port, allowed=False) * attempts:
             assert not reaches(client, address(client), node, port, tasks), f"{node} is open for {client}"
 
 
