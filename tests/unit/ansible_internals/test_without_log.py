@@ -7,8 +7,10 @@ import json
 from pathlib import Path
 
 import pytest
+from ansible.release import __version__
 
 COLLECTIONS = Path(__file__).resolve().parents[3] / ".build/collections"
+SSH_PRINTS_RESULTS = tuple(map(int, __version__.split(".")[:2])) < (2, 22)
 ACTION = """
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
@@ -40,7 +42,8 @@ def play(ansible, tmp_path):
 
 def test_ssh_prints_only_the_results_outside_of_the_context(play):
     output = play('case "$*" in *hidden*) echo swordfish;; *) echo marlin;; esac', "-vvv")
-    assert ("swordfish" in output, "marlin" in output) == (False, True), output
+    assert ("swordfish" in output, "marlin" in output) == (False, SSH_PRINTS_RESULTS), output
+    assert "ok=1" in output
 
 
 def test_a_usual_run_shows_why_ssh_has_failed(play):
