@@ -54,6 +54,9 @@ def project(home: Project, tmp_path: Path) -> Iterator[Project]:
     team.environment.update(ANSIBLE_TIMEOUT="300", ANSIBLE_GATHER_TIMEOUT="300")
     with (team.scenario / "vars/overrides.yml").open("a") as overrides:
         overrides.write("swarm_wait_timeout: 1500\npreflight_seconds: 240\n")
+        if CLOUD:
+            # On an emulated processor, a busy node can miss its heartbeats, and then loses its tasks.
+            overrides.write("swarm_settings: {dispatcher_heartbeat_period: 5m}\n")
     yield team
     team.types("molecule destroy")
 
