@@ -63,8 +63,8 @@ def subnets(network: Entry) -> set[str]:
 def ports(entry: Entry | str | int) -> list[Port]:
     """Return the ports of one entry of `publish`."""
     if not isinstance(entry, dict):
-        mapping, _, protocol = str(entry).partition("/")
-        *_, published, target = f":{mapping}".split(":")
+        mapping, _slash, protocol = str(entry).partition("/")
+        published, target = f":{mapping}".split(":")[-2:]
         entry = {"published_port": published, "target_port": target, "protocol": protocol.lower()}
     targets = port_range(entry["target_port"])
     numbers = port_range(entry["published_port"]) if entry.get("published_port") else [0] * len(targets)
@@ -89,7 +89,7 @@ def untested_ports(label: str) -> set[int]:
 
 
 def port_range(written: str | int) -> range:
-    first, _, last = str(written).partition("-")
+    first, _dash, last = str(written).partition("-")
     return range(int(first), int(last or first) + 1)
 
 

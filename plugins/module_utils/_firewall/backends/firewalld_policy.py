@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from types import MappingProxyType
 from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
@@ -27,7 +28,7 @@ FAMILY = {4: "ipv4", 6: "ipv6"}
 REJECT = {4: "icmp-admin-prohibited", 6: "icmp6-adm-prohibited"}
 ALLOW_PRIORITY = -20
 BLOCK_PRIORITY = -10
-ATTRIBUTES = {"priority": "-100", "target": "CONTINUE", "ingress-zones": "ANY", "egress-zones": "HOST"}
+ATTRIBUTES = MappingProxyType({"priority": "-100", "target": "CONTINUE", "ingress-zones": "ANY", "egress-zones": "HOST"})
 LISTS = {
     "interfaces": "interface",
     "sources": "source",

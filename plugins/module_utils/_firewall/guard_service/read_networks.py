@@ -124,7 +124,7 @@ class Networks:
         self._host = host
         self._overlays: Sequence[Overlay] = ()
         self._signs: Signs | None = None
-        self._asking = threading.Thread()
+        self._asking = threading.Thread(target=lambda: None)
         self._retry_at = 0.0
         self._pause = RETRY_SECONDS
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
@@ -141,13 +142,16 @@ class Ruleset:
 
     def reachable(self, start: Chain) -> list[Chain]:
         """Return a chain, and all to which its rules can lead."""
-        found, seen = [start], {start}
-        for chain in found:
+        found, seen = [], {start}
+        waiting = deque([start])
+        while waiting:
+            chain = waiting.popleft()
+            found.append(chain)
             for rule in _all_rules(chain):
                 called = self.called(chain, rule)
                 if called and called not in seen:
                     seen.add(called)
-                    found.append(called)
+                    waiting.append(called)
         return found
 
     def can_deny(self, start: Chain) -> bool:

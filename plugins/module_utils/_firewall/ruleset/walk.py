@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import Union
 
 from .chain_walk import Way, merged, walk_chain
 from .model import CONNTRACK, DESTINATION_NAT, SOURCE_NAT, Chain, Place, Ruleset
@@ -20,7 +19,7 @@ from .packet import INVALID, NEW, Packet
 
 FIRST, LAST = float("-inf"), float("inf")
 ENTRANCES = ("PREROUTING", "OUTPUT")
-Stage = Union[Chain, "Callable[[Packet], Packet]"]
+KernelWork = Callable[[Packet], Packet]
 
 
 @dataclass(frozen=True)
@@ -84,18 +83,18 @@ def _located(way: Way, own_addresses: Collection[str]) -> Way:
     return way
 
 
-def _stages(ruleset: Ruleset, packet: Packet, hook: str) -> list[Stage]:
+def _stages(ruleset: Ruleset, packet: Packet, hook: str) -> list[Chain | KernelWork]:
     """Return the chains of a hook and the kernel's own work, in their order."""
     chains = ruleset.at(hook, packet.family)
     # The priority of a chain for NAT counts only among these chains.
     of_nat = DESTINATION_NAT if hook in ENTRANCES else SOURCE_NAT
-    stages: list[tuple[float, Stage]] = [(chain.priority, chain) for chain in chains if not chain.nat]
+    stages: list[tuple[float, Chain | KernelWork]] = [(chain.priority, chain) for chain in chains if not chain.nat]
     stages += _work_of_kernel(packet, hook)
     stages += [(of_nat, chain) for chain in chains if chain.nat]
     return [stage for _priority, stage in sorted(stages, key=lambda stage: stage[0])]
 
 
-def _work_of_kernel(given: Packet, hook: str) -> Iterator[tuple[float, Stage]]:
+def _work_of_kernel(given: Packet, hook: str) -> Iterator[tuple[float, KernelWork]]:
     """Hide from the early chains what the routing, connection tracking and a known translation add to a packet."""
     if hook == "PREROUTING":
         yield FIRST, lambda packet: replace(packet, outgoing="")

@@ -30,7 +30,8 @@ def inventory_of(node: Any) -> Any:
 def inventory_behind(variables: Mapping[str, Any]) -> Any:
     """Return the InventoryManager behind the variables of a host. None if they come from none."""
     hostvars = variables.get("hostvars")
-    if hostvars is None or type(hostvars) is dict:
+    # a subclass of dict would be one of Ansible, and must have an inventory
+    if hostvars is None or type(hostvars) is dict:  # pylint: disable=unidiomatic-typecheck
         return None
     return hostvars._inventory
 
