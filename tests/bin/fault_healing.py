@@ -150,4 +150,4 @@ def heal_all(faults: Sequence[Fault]) -> int:
         if swarm.injected.exists():
             break
     print(totals(outcomes, HEALED))
-    return int(any(outcome.failed or outcome.mended not in ("-", HEALED, BY_HAND, SECOND_FIX) for outcome in outcomes))
+    return int(any(outcome.failed or outcome.mended not in ("-", HEALED, BY_HAND) for outcome in outcomes))
