@@ -1541,6 +1541,9 @@ releases:
       bugfixes:
         - A deploy removes a node from a backend of HAProxy if another program answers
           on its port.
+        - A restore, an undo or a move fails if an error keeps it from starting the
+          service that an interrupted run has stopped. Before, a restore could then
+          keep data that fails its checks.
         - A run no longer repeats the warnings of its plan.
         - During a deploy, each port of a route has the ``proxy_protocol`` of its
           own release, and no health check has the other host name.
@@ -1752,6 +1755,7 @@ releases:
       - newer-engines.yml
       - old-ports.yml
       - private-records.yml
+      - restore.yml
       - role-tasks.yml
       - scenario.yml
       - stale-nodes.yml

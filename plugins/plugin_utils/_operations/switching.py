@@ -108,6 +108,9 @@ def _end_interrupted(operation: Operation, switch: Json, action: str) -> Steps:
         yield operation.data("Keep the new data", "confirm", {**switch, "unconfirmed": failing})
         return {}
     returned = yield from return_to_old_data(operation, switch)
+    if returned["is_untried"]:
+        # the baseline of a service that is still stopped would excuse any new data
+        raise StepFailed(returned["service"], returned["new_data"], "The service can still be stopped. Run this again.")
     if returned["new_data"]:
         yield show("Show where the data of the interrupted run is", omitted=[f"The interrupted run is rolled back. {returned['new_data']}"])
     return returned
@@ -159,9 +162,13 @@ def return_to_old_data(operation: Operation, switch: Json) -> Steps:
 
 
 def _start_on_old_data(operation: Operation, switch: Json) -> Steps:
-    """Return a sentence about the `service`, also if it does not start: damaged old data can be the reason for the run."""
+    """Return a sentence about the `service`, also if it does not start: damaged old data can be the reason for the run.
+
+    The old data `is_untried` after an error before the wait, which says nothing about it.
+    """
     try:
         started = yield operation.service("Start the service on its old data", "old", switch)
     except StepFailed as failure:
-        return {"service": f"{failure.result.get('whereabouts', '')} {failure}".strip()}
-    return {"service": started["whereabouts"]}
+        sentence = f"{failure.result.get('whereabouts', '')} {failure}".strip()
+        return {"service": sentence, "is_untried": not failure.result.get("has_waited")}
+    return {"service": started["whereabouts"], "is_untried": False}

@@ -188,6 +188,16 @@ def test_a_service_that_an_interrupted_move_has_stopped_excuses_no_wrong_restore
     assert switches.swarm.served().answers
 
 
+@pytest.mark.parametrize("write", range(8))
+def test_an_error_in_the_return_to_the_earlier_data_excuses_no_wrong_restore(switches, write):
+    switches.begin("db", "")
+    switches.undo(choice=0, interruption=Interruption(write=4))
+    switches.undo(choice=0, interruption=Interruption(write=2))
+    switches.restore("sales", "", is_wrong=True, interruption=Interruption(write, "error"))
+    switches.restore("sales", "", is_wrong=False, interruption=None)
+    assert switches.swarm.served().answers
+
+
 def test_a_repeated_undo_says_that_the_service_does_not_run(switches):
     switches.begin("db", "")
     switches.undo(choice=0, interruption=None)
