@@ -63,15 +63,24 @@ class Switches(SwarmMachine):
         # only the repeated command must remove what an interrupted one has left, which the sweep tests
         return replace(state, leftovers=()) if self.was_interrupted else state
 
+    def waits_for_a_lost_node(self) -> bool:
+        """Return whether no run can start the service on its data, and so learn which checks pass on it."""
+        swarm = self.engine.managed()
+        (service,) = [service for service in swarm.services.values() if service["Spec"]["Name"] == "db"]
+        pins = {text.split("==")[-1].strip() for text in service["Spec"]["TaskTemplate"]["Placement"]["Constraints"]}
+        lost = [node for node in swarm.nodes.values() if node["Status"]["State"] == "down"]
+        return self.swarm.served().data is None and any(pins & {node["ID"], node["Description"]["Hostname"]} for node in lost)
+
     def play(self, playbook: str, interruption: Interruption | None, requested: set[str], node: str = "", **variables: str) -> Outcome:
         """Run a playbook, and judge it. After exit code 0, the service has some of the `requested` data, on `node` if that is set."""
         self.now += MINUTE
         self.swarm.opened.clear()
         self.served_words.update((self.swarm.served().data or "").split())
+        is_down_through_others = self.is_down_through_others or self.waits_for_a_lost_node()
         outcome = self.run(lambda: self.swarm.play(playbook, **variables), interruption)
         served = outcome.after.served
         after_success = [Served(node or served.version, data) for data in requested if "wrong" not in data]
-        if self.is_down_through_others:
+        if is_down_through_others:
             # a check that has failed before the run is only a warning
             after_success += [Served(node or served.version, data, answers=False) for data in requested]
         if self.is_down_through_others and "does not run, and this run did not change it" in " ".join(self.swarm.output):
@@ -80,6 +89,8 @@ class Switches(SwarmMachine):
         broken = broken_promises(outcome, after_success, after_failure)
         assert not broken, "\n".join([*broken, *self.swarm.output])
         assert set(self.swarm.opened) <= self.current | requested, "a task has started on other data"
+        if served.data is not None and not served.answers:
+            self.is_down_through_others = is_down_through_others
         if outcome.succeeded and served.data is not None:
             self.current = {served.data}
             self.is_down_through_others &= not served.answers
@@ -196,6 +207,16 @@ def test_an_error_in_the_return_to_the_earlier_data_excuses_no_wrong_restore(swi
     switches.restore("sales", "", is_wrong=True, interruption=Interruption(write, "error"))
     switches.restore("sales", "", is_wrong=False, interruption=None)
     assert switches.swarm.served().answers
+
+
+def test_after_the_loss_of_its_node_a_stopped_service_keeps_the_only_data_that_it_has(switches):
+    switches.begin("db", "")
+    switches.undo(choice=0, interruption=Interruption(write=1))
+    assert not switches.waits_for_a_lost_node()
+    switches.node_leaves_or_returns("node2")
+    switches.restore("db", "node3", is_wrong=True, interruption=None)
+    assert switches.swarm.served() == Served("node3", "rows2-wrong", answers=False)
+    assert switches.swarm.shows("The old data stays on node2.")
 
 
 def test_a_repeated_undo_says_that_the_service_does_not_run(switches):
