@@ -192,6 +192,17 @@ def test_the_variables_of_the_group_swarm_need_this_group() -> None:
     assert report.summary.startswith("Checked 1 host, 0 networks, 0 services, 0 stacks.")
 
 
+@pytest.mark.parametrize(("name", "fix"), [("swarm.yml", "its children"), ("swarm_manager.yml", "Rename it to swarm_managers")])
+def test_a_file_that_only_overrides_a_shared_value_needs_its_group(name: str, fix: str) -> None:
+    files = {
+        "hosts.ini": "[swarm_managers]\nm1 ansible_host=192.0.2.11",
+        "group_vars/all.yml": "web_tag: '1.28'\nswarm_services: [{name: web, image: 'nginx:{{ web_tag }}'}]",
+        f"group_vars/{name}": "web_tag: '1.27'",
+    }
+    report = project(files=files, source="hosts.ini")
+    assert_messages(report.warnings, (name, fix))
+
+
 def test_a_folder_hides_the_file_of_its_name() -> None:
     report = project("apps: []", files={"group_vars/swarm/all.yml": "swarm_services: '{{ apps | default([]) }}'"})
     assert_messages(report.not_checked, ("group_vars/swarm.yml", "no host"))

@@ -88,12 +88,11 @@ def _lacks(own: Variables, path: str, names: set[str]) -> bool:
 
 
 def _names_for_us(own: Variables) -> set[str]:
-    """Return our variables, and the lists and the undefined ones that their templates use."""
+    """Return our variables, and those that their templates use."""
     names = set(VARIABLES)
     for role in (*ROLES_OF_SITE, "edge"):
         names.update(variables_by_role()[role])
-    used = referenced_names([own.raw[name] for name in names if name in own.raw])
-    names.update(name for name in used if name not in own.raw or isinstance(own.raw[name], list))
+    names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
     return names.difference(own.ignored, FOREIGN_VALUES)
 
 
