@@ -1,12 +1,16 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes the result of each task on each host as a line of JSON. STORY_RESULTS is the path of the file."""
+"""Writes the result of each task on each host as a line of JSON. STORY_RESULTS is the path of the file.
+
+The run waits for its interruption before a task whose heading contains STORY_INTERRUPT_AT.
+"""
 
 from __future__ import annotations
 
 import json
 import os
+import sys
 import time
 
 from ansible.plugins.callback import CallbackBase
@@ -20,6 +24,7 @@ description:
 requirements:
   - enable it in C(callbacks_enabled)
 """
+INTERRUPTION_SECONDS = 300
 
 
 class CallbackModule(CallbackBase):
@@ -32,6 +37,13 @@ class CallbackModule(CallbackBase):
         super().__init__(*args, **kwargs)
         self._started = {}
         self._path = os.environ["STORY_RESULTS"]
+        self._interrupt_at = os.environ.get("STORY_INTERRUPT_AT")
+
+    def v2_playbook_on_task_start(self, task, is_conditional):
+        # otherwise, the speed of the machine decides whether the module starts before the signal arrives
+        if self._interrupt_at and self._interrupt_at in f"[{task.get_name()}]":
+            sys.stdout.flush()
+            time.sleep(INTERRUPTION_SECONDS)
 
     def v2_runner_on_start(self, host, task):
         self._started[host.get_name(), task._uuid] = time.monotonic()

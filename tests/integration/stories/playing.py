@@ -150,8 +150,8 @@ class Ansible:
     ) -> Run:
         """Run a playbook of the collection. `managers` is the number of managers in the inventory, or their names ("node2,node3").
 
-        With `interrupt_at`, the run gets SIGINT when its output contains this text. With `kill_when`, ansible-playbook gets SIGKILL when
-        the function returns true, but its child processes do not.
+        With `interrupt_at`, the run gets SIGINT when its output contains this text. A task with this heading does not start.
+        With `kill_when`, ansible-playbook gets SIGKILL when the function returns true, but its child processes do not.
         """
         command = ["ansible-playbook", "-i", self._inventory, f"playbooks/{name}", *arguments]
         return self._run(command, {"LAB_MANAGERS": str(managers)}, interrupt_at, timeout, kill_when=kill_when)
@@ -198,7 +198,7 @@ class Ansible:
             process = subprocess.Popen(
                 ["script", "--quiet", "--return", "--command", shlex.join(words), "/dev/null"] if terminal else words,
                 cwd=CHECKOUT,
-                env={**self.environment, **environment, "STORY_RESULTS": str(results_file)},
+                env={**self.environment, **environment, "STORY_RESULTS": str(results_file), "STORY_INTERRUPT_AT": interrupt_at},
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=subprocess.STDOUT,
