@@ -22,6 +22,9 @@ HERE = Path(__file__).parent
 SAMPLES = {path.stem: yaml.safe_load(path.read_text())["firewall"] for path in sorted(HERE.parent.glob("released/stored/*.yml"))}
 PEERS = ["10.9.0.11", "10.9.0.12"]
 OPTIONS = {"peers": PEERS, "published": [{"port": 8080, "protocol": "tcp", "sources": ["10.0.0.0/8", "peers"]}], "block_local_vxlan": True}
+EGRESS_POLICY = {
+    "/etc/firewalld/policies/egress.xml": '<policy target="DROP"><ingress-zone name="HOST"/><egress-zone name="ANY"/></policy>'
+}
 
 
 def upgraded(host: Any, backend: str, stored: dict[str, Any], options: dict[str, Any]) -> tuple[Any, ...]:
@@ -75,3 +78,14 @@ def test_the_guard_of_1_5_0_is_updated_in_its_place(host: Any, options: dict[str
     # systemd can still start the old unit after an interruption
     started_module = stored["unit"].partition(" -m meshwork_guard.")[2].split()[0]
     assert f"{stored['folder']}/{started_module.replace('.', '/')}.py" in program_files()
+
+
+@pytest.mark.parametrize(
+    ("backend", "name"), [("iptables", "MESHWORK-SWARM-OUT"), ("firewalld", "meshwork-swarm-to"), ("nftables", "outgoing")]
+)
+def test_the_outgoing_rules_of_1_9_0_stay(backend: str, name: str, new_host: Any, options: dict[str, Any]) -> None:
+    """No option asks for them. A host that filters its output loses its peers if a run does not recognize them."""
+    stored = yaml.safe_load((HERE.parent / "released/outgoing_rules.yml").read_text())[backend]
+    fresh = upgraded(new_host(), backend, {"files": EGRESS_POLICY}, {**options, "opens_output": True})
+    assert upgraded(new_host(), backend, {**stored, "files": {**stored["files"], **EGRESS_POLICY}}, options) == fresh
+    assert name in str(fresh)
