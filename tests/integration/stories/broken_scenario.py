@@ -24,7 +24,8 @@ TRAFFIC = {
         "apt-get -qq update",
         "apt-get -qq install nftables",
         "nft delete table inet meshwork_encryption",
-        "ip xfrm policy flush",
+        # The last mark wins, and no IPsec policy selects this one. Docker would restore a deleted policy with the next task of its peer.
+        "iptables -t mangle -A OUTPUT -p udp --dport 4789 -j MARK --set-mark 1",
     ],
     "node3": [f"{IN_PROXY} ip address flush to 10.20.2.0/24"],
 }
