@@ -1541,6 +1541,8 @@ releases:
       bugfixes:
         - A deploy removes a node from a backend of HAProxy if another program answers
           on its port.
+        - A restart of the only manager waits until its overlay networks know the
+          other nodes. Before, the run could end up to 30 s earlier.
         - A restore, an undo or a move fails if an error keeps it from starting the
           service that an interrupted run has stopped. Before, a restore could then
           keep data that fails its checks.

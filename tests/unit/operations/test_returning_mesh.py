@@ -2,18 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which node counts as one without a routing mesh."""
+"""Which node counts as one without a routing mesh, or without gossip."""
 
 from __future__ import annotations
 
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import VNI_OPTION
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.plan import DOCKER_OPTIONS
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_mesh, send_traffic
 
 BRIDGE = {"Name": "docker_gwbridge", "Id": "g1", "Driver": "bridge", "Scope": "local", "Options": DOCKER_OPTIONS}
+REMOTE = {"10.20.0.3": "10.0.0.3"}
 
 
 def get(path, query=None):
@@ -39,3 +41,23 @@ def test_traffic_counts_more_than_a_sandbox(interface, has_sandbox, answers, ver
         monkeypatch.setattr(module, "answering", lambda _engine, _ports: answers)
     found = send_mesh.wait_for_mesh(SimpleNamespace(get=get, on_this_host=True), {"ingress": True, "ports": [80], "peers": []}, [80], 0)
     assert (len(found.problems), found.lacks_mesh, found.lacks_gwbridge) == verdict
+
+
+@pytest.mark.parametrize(
+    ("peers", "endpoints_by_vni", "is_connected"),
+    [
+        pytest.param(["10.0.0.2"], {4096: {}}, False, id="alone"),
+        pytest.param(["10.0.0.2", "10.0.0.3"], {4096: {}}, False, id="a peer without its endpoints"),
+        pytest.param(["10.0.0.2", "10.0.0.3"], {4096: {}, 4097: REMOTE}, False, id="endpoints only on another network"),
+        pytest.param(["10.0.0.2", "10.0.0.3"], {4096: REMOTE}, True, id="a peer with its endpoints"),
+        pytest.param(["10.0.0.2", "10.0.0.3"], {}, True, id="without the namespace, the peers decide"),
+    ],
+)
+def test_a_node_is_in_the_gossip_when_it_has_the_endpoints_of_a_peer(peers, endpoints_by_vni, is_connected, monkeypatch):
+    ingress = {"Id": "i1", "Ingress": True, "Options": {VNI_OPTION: "4096"}, "Peers": [{"IP": address} for address in peers]}
+    documents = {"/info": get("/info"), "/networks": [ingress], "/networks/i1": ingress}
+    links = {str(vni): {"vxlan0": {"kind": "vxlan", "vni": vni, "addresses": []}} for vni in endpoints_by_vni}
+    monkeypatch.setattr(send_traffic, "read_links", lambda _names: links)
+    monkeypatch.setattr(send_traffic, "vteps", lambda namespace: endpoints_by_vni[int(namespace)])
+    engine = SimpleNamespace(get=lambda path, _query=None: documents[path], on_this_host=True)
+    assert send_traffic.has_peers(engine) is is_connected

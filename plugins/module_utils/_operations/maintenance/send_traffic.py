@@ -11,9 +11,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from typing import Any
 
-from ..._base.core.docker_names import balancer_name
+from ..._base.core.docker_names import balancer_name, network_vnis
+from ..._base.core.errors import SwarmError
 from ..._base.engine.balancers import OVERLAYS, find_balancers, has_ingress_sandbox
 from ..._base.engine.client import Engine
+from ..._base.kernel.links import vteps
+from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import docker_namespace
 from ..._cluster.nodes.model import platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
@@ -56,10 +59,27 @@ def answering(engine: Engine, ports: Sequence[int]) -> list[int]:
 
 
 def has_peers(engine: Engine) -> bool:
-    """Return whether the gossip of this node has reached another one. Every node is on the ingress network."""
-    networks = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ()
-    peers = [peer for network in networks if network.get("Ingress") for peer in engine.get(f"/networks/{network['Id']}").get("Peers") or ()]
-    return bool(peers) and bool({peer["IP"] for peer in peers} - {_own_address(engine)})
+    """Return whether the gossip has connected this node with another one. Every node has an endpoint on the ingress network."""
+    ingress = next((network for network in engine.get("/networks", OVERLAYS) or () if network.get("Ingress")), None)
+    if not ingress:
+        return False
+    peers = {peer["IP"] for peer in engine.get(f"/networks/{ingress['Id']}").get("Peers") or ()}
+    if not peers - {_own_address(engine)}:
+        return False
+    return not (engine.on_this_host and _lacks_remote_endpoints(ingress))
+
+
+def _lacks_remote_endpoints(network: Mapping[str, Any]) -> bool:
+    """Return whether the namespace of a network exists, and has no endpoint of another node. The API does not list load balancers.
+
+    A node that joins late has its peers up to 30 s before their endpoints (moby, networkdb/cluster.go: retryJoin, bulkSyncTables).
+    """
+    by_vni = overlay_namespaces(read_links(namespace_names()))
+    namespaces = {by_vni[vni] for vni in network_vnis(network) if vni in by_vni}
+    try:
+        return bool(namespaces) and not any(vteps(namespace) for namespace in namespaces)
+    except SwarmError:  # Docker has removed the namespace in the meantime
+        return False
 
 
 def mesh_problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
