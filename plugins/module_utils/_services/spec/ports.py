@@ -135,7 +135,8 @@ def merge_ports(requested: Sequence[Port], found: Sequence[Port]) -> tuple[Port,
     return tuple(sorted(match or port for port, match in zip(requested, _matched(requested, found))))
 
 
-def _port(raw: Mapping[str, Any]) -> Port:
+def read_port(raw: Mapping[str, Any]) -> Port:
+    """Parse one port of the Engine's list."""
     return Port(
         int(raw["TargetPort"]),
         int(raw.get("PublishedPort") or 0),
@@ -147,7 +148,7 @@ def _port(raw: Mapping[str, Any]) -> Port:
 
 def read_ports(value: Sequence[Mapping[str, Any]]) -> tuple[Port, ...]:
     """Parse ports from the Engine's list."""
-    return tuple(sorted(_port(raw) for raw in value))
+    return tuple(sorted(read_port(raw) for raw in value))
 
 
 def _raw(port: Port) -> Json:

@@ -1,0 +1,24 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of a network that decide what works for its containers."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ..._base.core.table import Document
+
+
+class Traits(NamedTuple):
+    driver: str
+    internal: bool = False
+
+
+PREDEFINED_TRAITS = {"bridge": Traits("bridge"), "host": Traits("host"), "none": Traits("null")}
+
+
+def traits_of(network: Document) -> Traits:
+    """Return the traits of a network of the Engine. An overlay network has no driver until Docker has allocated it."""
+    return Traits(network.get("Driver") or "overlay", bool(network.get("Internal")))

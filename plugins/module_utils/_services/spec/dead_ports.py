@@ -1,0 +1,86 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The published ports that Docker accepts, and on which no client can ever reach the container."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from ..._base.core.table import Document, dig
+from ..._base.core.wording import list_names
+from ..._networks.definitions.model import networks_of
+from ..._networks.definitions.traits import PREDEFINED_TRAITS, Traits, traits_of
+from .ports import Port, read_port
+
+WITHOUT_PORTS = ("macvlan", "ipvlan")
+"""These drivers give a container its gateway, and bind no port."""
+
+
+class Cause(NamedTuple):
+    """Why a port never answers."""
+
+    reason: str
+    fix: str
+
+
+class DeadPort(NamedTuple):
+    port: Port
+    reason: str
+    fix: str
+
+
+def dead_ports(spec: Document, networks: Iterable[Document]) -> list[DeadPort]:
+    """Return the ports in the spec of a service that can never work. `networks` are as the Engine returns them.
+
+    The spec can have the ID or the name of a network. One that is not among the `networks` counts as one that works.
+    """
+    documents = list(networks)
+    names = {network["Id"]: network["Name"] for network in documents}
+    used = [names.get(network["Target"], network["Target"]) for network in networks_of(spec)]
+    ports = [read_port(raw) for raw in dig(spec, ("EndpointSpec", "Ports")) or ()]
+    return dead_service_ports(ports, used, {network["Name"]: traits_of(network) for network in documents})
+
+
+def dead_service_ports(ports: Sequence[Port], used: Sequence[str], known: Mapping[str, Traits]) -> list[DeadPort]:
+    """Return those of the ports, in the order of their spec, that can never work on the `used` networks."""
+    in_host_mode = [port for port in ports if port.mode == "host"]
+    if "host" in used:
+        reason = "Docker maps no ports on the network host, where the program listens on the node itself"
+        fix = "Set `published_port` to the target port, or use another network"
+        return [DeadPort(port, reason, fix) for port in in_host_mode if port.published != port.target]
+    unbound = why_unbound(used, known, in_mesh=len(in_host_mode) < len(ports))
+    if unbound:
+        fix = f"{unbound.fix}, or publish the port in the routing mesh, with `endpoint_mode: vip`"
+        return [DeadPort(port, unbound.reason, fix) for port in in_host_mode]
+    # moby executor/container: portBindings
+    last = {(port.target, port.protocol): port for port in in_host_mode}
+    dead = []
+    for port in in_host_mode:
+        bound = last[port.target, port.protocol]
+        if port != bound:
+            reason = f"Docker binds only one port in host mode to each target port, here {bound.published or 'one that it chooses'}"
+            dead.append(DeadPort(port, reason, "Give each port its own target port, or publish the others in the routing mesh"))
+    return dead
+
+
+def why_unbound(used: Sequence[str], known: Mapping[str, Traits], in_mesh: bool = False) -> Cause | None:
+    """Return why Docker binds no port of the host for a container on these networks. None if it does, or if a network is not known.
+
+    Only a bridge binds ports, and only if it is the gateway of the container. Of the networks with a gateway of their own, the first
+    by name is used. Without one, an overlay network brings docker_gwbridge (moby libnetwork: getGatewayEndpoint, needDefaultGW).
+    """
+    traits = {**known, **PREDEFINED_TRAITS}
+    if not all(name in traits and traits[name].driver in ("overlay", "bridge", *WITHOUT_PORTS) for name in used):
+        return None
+    external = sorted(name for name in used if not traits[name].internal)
+    if used and not external and not in_mesh:
+        reason = f"Docker binds no port of the host for a container that has only internal networks ({list_names(sorted(used))})"
+        return Cause(reason, "Add a network that is not internal")
+    gateway = next((name for name in external if traits[name].driver != "overlay"), None)
+    if gateway and traits[gateway].driver in WITHOUT_PORTS:
+        reason = f"Docker binds no port of the host for a container whose gateway is on the {traits[gateway].driver} network {gateway}"
+        return Cause(reason, f"Remove the port and connect to the container's own address on {gateway}")
+    return None
