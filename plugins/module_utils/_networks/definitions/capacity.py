@@ -16,7 +16,7 @@ replaced at the same time needs one more address.
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -63,7 +63,7 @@ class Listing:
     nodes: Sequence[Mapping[str, Any]]
 
 
-def _has_address(task: Mapping[str, Any]) -> bool:
+def has_address(task: Mapping[str, Any]) -> bool:
     return not (task.get("DesiredState") in ENDED_STATES and task["Status"]["State"] in ENDED_STATES)
 
 
@@ -87,7 +87,7 @@ def _count_used(network: Item, listing: Listing) -> int:
     task_nodes = [
         task.get("NodeID")
         for task in listing.tasks
-        if _has_address(task)
+        if has_address(task)
         for attachment in task.get("NetworksAttachments") or ()
         if attachment["Network"]["ID"] == network.id
         for _address in attachment.get("Addresses") or ()
@@ -116,16 +116,22 @@ class NetworkSpace:
 
 @dataclass
 class Demand:
-    """The addresses that services need on one network. `extra` are the additional ones during updates."""
+    """The addresses that services need on one network. `extra` are the additional ones during updates.
+
+    `placements` has the number of tasks of each service, and the nodes that can run them. `occupied` nodes have an address now.
+    """
 
     tasks: int = 0
     extra: int = 0
     constrained: bool = False
     services: list[str] = field(default_factory=list)
     with_vip: list[str] = field(default_factory=list)
+    placements: list[tuple[int, frozenset[str]]] = field(default_factory=list)
+    occupied: frozenset[str] = frozenset()
 
-    def add(self, item: Item, tasks: int) -> None:
+    def add(self, item: Item, tasks: int, suitable: frozenset[str]) -> None:
         """Add a service."""
+        self.placements.append((tasks, suitable))
         values = item.values
         self.services.append(item.name)
         if values.get("endpoint_mode") != "dnsrr":
@@ -137,29 +143,39 @@ class Demand:
             self.extra += min(values.get("update_config.parallelism", 1) or tasks, tasks)
 
     def without_updates(self, space: NetworkSpace, nodes: int) -> int:
-        """Return the addresses in use while no update runs.
-
-        Docker spreads the tasks over the nodes. With placement constraints, all of them can run on one node.
-        """
+        """Return the addresses in use while no update runs."""
         containers = self.tasks + space.containers
-        nodes_with_tasks = space.nodes or min(1 if self.constrained else nodes, containers)
+        nodes_with_tasks = space.nodes or min(self._placed_nodes() if self.constrained else nodes, containers)
         return count_gateways(space.pools) + len(self.with_vip) + containers + nodes_with_tasks
+
+    def _placed_nodes(self) -> int:
+        """Count the nodes with tasks. Docker spreads each service over its suitable nodes, but services can share these."""
+        used = set(self.occupied)
+        for tasks, suitable in sorted(self.placements, key=lambda placement: len(placement[1])):
+            lacking = max(0, tasks - len(suitable & used))
+            used.update(sorted(suitable - used)[:lacking])
+        return max(1, len(used))
 
 
 def check_capacity(
-    services: Iterable[Item], tasks: Mapping[str, int], networks: Mapping[str, NetworkSpace], nodes: int, changed: Iterable[str]
+    services: Iterable[Item],
+    tasks: Mapping[str, int],
+    networks: Mapping[str, NetworkSpace],
+    nodes: int,
+    changed: Iterable[str],
+    suitable: Callable[[Item], frozenset[str]] = lambda _service: frozenset(),
 ) -> tuple[list[Problem], list[str]]:
     """Return problems if services do not fit into their networks, and warnings about networks that are nearly full.
 
     `services` are all services after the run, with their number of `tasks`. Only services that the plan creates or changes (`changed`)
-    cause a problem. Without `nodes`, the swarm is not known and nothing is checked.
+    cause a problem. Without `nodes`, the swarm is not known and nothing is checked. `suitable` returns the active nodes for a service.
     """
     if not nodes:
         return [], []
     demands: dict[str, Demand] = {}
     for item in services:
         for name in _shared_networks(item, networks):
-            demands.setdefault(name, Demand()).add(item, tasks[item.name])
+            demands.setdefault(name, Demand()).add(item, tasks[item.name], suitable(item))
     problems = []
     warnings = []
     changed_names = set(changed)

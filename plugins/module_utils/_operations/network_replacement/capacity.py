@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
@@ -17,6 +18,8 @@ from ..._networks.definitions.capacity import Demand, NetworkSpace, count_addres
 from ..._networks.definitions.model import networks_of
 from ..._services.endpoints.plan import CONSENT
 from ..._services.rollout.service_progress import Progress
+from ..._services.spec.model import read_service
+from ..._services.spec.scheduling import Candidates
 from ..._services.spec.suspended_ports import mesh_ports
 from .containers import containers_on
 from .model import Replacement, UsedNetworks
@@ -50,13 +53,22 @@ class _Usage:
         constrained = any(dig(spec, ("TaskTemplate", "Placement", "Constraints")) for spec in self.specs)
         # a lack of addresses shows that the constraints do not keep all tasks on one node
         is_short = any(service.lacks_addresses for service in moving.values())
+        attached = [entry["node_id"] for entry in self.current.attachments if entry["network"] == self.network.name]
         return Demand(
             tasks=sum(tasks[name] for name in names),
             extra=max(at_once, default=0),
             constrained=constrained and not is_short,
             services=names,
             with_vip=[spec["Name"] for spec in self.specs if dig(spec, ("EndpointSpec", "Mode")) != "dnsrr"],
+            placements=[(tasks[spec["Name"]], self._suitable.get(spec["Name"], frozenset())) for spec in self.specs],
+            occupied=frozenset(attached).union(*(service.node_ids for service in moving.values())),
         )
+
+    @cached_property
+    def _suitable(self) -> dict[str, frozenset[str]]:
+        candidates = Candidates(self.current.all_nodes)
+        services = [read_service(service) for service in self.current.all_services]
+        return {service.name: candidates.active_ids(service) for service in services}
 
     def shortage(self, tasks: Mapping[str, int]) -> str:
         """Describe the lack of addresses, "" if there is none."""

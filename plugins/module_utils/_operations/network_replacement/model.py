@@ -30,6 +30,8 @@ class NetworkService:
     stuck_nodes: tuple[str, ...] = ()
     lacks_addresses: bool = False
     """Whether tasks wait for an address, and none has failed for another reason."""
+    node_ids: frozenset[str] = frozenset()
+    """The nodes on which its tasks have an address."""
 
     @property
     def spec(self) -> Mapping[str, Any]:

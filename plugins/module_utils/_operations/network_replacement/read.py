@@ -15,6 +15,7 @@ from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import node_name, paused, takes_tasks
 from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes
+from ..._networks.definitions.capacity import has_address
 from ..._networks.definitions.model import Networks, networks_of
 from ..._networks.definitions.read_containers import show_attachments
 from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
@@ -65,4 +66,5 @@ def _network_service(service: Document, tasks: Sequence[Document], nodes: Mappin
     ]
     stuck_nodes = tuple(sorted({node_names[str(task["NodeID"])] for task in remaining}))
     found = progress(service, own, node_names, paused=paused_nodes)
-    return NetworkService(service, found, ending, stuck_nodes, lacks_addresses(own, found))
+    node_ids = frozenset(str(task["NodeID"]) for task in own if task.get("NodeID") and has_address(task))
+    return NetworkService(service, found, ending, stuck_nodes, lacks_addresses(own, found), node_ids)

@@ -134,6 +134,9 @@ class Candidates:
         """Return those of the suitable nodes that are ready and active."""
         return self._find(values)[1]
 
+    def active_ids(self, service: Item) -> frozenset[str]:
+        return frozenset(node.id for node in self.active(service.values))
+
     def _find(self, values: Mapping[str, Any]) -> tuple[tuple[Item, ...], tuple[Item, ...]]:
         constraints, platforms = values.get("placement.constraints") or (), values.get("placement.platforms") or ()
         # platforms are mappings, which cannot be keys
