@@ -4,10 +4,7 @@
 ---
 # The first tasks of the roles that support `when`. They treat the hosts that skip them like those outside of the play.
 - name: Select the hosts for this role
-  meshwork.swarm._decide:
-    what: skipping_hosts
-  register: __live_manager_call
-  run_once: true
+  ansible.builtin.import_tasks: enter.yml
 
 - name: Find a live manager
   ansible.builtin.import_tasks: once.yml
