@@ -272,9 +272,9 @@ class ActionModule(ActionBase):
         _show_logs(now)
         baseline = self._baseline()
         message = rules.failure_message(failed, baseline, request.seconds)
-        if not self._judges_release:
-            return refusal(self, [message])
         worse = rules.worse_answers(baseline, failed)
+        if not self._judges_release:
+            return {**refusal(self, [message]), "failed_before": not worse}
         urls = rules.url_checks(self._run)
         if any(answer.name in urls and not urls[answer.name].owner for answer in worse):
             message += " " + rules.unowned_url_advice(request.changed_by_others(now))

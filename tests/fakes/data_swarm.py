@@ -226,19 +226,26 @@ class DataSwarm:
         self.output += self.runner.warnings
         return json.loads(json.dumps(result))
 
-    def _checks(self, step, must_pass=()):
+    def _checks(self, step, must_pass=(), restored=""):
         self.before_task("checks", {"step": step})
         if step == "note":
             self._answered = self.served().answers
             return {"passed": ["check"] if self._answered else []}
         if (self._answered or must_pass) and not self.served().answers:
             return {"failed": True, "msg": "The check fails."}
+        if restored and self._has_replicas() and not self.served().answers:
+            return {"failed": True, "msg": "The check still fails.", "failed_before": True}
         return {}
+
+    def _has_replicas(self):
+        """The check of a service that is not meant to run is not sent."""
+        modes = [service["Spec"]["Mode"] for service in self.engine.managed().services.values() if service["Spec"]["Name"] == "db"]
+        return any(mode.get("Replicated", {}).get("Replicas") != 0 for mode in modes)
 
     def _run_step(self, step, check):
         options = json.loads(json.dumps(step.options))
         if step.tasks == "checks":
-            return self._checks(options["step"], options["must_pass"])
+            return self._checks(**options)
         if step.tasks == "show":
             self.output.append(str(options))
             return {}

@@ -11,6 +11,7 @@ from dataclasses import replace
 from ...module_utils._services.http_checks.answers import FAILED, PASSED
 from ...module_utils._services.http_checks.check_results import CheckResults
 from .._site.model.run import Run
+from .._site.options.services.answers import switch_options
 
 
 def passed_checks(run: Run) -> tuple[str, ...]:
@@ -23,7 +24,7 @@ def passed_checks(run: Run) -> tuple[str, ...]:
 
 def with_stored_baseline(run: Run, baseline: CheckResults) -> CheckResults:
     """Return the baseline in which those checks have passed that the current step of a restore or a move demands."""
-    names = run.result("__move_volume_next").get("step", {}).get("options", {}).get("must_pass", ())
+    names = switch_options(run).get("must_pass", ())
     answers = []
     for answer in baseline.answers:
         is_demanded = answer.name in names and answer.state == FAILED

@@ -79,9 +79,12 @@ class Operation:
         return self.on_node(title, switch["target"]["host"], step, switch=switch)
 
 
-def checks(title: str, step: str, must_pass: Sequence[str] = ()) -> Step:
-    """Build the step that notes what answers, or compares with that. `must_pass` adds to this baseline."""
-    return Step("checks", title, options={"step": step, "must_pass": list(must_pass)})
+def checks(title: str, step: str, must_pass: Sequence[str] = (), restored: str = "") -> Step:
+    """Build the step that notes what answers, or compares with that. `must_pass` adds to this baseline.
+
+    The checks of the `restored` service must pass, too. If only these fail, and did so in the baseline, the result has `failed_before`.
+    """
+    return Step("checks", title, options={"step": step, "must_pass": list(must_pass), "restored": restored})
 
 
 def show(title: str, changes: bool = False, **parts: Sequence[str]) -> Step:

@@ -147,7 +147,20 @@ def _restore(operation: Operation) -> Steps:
     finished = yield from with_cleanup(_replace(restore, planned["plan"]), restore.cleanup(planned["plan"]))
     if finished.get("starts"):
         yield operation.on_manager("Start the service that has waited for its data", "first_start", backups=finished["starts"])
+        try:
+            # the first comparison found it stopped
+            yield from compare(found, operation.location.service)
+        except StepFailed as failure:
+            raise _failed_on_new_data(operation, failure, finished) from None
     return (yield show("Show the result", result=finished["lines"], next=finished.get("next", ())))
+
+
+def _failed_on_new_data(operation: Operation, failure: StepFailed, finished: Json) -> StepFailed:
+    """Return the failure of a run that keeps its new data, with the result and the next steps that a success would show."""
+    lines = [str(failure), *finished["lines"]]
+    if operation.restore.purpose == RESTORE and operation.restore.other_backups:
+        lines.append(f"The service can also need the data of its other backups: {', '.join(operation.restore.other_backups)}.")
+    return StepFailed("\n".join([*lines, *finished.get("next", ())]))
 
 
 def _first_start(operation: Operation) -> Steps:
@@ -229,14 +242,17 @@ def _replace(restore: _Restore, plan: Json) -> Steps:
             is_loaded = True
         # site compares at its own end
         if not operation.restore.keeps_data:
-            yield from compare(restore.found)
+            yield from compare(restore.found, operation.location.service)
     except StepFailed as failure:
-        if switch and switch["cause"]["was_running"]:
+        # the old data is no better if the same checks failed on it
+        if switch and switch["cause"]["was_running"] and not failure.result.get("failed_before"):
             yield from give_up(operation, switch, failure, [KEEP_ANYWAY])
-        if not (is_loaded and built["is_restored"]):
+        if not is_loaded:
             raise
-        finished = yield restore.step("Keep the new data, which is all that the service has", "finish", plan=plan)
-        raise StepFailed(str(failure), *finished["lines"]) from None
+        if not built["is_restored"]:
+            raise StepFailed(str(failure), *built["lines"], *_service_stays_down(restore)) from None
+        finished = yield restore.step("Keep the new data, since the service has no better data", "finish", plan=plan)
+        raise _failed_on_new_data(operation, failure, finished) from None
     if not built["is_restored"]:
         return {**built, "lines": [*built["lines"], *_service_stays_down(restore)]}
     finished = yield restore.step("Keep the new data", "finish", plan=plan)

@@ -68,12 +68,12 @@ def _baseline(request: LocationRequest, passed: Sequence[str]) -> Json:
     return {"passed": list(passed), "unconfirmed": [name for name in stored if name not in passed]}
 
 
-def compare(found: Json) -> Steps:
-    """Compare the ports and checks with the baseline of `find_service`."""
+def compare(found: Json, restored: str = "") -> Steps:
+    """Compare the ports and checks with the baseline of `find_service`, and demand the checks of the `restored` service."""
     try:
-        return (yield checks("Compare with the baseline", "compare", found["unconfirmed"]))
+        return (yield checks("Compare with the baseline", "compare", found["unconfirmed"], restored))
     except StepFailed as failure:
-        if not found["unconfirmed"]:
+        if not found["unconfirmed"] or failure.result.get("failed_before"):
             raise
         names = ", ".join(found["unconfirmed"])
         raise StepFailed(str(failure), f"These passed before an interrupted restore, whose data can be the cause: {names}.") from None

@@ -16,6 +16,7 @@
         __move_volume_done:
           failed: true
           msg: "{{ ansible_failed_result.msg | default('') }}"
+          failed_before: "{{ ansible_failed_result.failed_before | default(false) }}"
       run_once: true
 
 - name: Continue

@@ -80,18 +80,19 @@ class Switches(SwarmMachine):
         outcome = self.run(lambda: self.swarm.play(playbook, **variables), interruption)
         served = outcome.after.served
         after_success = [Served(node or served.version, data) for data in requested if "wrong" not in data]
-        if is_down_through_others:
-            # a check that has failed before the run is only a warning
+        if is_down_through_others and playbook == "move_volume":
+            # a move keeps the data, so a check that has failed before it is only a warning
             after_success += [Served(node or served.version, data, answers=False) for data in requested]
-        if self.is_down_through_others and "does not run, and this run did not change it" in " ".join(self.swarm.output):
-            after_success.append(outcome.before.served)
         after_failure = [outcome.before.served, *(Served(served.version, data, "wrong" not in data) for data in self.current)]
+        if is_down_through_others:
+            # the earlier data is no better, so the new data stays
+            after_failure += [Served(node or served.version, data, answers=False) for data in requested]
         broken = broken_promises(outcome, after_success, after_failure)
         assert not broken, "\n".join([*broken, *self.swarm.output])
         assert set(self.swarm.opened) <= self.current | requested, "a task has started on other data"
         if served.data is not None and not served.answers:
             self.is_down_through_others = is_down_through_others
-        if outcome.succeeded and served.data is not None:
+        if (outcome.succeeded or "The check still fails." in " ".join(self.swarm.output)) and served.data is not None:
             self.current = {served.data}
             self.is_down_through_others &= not served.answers
         elif outcome.was_interrupted:
@@ -224,8 +225,7 @@ def test_a_repeated_undo_says_that_the_service_does_not_run(switches):
     switches.undo(choice=0, interruption=None)
     switches.new_hostname("node2")
     switches.change_with_the_docker_cli()
-    switches.undo(choice=0, interruption=None)
-    assert "Service db does not run, and this run did not change it." in " ".join(switches.swarm.output)
+    switches.swarm.fails("undo_restore", "Service db does not run, and this run did not change it.")
 
 
 def interrupt_wrong_restore(switches):

@@ -109,6 +109,13 @@ def test_a_service_without_its_data_is_held_until_all_its_backups_are_restored(r
     assert restored.served().data == "customers orders"
 
 
+def test_a_held_service_must_pass_its_checks_after_its_start(restored):
+    restored.add_backup("db", "wrong")
+    hold(restored)
+    restored.fails("restore_volume", "is restored on node1")
+    assert restored.served().data == "wrong"
+
+
 @pytest.mark.parametrize("interrupted", ["never", "before the stop", "after the stop"])
 def test_what_an_early_task_has_written_does_not_count_as_the_data(restored, tmp_path, interrupted):
     restored.add_backup("db", "saved")

@@ -130,11 +130,20 @@ def deploys_checks(run: Run) -> bool:
     return any(check.owners(stacks) for check in url_checks(run).values())
 
 
+def switch_options(run: Run) -> Json:
+    """Return the options of the current step of a restore or a move; {} in any other run."""
+    options: Json = run.result("__move_volume_next").get("step", {}).get("options", {})
+    return options
+
+
 def demanding_note(run: Run, note: CheckResults) -> CheckResults:
-    """Return the note without the checks of a deploy's own services that pass on no node. Like new ones, they must pass in the end."""
-    if not run.selection:
-        return note
-    stacks = defined_stacks(run)
+    """Return the note without the checks of the run's own services that pass on no node. Like new ones, they must pass in the end.
+
+    These are the services of a deploy, or the one that a restore has given other data.
+    """
+    stacks = defined_stacks(run) if run.selection else {}
+    if restored := switch_options(run).get("restored"):
+        stacks = {restored: (note.stacks or {}).get(restored, "")}
     own = {answer.name for answer in with_owners(note.answers, url_checks(run), stacks) if answer.service in stacks}
     demanded = own - {answer.name for answer in note.answers if answer.state == PASSED}
     return replace(note, answers=[answer for answer in note.answers if answer.name not in demanded])
