@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Select the hosts for this role
-  meshwork.swarm._decide:
-    what: skipping_hosts
-  register: __live_manager_call  # noqa: var-naming[no-role-prefix]
-  run_once: true
+  ansible.builtin.import_role:
+    name: meshwork.swarm.live_manager
+    tasks_from: enter
 
 - name: Check the play and the variables
   meshwork.swarm._decide:
