@@ -124,6 +124,10 @@ options:
         description: Internal. Whether these networks will be encrypted, by name.
         type: dict
         version_added: 1.2.0
+      _traits:
+        description: Internal. The options C(driver) and C(internal) that these networks will have, by name.
+        type: dict
+        version_added: 1.10.0
 """
 
 EXAMPLES = r"""

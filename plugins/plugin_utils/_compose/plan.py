@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._networks.definitions.model import is_encrypted
+from ...module_utils._networks.definitions.traits import planned_traits
 from .convert import Stack
 from .model import Json
 
@@ -41,7 +42,7 @@ def plan_entries(
     new: Json = {}
     for kind in ("networks", *CONTENTS):
         new[kind] = [*earlier.get(kind, ()), *names[kind]]
-    new.update(planned_encryption(lists["networks"], planned))
+    new.update(planned_networks(lists["networks"], planned))
     services = _entry("services", {"services": lists["services"], "registries": list(registries), "planned": new})
     entries.append({**services, "prune": list(pruned), "keep": names["services"]})
     entries = [entry for entry in entries if entry["options"][entry["module"]] or entry.get("prune")]
@@ -54,11 +55,12 @@ def plan_entries(
     return entries
 
 
-def planned_encryption(networks: Sequence[Mapping[str, Any]], earlier: Mapping[str, Any] | None = None) -> Json:
-    """Return the part of the option `planned` of the module `services` for the networks that set `encrypted`, added to an `earlier` one."""
-    found = {str(network["name"]): is_encrypted(network) for network in networks if network.get("encrypted") is not None}
-    found = {**(earlier or {}).get("_encrypted", {}), **found}
-    return {"_encrypted": found} if found else {}
+def planned_networks(networks: Sequence[Mapping[str, Any]], earlier: Mapping[str, Any] | None = None) -> Json:
+    """Return the part of the option `planned` of the module `services` with the options of networks, added to an `earlier` one."""
+    encrypted = {str(network["name"]): is_encrypted(network) for network in networks if network.get("encrypted") is not None}
+    own: Json = {"_encrypted": encrypted, "_traits": planned_traits(networks)}
+    joined = {part: {**(earlier or {}).get(part, {}), **found} for part, found in own.items()}
+    return {part: found for part, found in joined.items() if found}
 
 
 def _entry(module: str, options: Json, name: str = "") -> Json:

@@ -105,6 +105,7 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_data.check_volumes,
     checks_data.check_covered,
     checks_data.check_databases,
+    checks_published.check_dead_ports,
     checks_published.check_programs,
     checks_destinations.check_udp_flows,
     checks_backups.check_backups,

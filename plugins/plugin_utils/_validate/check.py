@@ -18,6 +18,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
+from .._compose.plan import planned_networks
 from .._hosts.local_networks import overlapping_ranges, parse_host
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
@@ -202,7 +203,10 @@ class _PhaseCheck:
         for module, entries in stack_objects(self._run.own, self._report).items():
             if not entries:
                 continue
-            options = listeners_option(self._run) if module == "services" else {}
+            options: Json = {}
+            if module == "services":
+                planned = planned_networks([network.options for network in self._valid["networks"]])
+                options = {**listeners_option(self._run), "planned": planned}
             if module == "networks":
                 options = host_addresses(self._run)
             self._check_list(module, options, entries)

@@ -17,6 +17,7 @@ PUBLIC = [path.stem for path in module_pages.public_plugins() if path.parent.nam
 OF_ENTRIES = {
     "nodes._away",
     "planned._encrypted",
+    "planned._traits",
     "services._deploy",
     "services._earlier_release",
     "stacks._last_deploy",

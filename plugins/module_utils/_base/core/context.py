@@ -63,6 +63,7 @@ class Context:
     stage: str = "prepare"  # of a replacement with a bypass
     move: Values | None = None  # of all containers to another network
     swarm_networks: Values = field(default_factory=dict)  # those that an earlier task creates
+    network_traits: Values = field(default_factory=dict)  # of the networks that an earlier task creates
     availability: str = "active"
 
     # firewall

@@ -108,6 +108,7 @@ def _network(document: Document) -> Shown:
         "scope": str(document.get("Scope") or ""),
         "config_only": bool(document.get("ConfigOnly")),
         "ranges": ranges,
+        "internal": bool(document.get("Internal")),
         "ingress": bool(document.get("Ingress")),
         "encrypted": values.values["encrypted"],
         "mtu": values.values["mtu"],

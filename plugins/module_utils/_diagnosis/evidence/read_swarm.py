@@ -22,12 +22,15 @@ from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.pools import read_default_pools
+from ..._networks.definitions.read_overlays import network_names
 from ..._operations.job_timers.read_results import last_result
 from ..._services.endpoints.stopped import IS_STOPPED, without_stops
 from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
 from ..._services.spec.completion import completed_tasks
+from ..._services.spec.dead_ports import dead_ports
 from ..._services.spec.local_data import ABANDON_LABEL, HOLD_LABEL, label_entries, local_data
+from ..._services.spec.model import named_networks
 from ..._services.spec.names import aliases_of
 from ..._services.spec.placement import meets
 from ..._services.spec.tasks import tasks_by_service
@@ -66,6 +69,10 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     shown_nodes = [{**show_node(node), "os": platform(node)} for node in items]
     shown_networks = [_swarm_network(network, listing) for network in networks]
     shown_services = _services(engine, services, names, items)
+    with_predefined = network_names(engine, networks, [service for service in services if dig(service, ("Endpoint", "Ports"))])
+    for shown, service in zip(shown_services, services):
+        dead = dead_ports(named_networks(service, with_predefined)["Spec"], networks)
+        shown["dead_ports"] = [{**port._asdict(), "reason": reason, "fix": fix} for port, reason, fix in dead]
     shown_tasks = [
         {**_task(task, specs[task["ServiceID"]], clock), "completed": task["ID"] in completed}
         for task in _relevant(tasks, clock)

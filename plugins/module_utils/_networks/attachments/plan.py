@@ -15,6 +15,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, differences, write
 from ..definitions.model import SHORT_ID
+from ..definitions.traits import Traits
 from .model import ATTACHMENT, Container, RequestedAttachment, attachment_name, read_attachment
 
 NEW = "(new)"
@@ -35,6 +36,7 @@ class NetworkInfo:
     addresses: Mapping[str, str] | None = None
     id: str = ""
     node_local: bool = False
+    traits: Traits | None = None
 
 
 @dataclass(frozen=True)

@@ -16,6 +16,7 @@ from ..._base.engine.client import Engine
 from ..._cluster.membership.read import own_membership
 from ..definitions.model import NODE_LOCAL, read_network, subnets_of
 from ..definitions.read_containers import show_attachments
+from ..definitions.traits import Traits, traits_of, with_planned
 from .plan import NetworkInfo
 
 
@@ -30,6 +31,7 @@ class NetworkReader:
         self._cluster_info: Mapping[str, Any] = params["cluster_info"] or {}
         self._defined: Mapping[str, Mapping[str, Any]] = context_of(params).swarm_networks if checking else {}
         self._planned = {name: NetworkInfo(True, swarm=name in self._defined) for name in params["planned_networks"] if checking}
+        self._traits = context_of(params).network_traits if checking else {}
         self.changed = self.on_manager = False
 
     def read(self) -> tuple[dict[str, NetworkInfo], bool]:
@@ -40,7 +42,8 @@ class NetworkReader:
             if name in networks and (defined["recreated"] or name not in found):
                 subnets = tuple(defined["subnets"]) or networks[name].subnets
                 networks[name] = replace(networks[name], attachable=True, subnets=subnets, node_local=defined["driver"] in NODE_LOCAL)
-        return networks, complete
+        traits = with_planned({name: info.traits for name, info in found.items() if info.traits}, self._traits)
+        return {name: replace(info, traits=traits.get(name)) for name, info in networks.items()}, complete
 
     def _existing(self) -> tuple[dict[str, NetworkInfo], bool]:
         items = [read_network(document) for document in self._engine.get("/networks") or ()]
@@ -66,13 +69,15 @@ def _info_from_manager(network: Mapping[str, Any], known: Mapping[str, Mapping[s
         addresses=None if known is None else known.get(str(network["name"]), {}),
         id=str(network.get("id") or ""),
         node_local=network.get("driver") in NODE_LOCAL,
+        traits=Traits(str(network.get("driver")), bool(network.get("internal"))),
     )
 
 
 def _info(network: Item) -> NetworkInfo:
     swarm = swarm_wide(network.document)
     attachable = not swarm or (network.values["attachable"] and not network.document.get("Ingress"))
-    return NetworkInfo(attachable, swarm, subnets_of(network), id=network.id, node_local=swarm and network.values["driver"] in NODE_LOCAL)
+    node_local = swarm and network.values["driver"] in NODE_LOCAL
+    return NetworkInfo(attachable, swarm, subnets_of(network), id=network.id, node_local=node_local, traits=traits_of(network.document))
 
 
 def swarm_wide(document: Mapping[str, Any]) -> bool:

@@ -12,11 +12,15 @@ from collections.abc import Sequence
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.item import Item, check_labels
 from .model import NODE_LOCAL, container_mtu, requested_driver, subnets_of, underlay_mtu
+from .names import check_swarm_name
+from .traits import PREDEFINED_TRAITS
 
 
 def check_network(item: Item) -> None:
     """Check the options that are not valid on any swarm. Raises SwarmError."""
     check_labels(item)
+    if item.state == "present":
+        _check_name(item)
     driver = requested_driver(item)
     config_only = item.values.get("config_only")
     if config_only:
@@ -41,6 +45,15 @@ def check_network(item: Item) -> None:
     if parallel and ipaddress.ip_network(parallel).version != 4:
         raise InvalidOption(f"{item.where}.parallel_subnet", "an IPv4 subnet such as 10.20.250.0/24", parallel)
     _check_subnets(item)
+
+
+def _check_name(item: Item) -> None:
+    """A local network can have almost any name, and its entry can describe a predefined one."""
+    in_swarm = item.values.get("scope") == "swarm"
+    if item.name == "default" or (item.name in PREDEFINED_TRAITS and in_swarm):
+        raise InvalidOption(f"{item.where}.name", "another name: Docker reserves this one", item.name)
+    if in_swarm or (requested_driver(item) == "overlay" and not item.values.get("config_only")):
+        check_swarm_name(item)
 
 
 def _refuse(item: Item, options: Sequence[str], message: str) -> None:

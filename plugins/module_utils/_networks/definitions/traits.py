@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from ..._base.core.table import Document
@@ -22,3 +23,18 @@ PREDEFINED_TRAITS = {"bridge": Traits("bridge"), "host": Traits("host"), "none":
 def traits_of(network: Document) -> Traits:
     """Return the traits of a network of the Engine. An overlay network has no driver until Docker has allocated it."""
     return Traits(network.get("Driver") or "overlay", bool(network.get("Internal")))
+
+
+def with_planned(found: Mapping[str, Traits], planned: Mapping[str, Document]) -> dict[str, Traits]:
+    """Return the traits of the networks after an earlier task. `planned` has the options that their entries set, by name."""
+    changed = {name: found.get(name, Traits("overlay"))._replace(**options) for name, options in planned.items()}
+    return {**found, **changed}
+
+
+def planned_traits(entries: Iterable[Document]) -> dict[str, Document]:
+    """Return the argument of `with_planned` for entries of networks."""
+    planned: dict[str, Document] = {}
+    for entry in entries:
+        options = {option: entry[option] for option in Traits._fields if entry.get(option) is not None}
+        planned[str(entry["name"])] = options
+    return planned

@@ -18,6 +18,7 @@ from ..._networks.attachments.model import Container
 from ..._networks.attachments.plan import Attachments, address_fault, ambiguous_name, network_problems
 from ..._networks.definitions.model import TASK_LABEL
 from ..images.plan import listed_as, pull_step
+from ..spec.dead_ports import why_unbound
 from .boot import boot_steps
 from .model import CONTAINER
 from .mounts import left_behind, other_options
@@ -116,6 +117,7 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     ours = [item for item in after.values() if owned(_labels(item))]
     boot = boot_steps(found.unit, any(map(_starts_at_boot, ours)), not ours and not found.others_owned)
     warnings += [text for step in steps if step.action == "replace" for text in _losses(step.call.old, after[step.name])]
+    warnings += [text for item in after.values() for text in _dead_ports(item, found)]
     all_steps = (*pulls, *_in_order(steps, after), *boot)
     return Plan(found, replace(found, items=after), all_steps, tuple(problems), tuple(warnings))
 
@@ -275,6 +277,13 @@ def _network_problems(item: Item, found: Containers) -> Iterator[Problem]:
         if name not in PREDEFINED:
             yield from network_problems(container, name, attachment, found.networks, released)
             yield from ambiguous_name(attachment, container, name, found.networks)
+
+
+def _dead_ports(item: Item, found: Containers) -> Iterator[str]:
+    known = {name: info.traits for name, info in found.networks.networks.items() if info.traits}
+    cause = why_unbound(list(_endpoints(item)), known)
+    if cause and item.values["publish"]:
+        yield str(Problem(f"{item.where}.publish", f"its ports will never answer: {cause.reason}", cause.fix))
 
 
 def _availability_problems(availability: str, steps: Sequence[Step], after: Mapping[str, Item], found: Containers) -> Iterator[Problem]:

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._networks.definitions.capacity import NetworkSpace, takes_addresses
+from ..._networks.definitions.traits import Traits
 from ..local_data.data_steps import DataFacts
 from ..registries.logins import Logins
 from ..secrets.model import Named
@@ -50,6 +51,7 @@ class Services:
     stuck: frozenset[str] = frozenset()
     unverified: frozenset[str] = frozenset()
     data: DataFacts = field(default_factory=DataFacts)
+    traits: Mapping[str, Traits] = field(default_factory=dict)
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:
@@ -66,7 +68,7 @@ class RequestedServices:
     `supersede` replaces an update that makes progress; otherwise the plan waits. `planned` has the names of networks, secrets and
     configs that an earlier task creates, and `newest` the names of their newest objects, both only in check mode. `force` has the number of
     forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait. `planned_encryption` has
-    the networks whose encryption an earlier task sets, also only in check mode.
+    the networks whose encryption an earlier task sets, and `planned_traits` their drivers, also only in check mode.
     """
 
     items: tuple[Item, ...]
@@ -84,6 +86,7 @@ class RequestedServices:
     logins: Logins = field(default_factory=Logins)
     former: Mapping[str, Item] = field(default_factory=dict)
     planned_encryption: Mapping[str, bool] = field(default_factory=dict)
+    planned_traits: Mapping[str, Document] = field(default_factory=dict)
     pins: Mapping[str, str] = field(default_factory=dict)
     volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     reach: Reach = field(default_factory=Reach)

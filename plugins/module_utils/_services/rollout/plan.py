@@ -16,6 +16,7 @@ from ..._base.core.table import Difference, Json, differences, dig, merged
 from ..._cluster.nodes.model import takes_tasks
 from ..._networks.definitions.capacity import check_capacity
 from ..._networks.definitions.parallel import without_moving_options
+from ..._networks.definitions.traits import with_planned
 from ..endpoints.port_change import as_port_change
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
@@ -26,6 +27,7 @@ from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
 from ..secrets.model import sops_problems
+from ..spec.dead_ports import dead_port_warnings
 from ..spec.host_network import check_host_network
 from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
@@ -161,8 +163,11 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
     sent = {step.name for step in steps}
     draft.warnings += requested.logins.warnings([draft.after[item.name] for item in present if item.name not in sent])
+    traits = with_planned(found.traits, requested.planned_traits)
+    bodies = {step.name: step.call.body for step in steps}
     for item in present:
         draft.warnings += label_warnings(item)
+        draft.warnings += dead_port_warnings(item, bodies.get(item.name) or draft.after[item.name].document["Spec"], traits)
     entries = {item.name: item for item in present}
     waits = requested.wait_timeout is not None
     for step in steps:
@@ -210,7 +215,7 @@ def _check_capacity(draft: _Draft, present: Sequence[Item], found: Services, pla
     encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
     draft.note(*check_windows(present, draft.after, candidates, encrypted, found.ingress))
     draft.note(*check_placement(present, frozenset(draft.changed), draft.after, found.nodes))
-    draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed))
+    draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed, candidates.active_ids))
 
 
 def _concurrent_tasks(item: Item, candidates: Candidates, found: Services) -> int:

@@ -58,6 +58,7 @@ def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str,
         planned={kind: frozenset(planned[kind] or ()) for kind in kinds},
         newest={kind: {str(name): str(found) for name, found in (planned.get(f"newest_{kind}") or {}).items()} for kind in kinds},
         planned_encryption=planned.get("_encrypted") or {},
+        planned_traits=planned.get("_traits") or {},
         needs_contents=any(entry["_earlier_release"] for entry in entries),
     )
 
@@ -100,6 +101,7 @@ def options() -> dict[str, Any]:
                 "newest_secrets": {"type": "dict", "default": {}, "no_log": False},
                 "newest_configs": {"type": "dict", "default": {}},
                 "_encrypted": {"type": "dict"},
+                "_traits": {"type": "dict"},
             },
         },
         "wait": {"type": "bool", "default": True},

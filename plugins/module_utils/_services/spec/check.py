@@ -9,22 +9,19 @@ Conflicts between services are in plan.py.
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ..._base.core.errors import InvalidOption, OptionErrors, SwarmError
 from ..._base.core.item import Item, check_labels
+from ..._networks.definitions.names import check_swarm_name
 from ..http_checks.model import label_problem
 from .model import JOBS
 from .ports import Port, ranges
 from .schedule import SCHEDULE_LABEL
 
 Values = Mapping[str, Any]
-LONGEST_NAME = 63
-_NAME = re.compile(r"[a-zA-Z0-9](?:[a-zA-Z0-9_-]*[a-zA-Z0-9])?")
-"""Names of services (swarmkit controlapi/common.go: isValidDNSName)."""
 
 
 class Conflict(NamedTuple):
@@ -41,9 +38,7 @@ def check_service(item: Item) -> None:
     problem = label_problem(item.values.get("labels") or {})
     if problem:
         raise SwarmError(f"{item.where}: {problem}")
-    if not _NAME.fullmatch(item.name) or len(item.name) > LONGEST_NAME:
-        expected = f"up to {LONGEST_NAME} letters and digits, with - and _ between them"
-        raise InvalidOption(f"{item.where}.name", expected, item.name)
+    check_swarm_name(item)
     errors = OptionErrors()
     for conflict in conflicts(item.values):
         with errors.collect():

@@ -9,11 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from ..._base.core.item import Item
+from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
 from ..._networks.definitions.model import networks_of
 from ..._networks.definitions.traits import PREDEFINED_TRAITS, Traits, traits_of
-from .ports import Port, read_port
+from .ports import Port, port_text, read_port
 
 WITHOUT_PORTS = ("macvlan", "ipvlan")
 """These drivers give a container its gateway, and bind no port."""
@@ -40,8 +42,27 @@ def dead_ports(spec: Document, networks: Iterable[Document]) -> list[DeadPort]:
     documents = list(networks)
     names = {network["Id"]: network["Name"] for network in documents}
     used = [names.get(network["Target"], network["Target"]) for network in networks_of(spec)]
-    ports = [read_port(raw) for raw in dig(spec, ("EndpointSpec", "Ports")) or ()]
-    return dead_service_ports(ports, used, {network["Name"]: traits_of(network) for network in documents})
+    return dead_service_ports(_ports(spec), used, {network["Name"]: traits_of(network) for network in documents})
+
+
+def dead_port_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
+    """Return one warning for each cause. The spec has the names of its networks."""
+    dead = dead_service_ports(_ports(spec), [network["Target"] for network in networks_of(spec)], known)
+    return [
+        str(Problem(f"{entry.where}.publish", f"{ports} will never answer: {cause.reason}", cause.fix)) for cause, ports in by_cause(dead)
+    ]
+
+
+def by_cause(dead: Sequence[DeadPort]) -> list[tuple[Cause, str]]:
+    """Return each cause with its ports as text."""
+    causes: dict[Cause, list[str]] = {}
+    for port, reason, fix in dead:
+        causes.setdefault(Cause(reason, fix), []).append(port_text(port))
+    return [(cause, f"{'port' if len(ports) == 1 else 'ports'} {list_names(ports)}") for cause, ports in causes.items()]
+
+
+def _ports(spec: Document) -> list[Port]:
+    return [read_port(raw) for raw in dig(spec, ("EndpointSpec", "Ports")) or ()]
 
 
 def dead_service_ports(ports: Sequence[Port], used: Sequence[str], known: Mapping[str, Traits]) -> list[DeadPort]:

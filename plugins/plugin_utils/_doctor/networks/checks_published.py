@@ -17,7 +17,9 @@ from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECON
 from ....module_utils._diagnosis.flows.model import LIMITED, NODE, Passage
 from ....module_utils._networks.connectivity.untested_ports import in_range
 from ....module_utils._services.secrets.use import IN_PROGRESS
-from ..findings.cases import BALANCER, CHECK, REQUEST, RULES, TASKS, Case
+from ....module_utils._services.spec.dead_ports import Cause, DeadPort, by_cause
+from ....module_utils._services.spec.ports import Port
+from ..findings.cases import BALANCER, CHECK, PORT, REQUEST, RULES, TASKS, Case
 from ..findings.model import NOT_CHECKED, UNKNOWN, Command, Finding, Note, listed
 from ..hosts.checks_flows import Hit, case_of, hits_of
 
@@ -68,6 +70,27 @@ def _reaches_sandbox(host: HostState, port: str) -> bool:
     return any(rule["to"] in targets for rule in rules)
 
 
+def check_dead_ports(cluster: Cluster) -> Iterator[Case]:
+    """Report the ports of services that Docker has accepted, and never binds."""
+    for service in cluster.services:
+        for cause, ports in by_cause(_dead_ports(service)):
+            yield dead_port_case("swarm", f"service {service['name']}", ports, cause)
+
+
+def dead_port_case(host: str, subject: str, ports: str, cause: Cause) -> Case:
+    seen, impact = f"Docker has not opened {ports}", "clients get no answer there"
+    return Case(Finding("F129", host, subject, seen, "each published port is open", cause.reason, impact, cause.fix), PORT, proven=True)
+
+
+def _dead_ports(service: Document) -> list[DeadPort]:
+    return [DeadPort(Port(*(dead[field] for field in Port._fields)), dead["reason"], dead["fix"]) for dead in service.get("dead_ports", ())]
+
+
+def _bound_ports(service: Document) -> list[Document]:
+    dead = {(port.published, port.protocol) for port, _reason, _fix in _dead_ports(service)}
+    return [port for port in service["ports"] if (port["published"], port["protocol"]) not in dead]
+
+
 def check_programs(cluster: Cluster) -> Iterator[Case]:
     """Report published ports on which no program in a container listens."""
     for name, closed in _closed_ports(cluster).items():
@@ -112,7 +135,7 @@ def _closed_ports(cluster: Cluster) -> dict[str, list[tuple[str, Document, str]]
 
 def _single_ports(service: Document, sockets: Mapping[str, Sequence[str]] | None = None) -> list[Document]:
     """Return the ports of a service that must always be open. Ranges and UDP count only if the `sockets` have none of its ports."""
-    ports = [port for port in service["ports"] if port["protocol"] != "sctp"]
+    ports = [port for port in _bound_ports(service) if port["protocol"] != "sctp"]
     if sockets is not None and not any(f"{port['target']}/{port['protocol']}" in sockets for port in ports):
         return ports
     tcp = [port for port in ports if port["protocol"] == "tcp"]
@@ -277,7 +300,7 @@ def untested_ports(cluster: Cluster) -> Iterator[Note]:
             yield Note(NOT_CHECKED, "swarm", f"port {failures[0].name} of {failures[0].service['name']}", excuse)
     for service in cluster.services:
         single = _single_ports(service)
-        ports = [f"{port['published']}/{port['protocol']}" for port in service["ports"] if port not in single]
+        ports = [f"{port['published']}/{port['protocol']}" for port in _bound_ports(service) if port not in single]
         if ports:
             text = "the doctor tests only single TCP ports with real connections"
             yield Note(NOT_CHECKED, "swarm", f"port {listed(ports)} of {service['name']}", text)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Standalone containers of the inventory that do not run."""
+"""Standalone containers of the inventory that do not run, or whose ports are not open."""
 
 from __future__ import annotations
 
@@ -10,9 +10,12 @@ from collections.abc import Iterator
 
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from ....module_utils._networks.definitions.traits import Traits
+from ....module_utils._services.spec.dead_ports import why_unbound
 from ..._site.model.run import Run
 from ..findings.cases import TASKS, Case
 from ..findings.model import UNKNOWN, Finding, duration, observed
+from ..networks.checks_published import dead_port_case
 
 ONCE = ("no", "on-failure")
 """With these restart policies, a program that ends with exit code 0 has done its work."""
@@ -23,7 +26,7 @@ def check_standalone(cluster: Cluster, run: Run) -> Iterator[Case]:
     for host in cluster.hosts:
         if "troubled" not in host.evidence:
             continue
-        running = {container["name"] for container in host.evidence["containers"]}
+        running = {container["name"]: container for container in host.evidence["containers"]}
         for entry in run.site[host.name].containers_list:
             name, found = entry["name"], host.evidence["troubled"].get(entry["name"])
             if entry.get("state") in ("absent", "stopped"):
@@ -32,6 +35,15 @@ def check_standalone(cluster: Cluster, run: Run) -> Iterator[Case]:
                 yield _case(host, name, found)
             elif not found and name not in running:
                 yield _missing(host, name)
+            elif name in running and entry.get("publish"):
+                yield from _unbound(host, running[name])
+
+
+def _unbound(host: HostState, container: Document) -> Iterator[Case]:
+    known = {name: Traits(network["driver"], bool(network.get("internal"))) for name, network in host.networks.items()}
+    cause = why_unbound(list(container["networks"]), known)
+    if cause and not container["bindings"]:
+        yield dead_port_case(host.name, f"container {container['name']}", "its ports", cause)
 
 
 def _missing(host: HostState, name: str) -> Case:

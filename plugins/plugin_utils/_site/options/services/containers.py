@@ -7,10 +7,11 @@
 from __future__ import annotations
 
 from .....module_utils._base.core.table import Json
+from .....module_utils._networks.definitions.traits import planned_traits
 from ...._inventory.variables import locate
 from ...model.run import Run
 from ..networks import access
-from ..networks.networks import availability, names, present, usable_networks
+from ..networks.networks import availability, names, present, requested_local, swarm_networks, usable_networks
 
 
 def before_services(run: Run) -> Json | None:
@@ -33,8 +34,12 @@ def _options(run: Run, late: bool) -> Json | None:
     entries = [container for container in own.containers_list if (container["name"] in waiting) == late]
     if not entries:
         return None
-    registries = own.containers_registries or run.site[run.hosts.manager or run.host].containers_registries
+    manager = run.site[run.hosts.manager or run.host]
+    registries = own.containers_registries or manager.containers_registries
     options = {"containers": entries, "registries": registries, "_availability": availability(run, run.host)}
+    if run.check_mode or run.planning:
+        local = [{"driver": "bridge", **network} for network in present(requested_local(own))]
+        options["_network_traits"] = planned_traits([*(swarm_networks(manager) if late else present(manager.networks_list)), *local])
     return {**options, **usable_networks(run), **own.options("containers", "wait_timeout")}
 
 

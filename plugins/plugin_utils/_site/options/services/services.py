@@ -12,7 +12,7 @@ from typing import Any
 from .....module_utils._base.core.table import Json
 from .....module_utils._base.core.wording import list_names
 from .....module_utils._services.registries.image_references import requested_images
-from ...._compose.plan import planned_encryption
+from ...._compose.plan import planned_networks
 from ...._stacks.request import load_stacks
 from ...model.run import Run
 from ...model.variables import Variables
@@ -185,8 +185,8 @@ def planned_objects(own: Variables) -> Json:
     """Return the networks, secrets and configs that earlier phases create. In check mode, they do not exist yet."""
     networks = own.services_networks if own.source("services_networks") else names(present(own.networks_list))
     contents = {kind: names(present(own.value(f"services_{kind}"))) for kind in USERS}
-    encryption = planned_encryption([*requested_ingress(own), *present(own.networks_list)])
-    return {"networks": networks or [], **contents, **encryption}
+    options = planned_networks([*requested_ingress(own), *present(own.networks_list)])
+    return {"networks": networks or [], **contents, **options}
 
 
 def services(run: Run) -> Json | None:

@@ -4,7 +4,7 @@ services:
     image: meshwork-lab:1
     networks:
       - name: back
-    replicas: 4
+    replicas: 3
     endpoint_mode: dnsrr
   - name: b
     image: meshwork-lab:1

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: create
-    description: 'create service a: meshwork-lab:1, 4 replicas, networks back'
+    description: 'create service a: meshwork-lab:1, 3 replicas, networks back'
     call: POST /services/create
     body:
       Name: a
@@ -16,7 +16,7 @@ steps:
           - Target: back
       Mode:
         Replicated:
-          Replicas: 4
+          Replicas: 3
   - action: create
     description: 'create service b: meshwork-lab:1, 2 replicas, networks back'
     call: POST /services/create
@@ -43,7 +43,7 @@ gone: []
 after:
   a:
     mode: replicated
-    replicas: 4
+    replicas: 3
     image: meshwork-lab:1
     read_only: false
     stop_grace_period: 10s

@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The doctor names the ports that Docker never opens, with the rules of the planner."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_swarm import read_swarm
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
+from fakes.engine import FakeEngine
+from fakes.evidence import recorded
+
+from .findings import diagnose
+
+
+@pytest.mark.parametrize(("network", "cause"), [("host", "on the network host"), ("back", "only internal networks (back)")])
+def test_a_dead_port_is_one_finding_with_its_cause(run_module, network, cause):
+    engine = FakeEngine()
+    engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
+    run_module("networks", engine, {"networks": [{"name": "back", "internal": True}]})
+    port = {"published_port": 8003, "target_port": 8080, "mode": "host"}
+    run_module("services", engine, {"services": [{"name": "web", "image": "app", "networks": [{"name": network}], "publish": [port]}]})
+    (read,) = read_swarm(engine, 0)["services"]
+    hosts = recorded()
+    web = next(each for each in hosts["node1"]["swarm"]["services"] if each["name"] == "web")
+    web.update(ports=web["ports"] + read["ports"], dead_ports=read["dead_ports"])
+    addresses = [each["membership"]["node_addr"] for each in hosts.values()]
+    for evidence in hosts.values():
+        evidence["requests"] = [{"address": address, "port": 8003, "sent": 2, "failed": {"refused": 2}} for address in addresses]
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.seen) == ("F129", "Docker has not opened port 8003->8080/tcp")
+    assert cause in finding.cause
+
+
+@pytest.mark.parametrize(("internal", "found"), [(True, ["F129"]), (False, [])])
+def test_a_standalone_container_on_an_internal_network(internal, found):
+    hosts = recorded()
+    box = hosts["node1"]["containers"][0]
+    box.update(name="box", networks={"front": "10.20.1.9"}, bindings=[])
+    hosts["node1"]["troubled"] = {}
+    hosts["node1"]["networks"]["front"]["internal"] = internal
+    run = SimpleNamespace(site={name: SimpleNamespace(containers_list=[]) for name in hosts})
+    run.site["node1"].containers_list = [{"name": "box", "publish": [{"target_port": 80}]}]
+    assert [case.finding.id for case in check_standalone(read_cluster(hosts), run)] == found

@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What Docker refuses or ignores is named with its file and its line."""
+
+from __future__ import annotations
+
+import pytest
+
+from .validating import assert_messages, project
+
+NETWORKS = "swarm_networks: [{name: lan, driver: macvlan, config_from: lan-config}, {name: back, internal: true, attachable: true}]"
+STACK = "swarm_stacks: [{name: app, files: [compose.yml]}]"
+
+
+def host(published, target=8080):
+    return f"{{published_port: {published}, target_port: {target}, mode: host}}"
+
+
+def dead(report):
+    assert report.problems == []
+    return [warning for warning in report.warnings if "never answer" in warning]
+
+
+def test_services_stacks_and_containers_get_a_warning_each():
+    compose = """services:
+  web:
+    image: app
+    networks: [own]
+    ports: [{published: 90, target: 80, mode: host}]
+  sensor:
+    image: app
+    networks: [lan]
+    ports: [{published: 91, target: 80, mode: host}]
+networks: {own: {internal: true}, lan: {external: true}}
+"""
+    report = project(
+        NETWORKS,
+        "swarm_services:",
+        f"  - {{name: twice, image: app, publish: [{host(8003)}, {host(8004)}]}}",
+        f"  - {{name: sensor, image: app, networks: [lan], endpoint_mode: dnsrr, publish: [{host(8102)}]}}",
+        "swarm_local_networks: [{name: closed, internal: true}]",
+        "swarm_containers:",
+        "  - {name: box, image: app, networks: [back, closed], publish: ['92:80']}",
+        "  - {name: open, image: app, networks: [back, bridge], publish: ['93:80']}",
+        STACK,
+        files={"compose.yml": compose},
+    )
+    assert_messages(
+        dead(report),
+        ("swarm.yml:3", "port 8003->8080/tcp will never answer"),
+        ("swarm.yml:4", "macvlan network lan"),
+        ("swarm.yml:7", "only internal networks (back, closed)"),
+        ("compose.yml:2", "only internal networks (app_own)"),
+        ("compose.yml:6", "macvlan network lan"),
+    )
+
+
+@pytest.mark.parametrize("name", ["shop.backend", "my net", "Saë", "a-", "n" * 64, "default", "host", "none", "bridge"])
+def test_the_swarm_refuses_these_names_of_networks(name):
+    report = project("swarm_networks:", "  - {name: front}", f"  - {{name: {name}}}")
+    assert_messages(report.problems, ("swarm.yml:3", ".name"))
+
+
+def test_a_stack_cannot_have_such_a_network():
+    compose = "services: {web: {image: app, networks: [a.b]}}\nnetworks:\n  a.b: {}\n"
+    (problem,) = project(STACK, files={"compose.yml": compose}).problems
+    assert "compose.yml:3: " in problem and "app_a.b" in problem
+
+
+def test_local_and_absent_networks_can_have_such_a_name():
+    assert project("swarm_networks: [{name: a.b, state: absent}]", "swarm_local_networks: [{name: c.d}]").problems == []
