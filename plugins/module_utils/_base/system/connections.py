@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""TCP connections from a process that Ansible has forked on the controller.
+"""Names and TCP connections in a process that Ansible has forked on the controller.
 
 On macOS 26, getaddrinfo(3) can abort such a process (ansible/ansible#87125). A newly executed program is safe.
 """
@@ -25,6 +25,16 @@ def connect(name: str, port: int, seconds: float) -> socket.socket:
     if sys.platform == "darwin":
         return connect_without_resolver(name, port, seconds)
     return socket.create_connection((name, port), seconds)
+
+
+def resolve(name: str, seconds: float) -> set[str]:
+    """Return the addresses of a name, and none if it does not resolve. `seconds` limits the program that macOS needs for it."""
+    try:
+        if sys.platform == "darwin":
+            return set(_addresses(name, seconds))
+        return {str(found[4][0]) for found in socket.getaddrinfo(name, None)}
+    except (OSError, ValueError):
+        return set()
 
 
 def connect_without_resolver(name: str, port: int, seconds: float) -> socket.socket:

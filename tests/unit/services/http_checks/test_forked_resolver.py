@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import socket
 import sys
+from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.connections import connect
+from ansible_collections.meshwork.swarm.plugins import plugin_utils
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.connections import connect, resolve
 
 
 @pytest.fixture
@@ -29,3 +31,17 @@ def test_another_process_resolves_the_name(server, name):
 def test_an_invalid_name_is_an_error_of_the_connection(server):
     with pytest.raises(OSError, match="the name has no address"):
         connect("a..b", server.getsockname()[1], 60)
+
+
+@pytest.mark.usefixtures("server")
+def test_another_process_finds_the_addresses_for_the_plan():
+    assert "127.0.0.1" in resolve("localhost", 60)
+    assert resolve("a..b", 60) == set()
+
+
+def test_no_code_of_the_controller_calls_the_resolver():
+    plugins = Path(plugin_utils.__file__).parents[1]
+    files = [file for file in plugins.rglob("*.py") if file.relative_to(plugins).parts[0] not in ("module_utils", "modules")]
+    calls = ("getaddrinfo(", "gethostbyname", "getfqdn(", "create_connection(")
+    assert files
+    assert [(file.name, call) for file in files for call in calls if call in file.read_text()] == []

@@ -6,12 +6,13 @@
 
 from __future__ import annotations
 
-import socket
-
 from .....module_utils._base.core.values import host_part
+from .....module_utils._base.system.connections import resolve
 from .....module_utils._cluster.membership.addresses import is_address
 from ...model.run import Run
 from .answers import defined_stacks, settings, url_checks
+
+RESOLVE_SECONDS = 30.0
 
 
 def dns_warnings(run: Run) -> list[str]:
@@ -28,7 +29,7 @@ def dns_warnings(run: Run) -> list[str]:
     own = _addresses_of_hosts(run) if names else set()
     warnings = []
     for name in sorted(names):
-        addresses = _resolve(name)
+        addresses = resolve(name, RESOLVE_SECONDS)
         if not addresses:
             warnings.append(f"swarm_checks: {name} does not resolve on the controller. Create its DNS record before the deploy.")
         elif own.isdisjoint(addresses):
@@ -45,12 +46,5 @@ def _addresses_of_hosts(run: Run) -> set[str]:
     for host in run.names:
         addresses.update(run.info_of(host).get("addresses", {}).get("addresses", ()))
         addresses.add(host_part(run.configured_address(host)))
-        addresses.update(_resolve(run.site[host].text("ansible_host") or host))
+        addresses.update(resolve(run.site[host].text("ansible_host") or host, RESOLVE_SECONDS))
     return addresses
-
-
-def _resolve(name: str) -> set[str]:
-    try:
-        return {str(entry[4][0]) for entry in socket.getaddrinfo(name, None)}
-    except (OSError, UnicodeError):
-        return set()
