@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
+from ansible.plugins.connection.ssh import Connection as OpenSSH
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.renames import with_old_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
@@ -78,6 +79,10 @@ class ActionModule(ActionBase):
             return
         self._connection.set_option("ssh_args", f"{NEW_CONNECTION} {arguments}".strip())
         try:
+            # Mitogen, libssh and paramiko have this option, too, but keep their connection open. Mitogen even has the transport "ssh".
+            # It keeps one connection for each set of arguments, so the reset comes after their change.
+            if not isinstance(self._connection, OpenSSH):
+                self._connection.reset()
             yield
         finally:
             self._connection.set_option("ssh_args", arguments)

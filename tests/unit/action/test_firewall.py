@@ -10,6 +10,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible.plugins.connection import ssh
 from ansible_collections.meshwork.swarm.plugins.action import firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
 
@@ -19,9 +20,10 @@ NEW_CONNECTION = "-o ControlMaster=no -o ControlPath=none"
 
 
 class Connection:
-    """A connection with the options of ssh, or without options."""
+    """A connection that stays open. Like that of Mitogen, it calls its transport ssh."""
 
     has_native_async = False
+    transport = "ssh"
 
     def __init__(self, options: dict[str, Any]) -> None:
         self.options, self.resets = options, 0
@@ -37,13 +39,17 @@ class Connection:
         self.resets += 1
 
 
+class OpenSSH(Connection, ssh.Connection):
+    """The plugin of ansible-core, which starts ssh for each command."""
+
+
 class Runs:
     """The action with a task. The module returns these results. `calls` are the state and the ssh_args of each run."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, results: list[Any], options: dict[str, Any] | None = None, **task: Any) -> None:
         args = {"role": "worker", "confirm_within": 60}
         values = {"args": args, "async_val": 0, "check_mode": False, "no_log": False, "diff": False, "action": "firewall", **task}
-        self.connection = Connection({"ssh_args": "-o ProxyJump=door"} if options is None else options)
+        self.connection = OpenSSH({"ssh_args": "-o ProxyJump=door"}) if options is None else Connection(options)
         self.action = firewall.ActionModule(SimpleNamespace(**values), self.connection, None, None, None, None)
         self.calls: list[tuple[Any, Any]] = []
         self._results = results
@@ -85,6 +91,24 @@ def test_a_change_is_confirmed_over_a_new_connection(monkeypatch: pytest.MonkeyP
 def test_a_connection_other_than_ssh_is_reset(monkeypatch: pytest.MonkeyPatch) -> None:
     runs = Runs(monkeypatch, [CHANGED], options={})
     assert runs()["changed"] and runs.connection.resets == 1
+
+
+def test_a_connection_that_only_has_the_options_of_ssh_is_reset_with_the_new_arguments(monkeypatch: pytest.MonkeyPatch) -> None:
+    runs = Runs(monkeypatch, [CHANGED], options={"ssh_args": "-C"})
+    monkeypatch.setattr(runs.connection, "reset", lambda: runs.commands.append(("reset", runs.connection.options["ssh_args"])))
+    assert not runs()["confirmation_pending"]
+    assert runs.commands == [("reset", f"{NEW_CONNECTION} -C"), (CONFIRM_COMMAND, f"{NEW_CONNECTION} -C")]
+
+
+def test_a_reset_that_cannot_connect_confirms_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse() -> None:
+        raise ConnectionError("refused")
+
+    runs = Runs(monkeypatch, [CHANGED], options={"ssh_args": "-C"})
+    monkeypatch.setattr(runs.connection, "reset", refuse)
+    with pytest.raises(ConnectionError, match="refused"):
+        runs()
+    assert (runs.commands, runs.connection.options) == ([], {"ssh_args": "-C"})
 
 
 def test_the_task_fails_without_a_confirmation(monkeypatch: pytest.MonkeyPatch) -> None:
