@@ -27,7 +27,7 @@ from ..._hosts.settings.model import FEATURES, Desired
 from ..._hosts.settings.outer_host import BRIDGE_FILTER, missing_modules, missing_settings
 from ..._hosts.settings.read import read_daemon_settings, read_loadable
 from ..._hosts.settings.read_features import check_features
-from ..._hosts.settings.read_outer_host import read_outer_host
+from ..._hosts.settings.read_outer_host import has_bridge_filter, read_outer_host, read_requestable
 from ..._networks.definitions.read_host_addresses import host_addresses
 from ..evidence.read_disks import read_disks
 
@@ -55,7 +55,7 @@ def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
 def _container_problems(host: Host, engine: str) -> list[dict[str, str]]:
     """Return what a container lacks besides kernel features, as the roles host and engine find it."""
     problems = list(missing_settings(Desired(present=True), read_outer_host(host), {}))
-    has_filter = host.exists("/proc/sys/net/bridge") or BRIDGE_FILTER in read_loadable(host)
+    has_filter = has_bridge_filter(host) or BRIDGE_FILTER in read_loadable(host) | read_requestable(host)
     problems += missing_modules((), not has_filter)
     settings = read_daemon_settings(host)
     overlay = read_nested_overlay(host, configured_folder(host, (), settings))

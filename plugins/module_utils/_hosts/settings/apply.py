@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.commands import Command, RemoveFile, WriteFile, failed
+from ..._base.core.errors import CommandFailed
 from ..._base.core.plan import Plan, Step
 from ..._base.core.work import Reconciliation
 from ..._base.system.host import Host
@@ -19,8 +20,11 @@ from .files import FORWARDING_DROP_IN, FORWARDING_FILE, NETWORKMANAGER, PRUNE_TI
 from .forwarding import RELABEL
 from .model import OPTIONS, parse_host
 from .observed import Observed
+from .outer_host import missing_modules
 from .plan import plan_host
 from .read import CARDS, observe_host, with_docker
+from .read_features import request_module
+from .read_outer_host import has_bridge_filter
 from .sysctl import dotted
 
 RELOAD = {
@@ -62,6 +66,9 @@ class HostWork(Reconciliation[Observed]):
         if isinstance(step.call, DeleteInterfaces):
             self._delete(step.call)
             return
+        if isinstance(step.call, LoadModules) and step.call.by_request:
+            self._request(step.call)
+            return
         for action in actions(step.call):
             if isinstance(action, Command):
                 self._host.output(action)
@@ -69,6 +76,12 @@ class HostWork(Reconciliation[Observed]):
                 self._write(action)
             else:
                 self._host.remove(action)
+
+    def _request(self, call: LoadModules) -> None:
+        for name in call.modules:
+            request_module(name)
+        if not has_bridge_filter(self._host):
+            raise CommandFailed(str(missing_modules((), lacks_bridge_filter=True)[0]))
 
     def _write(self, action: WriteFile) -> None:
         self._host.write(action)

@@ -14,11 +14,14 @@ from .sysctl import dotted
 
 @dataclass(frozen=True)
 class LoadModules:
-    """Load kernel modules."""
+    """Load kernel modules: with modprobe, or by a request to the kernel, which uses the files of the outer host."""
 
     modules: tuple[str, ...]
+    by_request: bool = False
 
     def __str__(self) -> str:
+        if self.by_request:
+            return f"request {' '.join(self.modules)} from the kernel"
         return f"modprobe --all {' '.join(self.modules)}"
 
 

@@ -14,6 +14,12 @@ from .observed import Observed
 from .outer_host import BRIDGE_FILTER, missing_modules
 from .sysctl import dotted
 
+NO_IPSEC_FOR_ARM32 = Problem(
+    "32-bit system on a 64-bit ARM kernel",
+    "32-bit programs cannot configure IPsec there (raspberrypi/linux#5402), so no task on an encrypted network starts",
+    "install the 64-bit system on this host, or use no encrypted networks",
+)
+
 
 def kernel_problems(desired: Desired, parameters: tuple[Parameter, ...], found: Observed) -> tuple[Problem, ...]:
     """Return what the kernel will still lack after the run has installed Docker and loaded the modules."""
@@ -24,6 +30,9 @@ def kernel_problems(desired: Desired, parameters: tuple[Parameter, ...], found: 
             errors[feature] = error
     absent = [row for row in parameters if not _will_exist(row, found)]
     problems: list[Problem] = []
+    if found.is_arm32_on_64 and any(feature.name == "esp" for feature in errors):
+        errors = {feature: error for feature, error in errors.items() if feature.name != "esp"}
+        problems.append(NO_IPSEC_FOR_ARM32)
     if found.outer:
         no_filter = any(row.module == BRIDGE_FILTER and not _will_exist(row, found) for row in REQUIRED)
         problems += missing_modules([feature for feature, error in errors.items() if not error.program], no_filter)
@@ -37,7 +46,7 @@ def kernel_problems(desired: Desired, parameters: tuple[Parameter, ...], found: 
 
 def _will_exist(row: Parameter, found: Observed) -> bool:
     comes_with_docker = bool(row.module) and "modules" in found.with_docker
-    return row.key in found.parameters or row.module in found.loadable - found.loaded or comes_with_docker
+    return row.key in found.parameters or row.module in found.not_yet_loaded or comes_with_docker
 
 
 def _missing_feature(feature: Feature, found: Observed, error: FeatureError) -> Problem:

@@ -29,6 +29,7 @@ class Observed:
     """The current state of a host.
 
     - `loaded`, `loadable`: names of kernel modules
+    - `requestable`: modules without a file in this container, which the kernel can load from the files of the outer host
     - `blocks`: the lines of modprobe.d that block modules
     - `features`: the error of each feature's test, or None if the kernel supports it
     - `parameters`: kernel parameters by key
@@ -44,6 +45,7 @@ class Observed:
     - `timer`: the states of the timer that prunes images, of "active" and "enabled". None without systemd
     - `logs_unlimited`: whether container logs will have no size limit
     - `needrestart`: whether this program is installed
+    - `is_arm32_on_64`: whether the programs have 32 bits and the kernel is for 64-bit ARM, as on the 32-bit Raspberry Pi OS
     - `outer`: the outer host, if this host is a container
     """
 
@@ -70,3 +72,10 @@ class Observed:
     lacks_memory_cgroup: bool = False
     blocks: Mapping[str, Block] = field(default_factory=dict)
     outer: OuterHost | None = None
+    requestable: frozenset[str] = frozenset()
+    is_arm32_on_64: bool = False
+
+    @property
+    def not_yet_loaded(self) -> frozenset[str]:
+        """Return the modules that the run can still load."""
+        return (self.loadable | self.requestable) - self.loaded

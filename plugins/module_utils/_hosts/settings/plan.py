@@ -128,12 +128,13 @@ def cards_without_offloads(desired: Desired, found: Observed) -> tuple[Card, ...
 
 
 def _load_modules(desired: Desired, found: Observed) -> tuple[Step, ...]:
-    missing = [row for row in desired.modules(found.ipv6) if row.name in found.loadable and row.name not in found.loaded]
+    missing = [row for row in desired.modules(found.ipv6) if row.name in found.not_yet_loaded]
     if not missing:
         return ()
     names = tuple(row.name for row in missing)
     impact = "iptables then also filters the bridges of the outer host" if found.outer else ""
-    return (Step("load", "kernel modules", f"load kernel modules {', '.join(names)}", LoadModules(names), impact),)
+    call = LoadModules(names, by_request=not found.loadable.issuperset(names))
+    return (Step("load", "kernel modules", f"load kernel modules {', '.join(names)}", call, impact),)
 
 
 def _set_sysctls(parameters: tuple[Parameter, ...], found: Observed) -> tuple[Step, ...]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 from collections.abc import Collection, Mapping
 from fnmatch import fnmatchcase
 from glob import glob
@@ -40,7 +41,7 @@ from .observed import Card, Observed
 from .outer_host import BRIDGE_FILTER
 from .plan import RP_FILTER, TIMER_ON
 from .read_features import check_features
-from .read_outer_host import can_load_modules, read_outer_host
+from .read_outer_host import can_load_modules, read_outer_host, read_requestable
 from .sysctl import FOLDERS, Setting, in_boot_order, read_settings
 
 PROC_SYS = "/proc/sys/"
@@ -49,6 +50,8 @@ SYSTEMD = "/run/systemd/system"
 CARDS = "/sys/class/net"
 VXLAN = "DEVTYPE=vxlan"
 IFF_UP = 1
+ARM64 = ("aarch64", "armv8l")
+"""The kernel reports the second name to a process with the personality linux32."""
 ETHTOOL = ("/usr/sbin/ethtool", "/sbin/ethtool", "/usr/bin/ethtool")
 _OFFLOAD = re.compile(r"^\s*([\w-]+): (on|off)(.*)$", re.MULTILINE)
 _MODULE = re.compile(r"^[^:]*/([^/:]+)\.ko(?:\.\w+)?:", re.MULTILINE)
@@ -84,6 +87,8 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         features={**dict.fromkeys(supported), **features},
         parameters=parameters,
         outer=outer,
+        requestable=read_requestable(host) if outer else frozenset(),
+        is_arm32_on_64=os.uname().machine in ARM64 and sys.maxsize < 2**32,
         settings=_settings(host, without=(SYSCTL_FILE, FORWARDING_FILE)),
         sysctl_conf=read_settings(SYSCTL_CONF, host.read(SYSCTL_CONF) or ""),
         files=files,
@@ -142,7 +147,7 @@ def read_loadable(host: Host) -> frozenset[str]:
     modules = loadable(host.read(f"/lib/modules/{os.uname().release}/modules.dep") or "")
     if not is_container(host):
         return modules
-    return modules & {BRIDGE_FILTER} if can_load_modules(host) else frozenset()
+    return modules & {BRIDGE_FILTER} if can_load_modules(host) and host.has("modprobe") else frozenset()
 
 
 def loadable(dependencies: str) -> frozenset[str]:

@@ -138,11 +138,18 @@ def _add_ipvs_service(host: Host) -> FeatureError | None:
     return None
 
 
+def request_module(name: str) -> None:
+    """Ask the kernel for a module, as Docker does in a container. The kernel does not report whether it has loaded it.
+
+    For an unknown interface, it requests the module of that name, with the files and the options of the outer host
+    (dev_load in net/core/dev_ioctl.c).
+    """
+    with suppress(OSError):
+        socket.if_nametoindex(name)
+
+
 def _load_ipvs(host: Host) -> None:
     if is_container(host):
-        # For an unknown interface, the kernel requests the module of that name, with the files and the options
-        # of the outer host (dev_load in net/core/dev_ioctl.c). Docker loads modules in a container like this.
-        with suppress(OSError):
-            socket.if_nametoindex("ip_vs")
+        request_module("ip_vs")
     elif host.has("modprobe"):
         host.run(Command(("modprobe", "--quiet", "ip_vs")))

@@ -14,11 +14,13 @@ from pathlib import Path
 from ..._base.core.commands import Command
 from ..._base.system.host import Host
 from .model import FORWARDING
-from .outer_host import OuterHost
+from .outer_host import BRIDGE_FILTER, OuterHost
 from .read_features import in_new_namespace
 
 PROC_SYS = Path("/proc/sys")
 CAP_SYS_MODULE = 1 << 16
+ALL_USERS = "0 0 4294967295"
+"""The uid_map of the first user namespace."""
 
 
 def read_outer_host(host: Host, keys: Iterable[str] = ()) -> OuterHost:
@@ -37,6 +39,17 @@ def full_neighbors(table: str) -> int:
 
 
 def can_load_modules(host: Host) -> bool:
-    """Return whether the outer host lets this container run modprobe."""
+    """Return whether the outer host lets this container load modules. The capabilities in a user namespace do not count for that."""
     capabilities = re.search(r"CapEff:\s*(\w+)", host.read("/proc/self/status") or "")
-    return bool(capabilities and int(capabilities[1], 16) & CAP_SYS_MODULE) and host.has("modprobe")
+    has_all_users = (host.read("/proc/self/uid_map") or ALL_USERS).split() == ALL_USERS.split()
+    return bool(capabilities and int(capabilities[1], 16) & CAP_SYS_MODULE) and has_all_users and host.exists("/proc/modules")
+
+
+def has_bridge_filter(host: Host) -> bool:
+    """Return whether the kernel has br_netfilter now, also if it is built in."""
+    return host.exists(f"{PROC_SYS}/net/bridge")
+
+
+def read_requestable(host: Host) -> frozenset[str]:
+    """Return the modules that the kernel lacks now, and that this container may request. In Docker-in-Docker, it has no files of them."""
+    return frozenset((BRIDGE_FILTER,) if can_load_modules(host) and not has_bridge_filter(host) else ())
