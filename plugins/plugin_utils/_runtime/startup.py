@@ -39,7 +39,8 @@ def require_supported_ansible(version: str) -> None:
     oldest = ".".join(map(str, OLDEST_ANSIBLE))
     raise AnsibleError(
         f"meshwork.swarm needs ansible-core {oldest} or newer, but this is {version}."
-        f" Upgrade it on the controller, for example with: pip install 'ansible-core>={oldest}'"
+        f" Upgrade it on the controller, for example with: pip install 'ansible-core>={oldest}'."
+        " In AWX, give the job template an execution environment with such a version: see docs/reference/command-line.md."
     )
 
 

@@ -91,6 +91,13 @@ def test_an_old_ansible_is_refused(version: str) -> None:
         _startup.require_supported_ansible(version)
 
 
+def test_users_of_awx_are_led_to_an_execution_environment_that_works() -> None:
+    page = "docs/reference/command-line.md"
+    with pytest.raises(AnsibleError, match=f"In AWX, .* execution environment .* {page}"):
+        _startup.require_supported_ansible("2.18.6")
+    assert "package_pip: ansible-core>={}.{}".format(*_startup.OLDEST_ANSIBLE) in (CHECKOUT / page).read_text()
+
+
 def test_the_oldest_ansible_is_that_of_the_metadata() -> None:
     oldest = ".".join(map(str, _startup.OLDEST_ANSIBLE))
     _startup.require_supported_ansible(f"{oldest}.0rc1")
