@@ -44,6 +44,7 @@ from .installation import (
 from .offer import Offer, install, removal
 from .packages import LIBRARIES
 from .role import Role
+from .versions import unavailable
 
 if TYPE_CHECKING:
     from .read_offer import Lists
@@ -55,6 +56,8 @@ SNAPS = ("/snap/docker/current", "/var/lib/snapd/snap/docker/current")
 BINDINGS = {"apt": ("python3-apt",), "dnf5": ("python3-libdnf5",)}
 OWN_SOURCE = "/etc/apt/sources.list.d/docker.sources"
 OWN_REPOSITORY = "/etc/yum.repos.d/docker-ce.repo"
+OWN_DESCRIPTION = "Packages of the Docker Engine from Docker"
+"""The name that roles/engine/tasks/repository.yml gives to the repository."""
 
 
 def package_manager(host: Host) -> str:
@@ -110,7 +113,7 @@ def read_repositories(host: Host, role: Role, system: System, member: bool, chec
     wanted = plan_installation(role, system, member).wanted
     conflicts = system.engine or any(name in system.packages for name in REPLACED + OF_DOCKER)
     needs_answers = conflicts or role.packages or any(package.version for package in wanted)
-    if not wanted or not system.manager or system.snaps or not needs_answers:
+    if not wanted or not system.manager or system.snaps or not (needs_answers or _has_users_repository(host, system)):
         return system
     return _ask(host, role, system, checking, lambda lists: _with_answers(host, lists, role, system, member))
 
@@ -143,6 +146,8 @@ def _with_answers(host: Host, lists: Lists, role: Role, system: System, member: 
     available = lists.available([package.name for package in installation.wanted])
     # the user has chosen Docker's packages, and can get them from any mirror
     chosen = role.source == "auto" and bool(role.packages or system.engine)
+    # Docker's repositories for Rocky Linux, AlmaLinux and Oracle Linux can lack the older versions of that for CentOS
+    chosen = chosen or (_has_users_repository(host, system) and not unavailable(installation.wanted, available, system.packages))
     chosen = chosen and not (role.repository_url or role.repository_release) and role.repository_channel == Role.repository_channel
     mirrored = chosen and all(package.name in available for package in installation.wanted if ONLY_AT_DOCKER.match(package.name))
     system = replace(system, has_source=system.has_source or mirrored)
@@ -160,6 +165,12 @@ def _with_answers(host: Host, lists: Lists, role: Role, system: System, member: 
         return system
     command = install(system.manager, [*packages, *erasing])
     return replace(system, offer=lists.ask([command]))
+
+
+def _has_users_repository(host: Host, system: System) -> bool:
+    """Return whether the file of dnf that the role would change is one of the user."""
+    text = host.read(OWN_REPOSITORY) if system.manager != "apt" else ""
+    return bool(text and OWN_DESCRIPTION not in text)
 
 
 def _has_source(host: Host, url: str) -> bool:
