@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from .._base.core.constraint import canonical
 from .._base.core.table import Document
 
 NEW_NETWORK = "a network is new"
@@ -61,4 +62,4 @@ def _sources(service: Document) -> set[str]:
 
 def _constraints(service: Document) -> set[str]:
     placement = service.get("placement") or {}
-    return {"".join(constraint.split()) for constraint in placement.get("constraints") or ()}
+    return set(map(canonical, placement.get("constraints") or ()))

@@ -11,12 +11,13 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
+from ...module_utils._base.core.constraint import ARCHITECTURE, ENGINE_LABELS, Constraint
 from ...module_utils._base.core.item import Item
 from ...module_utils._services.spec.placement import meets
 from ...module_utils._services.spec.ports import merge_ports, parse_ports, show_ports
 
 Shown = Mapping[str, Any]
-UNREPORTED = ("engine.labels.", "node.platform.arch")
+UNREPORTED = (ENGINE_LABELS, ARCHITECTURE)
 """`cluster_info` does not return these properties of a node."""
 
 
@@ -56,7 +57,7 @@ class Swarm:
     def can_run(self, service: str, node_id: str) -> bool:
         """Return whether no constraint is known to keep a service from a node."""
         constraints = (self.by_name[service].get("placement") or {}).get("constraints") or ()
-        known = [constraint for constraint in constraints if not constraint.lower().startswith(UNREPORTED)]
+        known = [constraint for constraint in constraints if Constraint.parse(constraint).key not in UNREPORTED]
         return node_id in self._nodes and all(meets(constraint, self._nodes[node_id]) for constraint in known)
 
     def answering(self, node_id: str, port: int) -> list[str]:

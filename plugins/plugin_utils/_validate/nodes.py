@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
+from ...module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, OS, ROLE, Constraint
 from ...module_utils._base.core.item import Item
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.nodes.model import read_node
@@ -27,7 +27,6 @@ from .report import Report
 
 INGRESS = "swarm_ingress"
 """The name of the ingress network among the entries."""
-LABEL = "node.labels."
 ONLY_MANAGERS = "This counts only the hosts of the inventory, which has no workers."
 
 
@@ -76,21 +75,21 @@ def _has_known_placement(placement: Json, nodes: Sequence[Item]) -> bool:
     return not placement.get("platforms") and all(_is_known(text, nodes) for text in placement.get("constraints") or ())
 
 
-def _is_known(constraint: str, nodes: Sequence[Item]) -> bool:
+def _is_known(text: str, nodes: Sequence[Item]) -> bool:
     """Return whether the inventory says which nodes meet a constraint."""
-    key, operator, value = (part.strip() for part in re.split("(==|!=)", constraint, maxsplit=1))
-    if UNKNOWN in constraint:
+    if UNKNOWN in text:
         return False
-    if key == "node.hostname":
-        return any(node.name == value for node in nodes)
-    if not key.startswith(LABEL):
-        return key == "node.role" or (key, value) == ("node.platform.os", "linux")
+    constraint = Constraint.parse(text)
+    if constraint.key == HOSTNAME:
+        return any(node.name.lower() == constraint.value.lower() for node in nodes)
+    if constraint.key != NODE_LABELS:
+        return constraint.key == ROLE or (constraint.key, constraint.value.lower()) == (OS, "linux")
     labels = [node.values["labels"] for node in nodes]
-    values = [own.get(key.removeprefix(LABEL)) for own in labels]
+    values = [own.get(constraint.label) for own in labels]
     if any(values):
         return UNKNOWN not in str(values)
     # where the inventory has the other labels, a missing one is worth a warning
-    return operator == "==" and any(labels)
+    return constraint.operator == "==" and any(labels)
 
 
 def _spaces(networks: Sequence[Entry], nodes: int) -> dict[str, NetworkSpace]:

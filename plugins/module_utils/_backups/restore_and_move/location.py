@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from ..._base.core.constraint import named_node
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
@@ -25,7 +26,7 @@ from ..restic.mounts import TEMPORARY_LABEL, Mount, read_mounts
 from .first_start import awaits_restore
 from .history import last_stamp
 from .model import MOVE, NO_SINGLE_NODE, UNCHANGED, UNDO, Location, LocationRequest, Member, Undo, Use
-from .service import home, names_node, read_stopped, saved_replicas, user_constraints
+from .service import home, read_stopped, saved_replicas, user_constraints
 from .undo import choose_undo
 
 
@@ -183,7 +184,7 @@ def _placement_obstacles(service: Service, target: Item) -> Iterator[tuple[str, 
         if meets(constraint, target):
             continue
         reason = f"{node_name(target)} does not meet its constraint {constraint!r}"
-        if names_node(constraint):
+        if named_node(constraint):
             yield reason, "Replace the constraint with `pinned: true`, and run site"
         else:
             yield reason, "Change the constraint or the labels of the node, and run site"

@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 
+from ..._base.core.constraint import named_node
 from ..._base.core.errors import SwarmError
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.item import Item
@@ -23,7 +24,6 @@ from ..._cluster.nodes.model import node_name
 from ..._operations.maintenance.move import constraints, replicas, with_placement
 from ..._operations.maintenance.workload import Service
 from ..._services.local_data.pinning import Pins, labeled_nodes
-from ..._services.spec.auto_pin import ONE_NODE
 from ..._services.spec.local_data import PINNED_LABEL, STOPPED_LABEL, is_pinned
 from ..._services.spec.writes import write_service
 from ..restic.records import read_record
@@ -61,16 +61,11 @@ def saved_replicas(spec: Document) -> int:
     return replicas(spec) or read_stopped(spec).replicas
 
 
-def names_node(constraint: str) -> bool:
-    """Return whether a constraint allows one node, by its hostname or its ID."""
-    return any(constraint.replace(" ", "").startswith(start.replace(" ", "")) for start in ONE_NODE)
-
-
 def user_constraints(spec: Document) -> list[str]:
     """List the constraints without that of `pinned`."""
     if not is_pinned(spec):
         return list(constraints(spec))
-    return [constraint for constraint in constraints(spec) if not names_node(constraint)]
+    return [constraint for constraint in constraints(spec) if not named_node(constraint)]
 
 
 def home(service: Service, nodes: Sequence[Item]) -> Item | None:

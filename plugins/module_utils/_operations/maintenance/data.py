@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from ..._base.core.constraint import ID, Constraint
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import write
@@ -153,7 +154,7 @@ def _cannot_wait(service: Service, nodes: Sequence[Item], node: Item, kind: str)
     where = f"service {service.name}"
     host = node_name(node)
     hold = needed_hold(service, nodes, {node.id: kind})
-    if kind == REJOIN and any(constraint.replace(" ", "") == f"node.id=={node.id}" for constraint in constraints(service.spec)):
+    if kind == REJOIN and any(Constraint.parse(text).requires(ID).lower() == node.id.lower() for text in constraints(service.spec)):
         yield Problem(where, f"a constraint binds it to the ID of {host}, which changes", "Bind it to the hostname or to a node label")
     if hold is None or service.held:
         return

@@ -13,10 +13,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.constraint import named_node
 from ..._base.core.item import Item
 from ..._base.core.table import Document, Values, differences, write
 from ..._cluster.nodes.model import current_nodes, has_rejoined, hostname, node_name, takes_tasks
-from ..spec.auto_pin import AUTO, BY_HOSTNAME, has_auto_pin, pin_of, without_auto_pin
+from ..spec.auto_pin import AUTO, has_auto_pin, pin_of, without_auto_pin
 from ..spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, LocalData, label_entries, local_data, written_data
 from ..spec.model import SERVICE, forced_updates
 from ..spec.placement import meets
@@ -202,11 +203,12 @@ class AutoPins(Pins):
         # the node can have a new hostname
         for home in data_nodes(change.tasks, self.nodes):
             return self.constraint(home) if _may_stay(change, home) else ""
-        if pin.removeprefix(BY_HOSTNAME) in label_entries(change.after, ABANDON_LABEL):
+        # the label can have the whole constraint of a pin by ID
+        if {named_node(pin), pin} & set(label_entries(change.after, ABANDON_LABEL)):
             return ""
         self.warnings.append(
             f"service {change.name}: it waits for the node with its database, which has left the swarm. Run restore_volume. "
-            f"To start it without its data, add the service label {ABANDON_LABEL}={pin.removeprefix(BY_HOSTNAME)}."
+            f"To start it without its data, add the service label {ABANDON_LABEL}={named_node(pin)}."
         )
         return pin
 

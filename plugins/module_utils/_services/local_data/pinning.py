@@ -16,11 +16,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.constraint import HOSTNAME, Constraint, canonical, named_node
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, dig, write
 from ..._cluster.nodes.model import DATA_LABELS, current_nodes, has_rejoined, hostname, name_and_hostname, node_name
-from ..spec.auto_pin import AUTO, BY_HOSTNAME, ONE_NODE
+from ..spec.auto_pin import AUTO
 from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
 from ..spec.model import JOBS, SERVICE
 from ..spec.node_size import fits
@@ -47,11 +48,9 @@ def labeled_nodes(service: str, nodes: Sequence[Item]) -> list[Item]:
 
 
 def _task_pins(task: Document) -> list[str]:
-    """List the constraints of a task that name one node, without spaces."""
+    """List the constraints of a task that name one node."""
     constraints = dig(task, ("Spec", "Placement", "Constraints")) or ()
-    starts = tuple(start.replace(" ", "") for start in ONE_NODE)
-    compact = [str(constraint).replace(" ", "") for constraint in constraints]
-    return [constraint for constraint in compact if constraint.startswith(starts)]
+    return [canonical(constraint) for constraint in constraints if named_node(constraint)]
 
 
 def new_pins(before: Sequence[Item], after: Sequence[Item]) -> dict[str, str]:
@@ -67,7 +66,7 @@ def new_pins(before: Sequence[Item], after: Sequence[Item]) -> dict[str, str]:
 
 def _pin(values: Mapping[str, Any]) -> str:
     constraints = values.get(CONSTRAINTS, ()) if values.get("pinned") else ()
-    return next((str(constraint) for constraint in constraints if constraint.startswith(ONE_NODE)), "")
+    return next((str(constraint) for constraint in constraints if named_node(constraint)), "")
 
 
 @dataclass
@@ -202,7 +201,7 @@ class Pins:
         spec = _with_labels(item, current)
         if not local_data(spec, self.storage):
             return
-        pins = [constraint for constraint in current.values.get(CONSTRAINTS, ()) if constraint.startswith(ONE_NODE)]
+        pins = [constraint for constraint in current.values.get(CONSTRAINTS, ()) if named_node(constraint)]
         bound = self.named_by(*pins)
         known = labeled_nodes(item.name, self.nodes)
         if not bound or not known or hostname(bound[0]) in map(hostname, known) or hostname(known[0]) in label_entries(spec, ABANDON_LABEL):
@@ -226,18 +225,18 @@ class Pins:
         """Find the node that a pin means. After a new hostname, that is the one with the label."""
         labeled = next(iter(labeled_nodes(item.name, self.nodes)), None)
         named = min(self.named_by(pin), key=lambda node: node != labeled, default=None)
-        if labeled is None or meets(pin, labeled) or not pin.startswith(BY_HOSTNAME):
+        if labeled is None or meets(pin, labeled) or not Constraint.parse(pin).requires(HOSTNAME):
             return named
         started = started_tasks(self.tasks.get(current.id, ()))
         on_labeled = [task for task in started if task.get("NodeID") == labeled.id]
         pins_there = _task_pins(last_created(on_labeled))
-        had_this_name = pin.replace(" ", "") in pins_there
+        had_this_name = pin in pins_there
         if not had_this_name and (named or pins_there):
             # another client has pinned the service to another node
             return named
         last_node = last_created(started).get("NodeID", labeled.id)
         if last_node == labeled.id:
-            old_name = pin.removeprefix(BY_HOSTNAME)
+            old_name = named_node(pin)
             self.warnings.append(f"{item.where}: its node {old_name} now has the hostname {hostname(labeled)}. The pin follows it.")
             return labeled
         if named and last_node == named.id:
@@ -284,7 +283,7 @@ class Pins:
         abandoned = label_entries(_with_labels(item, current), ABANDON_LABEL)
         if hostname(node) not in abandoned:
             return None
-        named = [constraint for constraint in constraints if constraint.startswith(ONE_NODE)]
+        named = [constraint for constraint in constraints if named_node(constraint)]
         homes = self.named_by(*named)
         homes += [user.home for user in group_of(item.name, self._users) if user.home]
         return next((home for home in homes if hostname(home) not in abandoned), None)

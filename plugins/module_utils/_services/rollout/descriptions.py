@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 
+from ..._base.core.constraint import named_node
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Difference, dig
 from ..._base.core.wording import describe_change
@@ -16,7 +17,6 @@ from ..._cluster.nodes.model import node_name
 from ..local_data.auto_pins import KEEPS_TASKS
 from ..registries.logins import Logins
 from ..secrets.model import Named
-from ..spec.auto_pin import ONE_NODE
 from ..spec.model import JOBS
 from ..spec.placement import matching_nodes
 from ..spec.ports import Port, describe_ports_change, ports_text
@@ -47,7 +47,7 @@ def describe(item: Item, nodes: Sequence[Item]) -> str:
     if ports:
         parts.append(f"ports {ports_text(ports)}")
     if values.get("pinned"):
-        pins = [constraint for constraint in values.get("placement.constraints", ()) if constraint.startswith(ONE_NODE)]
+        pins = [constraint for constraint in values.get("placement.constraints", ()) if named_node(constraint)]
         names = [node_name(node) for pin in pins for node in matching_nodes([pin], nodes)]
         parts.append(f"pinned to {names[0] if names else 'one node'}")
     return f"service {item.name}: {', '.join(parts)}"

@@ -11,13 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ..._base.core.constraint import canonical, named_node
 from ..._base.core.table import Document, Json, dig
 from .local_data import PINNED_LABEL, is_pinned, mounts_of, written_data
 
 AUTO = "auto"
 """The value of PINNED_LABEL."""
-BY_HOSTNAME = "node.hostname == "
-ONE_NODE = (BY_HOSTNAME, "node.id == ")
 
 
 def has_auto_pin(spec: Document) -> bool:
@@ -25,17 +24,17 @@ def has_auto_pin(spec: Document) -> bool:
 
 
 def pin_of(spec: Document) -> str:
-    """Return the constraint of a pin of either kind, "" without one."""
+    """Return the constraint of a pin of either kind in its canonical form, "" without one."""
     if not is_pinned(spec):
         return ""
-    return next((text for text in _constraints(spec) if text.startswith(ONE_NODE)), "")
+    return next((canonical(text) for text in _constraints(spec) if named_node(text)), "")
 
 
 def without_auto_pin(spec: Document) -> Document:
     """Return the spec as the user has defined it."""
     if not has_auto_pin(spec):
         return spec
-    own = [text for text in _constraints(spec) if text != pin_of(spec)]
+    own = [text for text in _constraints(spec) if canonical(text) != pin_of(spec)]
     labels = {name: value for name, value in spec["Labels"].items() if name != PINNED_LABEL}
     return {**_with_constraints(spec, own), "Labels": labels}
 
@@ -44,7 +43,8 @@ def with_auto_pin(spec: Document, pin: str) -> Json:
     """Return the spec with this automatic pin, in place of an earlier one."""
     spec = without_auto_pin(spec)
     labels = {**(spec.get("Labels") or {}), PINNED_LABEL: AUTO}
-    return {**_with_constraints(spec, sorted({*_constraints(spec), pin})), "Labels": labels}
+    spellings = {pin: pin, **{canonical(text): text for text in _constraints(spec)}}
+    return {**_with_constraints(spec, sorted(spellings.values())), "Labels": labels}
 
 
 def with_pin_of(spec: Document, pinned: Document) -> Document:

@@ -9,13 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ..._base.core.constraint import named_node
 from ..._base.core.item import Item
 from ..._base.core.stack import labels_row
 from ..._base.core.table import Json, Kind, Row, Table, dig, get, nested, read
 from ..._base.core.values import BOOLEAN, COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
 from ..._networks.definitions.access import team_row
 from . import container
-from .auto_pin import AUTO, ONE_NODE, has_auto_pin
+from .auto_pin import AUTO, has_auto_pin
 from .hidden_options import with_hidden_options
 from .local_data import PINNED_LABEL, is_pinned
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
@@ -214,7 +215,7 @@ def own_options(values: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the options without an automatic pin, which no entry can request."""
     if values.get("pinned") != AUTO:
         return values
-    constraints = tuple(text for text in values.get("placement.constraints") or () if not text.startswith(ONE_NODE))
+    constraints = tuple(text for text in values.get("placement.constraints") or () if not named_node(text))
     return {**values, "pinned": False, "placement.constraints": constraints}
 
 

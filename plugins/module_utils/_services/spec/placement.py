@@ -10,50 +10,49 @@ This follows swarmkit: manager/constraint/constraint.go, and the platform filter
 from __future__ import annotations
 
 import ipaddress
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ..._base.core.constraint import (
+    ARCHITECTURE,
+    ENGINE_LABELS,
+    HOSTNAME,
+    ID,
+    IP,
+    KEYS,
+    LABEL_PREFIXES,
+    NODE_LABELS,
+    OS,
+    ROLE,
+    Constraint,
+    canonical,
+)
 from ..._base.core.item import Item
 from ..._base.core.records import Records
 from ..._base.core.table import Kind, Row, Unfit, dig
 from ..._base.core.values import TEXT, words
 from ..._cluster.nodes.model import as_one_machine, has_rejoined
 
-KEYS = ("node.id", "node.hostname", "node.ip", "node.role", "node.platform.os", "node.platform.arch")
-LABEL_PREFIXES = ("node.labels.", "engine.labels.")
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
-_CONSTRAINT = re.compile(r"\s*([A-Za-z_][A-Za-z0-9\-_.]+)\s*(==|!=)\s*([A-Za-z0-9:\-_\s.*()?+\[\]\\^$|/]+)")
-
-
-def _split(constraint: str) -> tuple[str, str, str] | None:
-    """Split a constraint into key, operator and value; None if the Engine would refuse it."""
-    match = _CONSTRAINT.fullmatch(constraint)
-    return (match.group(1), match.group(2), match.group(3).strip()) if match and match.group(3).strip() else None
-
-
-def _canonical(constraint: str) -> str:
-    parts = _split(constraint)
-    return " ".join(parts) if parts else constraint
+_LABELS = {NODE_LABELS: ("Spec", "Labels"), ENGINE_LABELS: ("Description", "Engine", "Labels")}
 
 
 def constraints(value: Any) -> tuple[str, ...]:
     """Parse a set of constraints such as "node.role == worker". Raises Unfit for an invalid constraint or an unknown key."""
     found = []
     for index, word in enumerate(words(value)):
-        parts = _split(word)
-        if parts is None:
+        constraint = Constraint.parse(word)
+        if not constraint.key:
             raise Unfit("a constraint such as node.labels.zone == a, with == or !=", f"[{index}]", word)
-        key = parts[0].lower()
-        if key not in KEYS and not any(key.startswith(prefix) and len(key) > len(prefix) for prefix in LABEL_PREFIXES):
+        if not constraint.has_known_key:
             label_keys = [f"{prefix}NAME" for prefix in LABEL_PREFIXES]
-            raise Unfit("one of " + ", ".join((*KEYS, *label_keys)), f"[{index}]", parts[0])
-        found.append(" ".join(parts))
+            raise Unfit("one of " + ", ".join((*KEYS, *label_keys)), f"[{index}]", constraint.key)
+        found.append(str(constraint))
     return tuple(sorted(set(found)))
 
 
 def _read(value: Sequence[str]) -> tuple[str, ...]:
-    return tuple(sorted({_canonical(constraint) for constraint in value}))
+    return tuple(sorted({canonical(constraint) for constraint in value}))
 
 
 CONSTRAINTS = Kind("list", constraints, list, _read, list, elements="str")
@@ -64,43 +63,34 @@ PLATFORMS = Records((Row("os", "OS", TEXT, absent=""), Row("architecture", "Arch
 
 
 def _facts(node: Item) -> dict[str, str]:
-    """Return the properties of a node that constraints can use, by key in lower case."""
+    """Return the properties of a node that constraints can use, by key."""
     document = node.document
     return {
-        "node.id": node.id,
-        "node.hostname": str(dig(document, ("Description", "Hostname")) or ""),
-        "node.role": str(node.values["role"]),
-        "node.platform.os": str(dig(document, ("Description", "Platform", "OS")) or ""),
-        "node.platform.arch": str(dig(document, ("Description", "Platform", "Architecture")) or ""),
+        ID: node.id,
+        HOSTNAME: str(dig(document, ("Description", "Hostname")) or ""),
+        ROLE: str(node.values["role"]),
+        OS: str(dig(document, ("Description", "Platform", "OS")) or ""),
+        ARCHITECTURE: str(dig(document, ("Description", "Platform", "Architecture")) or ""),
     }
 
 
-def _holds(key: str, requested: str, node: Item) -> bool:
-    """Return whether the property `key` of the node has this value. The case matters only in the names of labels."""
-    lowered = key.lower()
-    if lowered == "node.ip":
-        try:
-            address = ipaddress.ip_address(str(dig(node.document, ("Status", "Addr")) or ""))
-            return address in ipaddress.ip_network(requested, strict=False)
-        except ValueError:
-            return False
-    if lowered.startswith("node.labels."):
-        found = dig(node.document, ("Spec", "Labels")) or {}
-        return str(found.get(key[len("node.labels.") :]) or "").lower() == requested.lower()
-    if lowered.startswith("engine.labels."):
-        found = dig(node.document, ("Description", "Engine", "Labels")) or {}
-        return str(found.get(key[len("engine.labels.") :]) or "").lower() == requested.lower()
-    facts = _facts(node)
-    return lowered in facts and facts[lowered].lower() == requested.lower()
+def _has_value(constraint: Constraint, node: Item) -> bool:
+    """Return whether the node has the value of a constraint, in any case. Raises ValueError for a malformed address."""
+    if constraint.key == IP:
+        subnet = ipaddress.ip_network(constraint.value, strict=False)
+        address = str(dig(node.document, ("Status", "Addr")) or "")
+        return bool(address) and ipaddress.ip_address(address) in subnet
+    found = dig(node.document, (*_LABELS[constraint.key], constraint.label)) if constraint.label else _facts(node)[constraint.key]
+    return str(found or "").lower() == constraint.value.lower()
 
 
-def meets(constraint: str, node: Item) -> bool:
-    """Return whether the node meets a constraint. No node meets an invalid one."""
-    parts = _split(constraint)
-    if parts is None:
+def meets(text: str, node: Item) -> bool:
+    """Return whether the node meets a constraint. No node meets an invalid one, with either operator."""
+    constraint = Constraint.parse(text)
+    try:
+        return constraint.has_known_key and _has_value(constraint, node) == (constraint.operator == "==")
+    except ValueError:
         return False
-    key, operator, requested = parts
-    return _holds(key, requested, node) == (operator == "==")
 
 
 def matching_nodes(constraints: Sequence[str], nodes: Iterable[Item], platforms: Sequence[Mapping[str, Any]] = ()) -> list[Item]:
@@ -109,18 +99,16 @@ def matching_nodes(constraints: Sequence[str], nodes: Iterable[Item], platforms:
     The old node of a host keeps its hostname, role and labels, but never runs a task again. Only its ID still means it.
     """
     found = [node for node in nodes if all(meets(text, node) for text in constraints) and has_platform(platforms, node)]
-    if not any(_canonical(text).startswith("node.id ==") for text in constraints):
+    if not any(Constraint.parse(text).requires(ID) for text in constraints):
         found = [node for node in found if not has_rejoined(node)]
     return list(as_one_machine(found))
 
 
 def hostname_hint(constraints: Sequence[str], nodes: Sequence[Item]) -> str:
     """Return a sentence with the hostnames of the nodes if a constraint asks for a hostname that none has; otherwise empty."""
-    hostnames = sorted({_facts(node)["node.hostname"] for node in nodes} - {""})
+    hostnames = sorted({_facts(node)[HOSTNAME] for node in nodes} - {""})
     for constraint in constraints:
-        key, operator, _requested = _split(constraint) or ("", "", "")
-        asks_for_hostname = key.lower() == "node.hostname" and operator == "=="
-        if hostnames and asks_for_hostname and not any(meets(constraint, node) for node in nodes):
+        if hostnames and Constraint.parse(constraint).requires(HOSTNAME) and not any(meets(constraint, node) for node in nodes):
             return f" Docker compares the hostname, not the name in the inventory. The hostnames are {', '.join(hostnames)}."
     return ""
 
@@ -128,7 +116,7 @@ def hostname_hint(constraints: Sequence[str], nodes: Sequence[Item]) -> str:
 def has_platform(platforms: Sequence[Mapping[str, Any]], node: Item) -> bool:
     """Return whether the node has one of the platforms. An empty part matches every node, and so does an empty list."""
     facts = _facts(node)
-    system, architecture = facts["node.platform.os"], _architecture(facts["node.platform.arch"])
+    system, architecture = facts[OS], _architecture(facts[ARCHITECTURE])
     for platform in platforms:
         if platform.get("os") in (None, "", system) and _architecture(platform.get("architecture") or "") in ("", architecture):
             return True

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from .....module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, ROLE, Constraint
 from .....module_utils._base.core.item import Item
 from .....module_utils._base.core.table import Json
 from .....module_utils._base.core.values import labels
@@ -16,7 +17,7 @@ from .....module_utils._services.spec.placement import meets
 from ...model.run import Run
 
 RESULT = "__cluster_machine"
-KNOWN_KEYS = ("node.hostname", "node.role", "node.labels.")
+KNOWN_KEYS = (HOSTNAME, ROLE, NODE_LABELS)
 """What constraints can ask about a host that has not joined yet."""
 
 
@@ -88,7 +89,7 @@ def _warning(host: str, service: str, lacking: Sequence[str]) -> str:
 
 
 def _suits(service: Json, node: Json) -> bool:
-    constraints = [constraint for constraint in service["constraints"] if constraint.strip().lower().startswith(KNOWN_KEYS)]
+    constraints = [constraint for constraint in service["constraints"] if Constraint.parse(constraint).key in KNOWN_KEYS]
     return all(meets(constraint, _as_item(node)) for constraint in constraints)
 
 
