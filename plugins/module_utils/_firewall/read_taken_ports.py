@@ -6,12 +6,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
 from .._base.core.docker_names import PORT_HOLDERS
-from .._base.core.engine_changes import BINDS_MESH_PORTS
+from .._base.core.engine_changes import BINDS_MESH_PORTS, EngineVersion
 from .._base.core.errors import SwarmError
 from .._base.engine.plain import local_engine
 from .._base.kernel.ports import programs
@@ -60,6 +59,6 @@ def read_taken(services: Iterable[Collection[str]], missing: Collection[str]) ->
 def _read_version() -> tuple[int, ...]:
     try:
         with local_engine() as engine:
-            return tuple(map(int, re.findall(r"\d+", engine.get("/version")["Version"])[:2]))
+            return EngineVersion.parse(engine.get("/version")["Version"])
     except SwarmError:
         return ()

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._base.core.engine_changes import EngineVersion
 from ...module_utils._base.core.ipsec_versions import has_other_spi
 from ...module_utils._base.core.plan import Problem
 from ...module_utils._hosts.daemon.versions import upstream
@@ -39,7 +40,7 @@ def split_by_join(members: Collection[str], joining: Mapping[str, str]) -> Probl
 
     `members` are versions of the Engine, and `joining` has that of each new host.
     """
-    others = sorted(members or [version for version in joining.values() if not has_other_spi(version)])
+    others = sorted(members or [version for version in joining.values() if not has_other_spi(version)], key=EngineVersion.parse)
     kinds = set(map(has_other_spi, others))
     isolated = {host: version for host, version in joining.items() if has_other_spi(version) not in kinds}
     if not others or not isolated:
@@ -53,11 +54,6 @@ def split_by_join(members: Collection[str], joining: Mapping[str, str]) -> Probl
     return Problem(hosts, reason, fix)
 
 
-def _major(version: str) -> int:
-    major = version.partition(".")[0]
-    return int(major) if major.isdigit() else 0
-
-
 def broken_ipv6(
     networks: Sequence[Mapping[str, Any]], nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]
 ) -> tuple[list[Problem], list[Problem]]:
@@ -69,8 +65,8 @@ def broken_ipv6(
     state New (swarmkit, manager/allocator: allocateNetworks, allocateTask). The version of a worker does not matter.
     """
     managers = [node for node in nodes if node["role"] == "manager"]
-    before = {node["id"]: _major(str(node["engine_version"])) for node in managers}
-    after = {node: _major(new.get(node, "")) or major for node, major in before.items()}
+    before = {node["id"]: EngineVersion.parse(str(node["engine_version"])).major for node in managers}
+    after = {node: EngineVersion.parse(new.get(node, "")).major or major for node, major in before.items()}
     crossing = [node for node in before if 0 < before[node] < FIRST_WITHOUT_SUBNETS <= after[node]]
     if not crossing:
         return [], []

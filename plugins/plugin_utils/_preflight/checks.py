@@ -10,12 +10,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from ...module_utils._base.core.clocks import clock_skews
+from ...module_utils._base.core.engine_changes import EngineVersion
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.ipsec_versions import has_other_spi
 from ...module_utils._base.core.plan import Problem
 from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.values import overlap
-from ...module_utils._diagnosis.evidence.cluster import engine_version
 from ...module_utils._diagnosis.preflight.peers import DENIED
 from ...module_utils._hosts.settings.model import FEATURES
 from ...module_utils._hosts.settings.outer_host import missing_modules
@@ -135,14 +135,14 @@ def engine_versions(preflight: Preflight) -> Iterator[PreflightProblem]:
     versions = _versions(preflight)
     for name, version in versions.items():
         if version < (20, 10):
-            yield PreflightProblem(f"{name} has Docker {_text(version)}", "Upgrade it to 20.10 or newer")
-    changed = [name for name, version in versions.items() if has_other_spi(_text(version))]
+            yield PreflightProblem(f"{name} has Docker {version}", "Upgrade it to 20.10 or newer")
+    changed = [name for name, version in versions.items() if has_other_spi(str(version))]
     if preflight.encrypted and 0 < len(changed) < len(versions):
         text = f"{', '.join(changed)}: encrypted networks do not work between this version of Docker and the others (moby/moby#51798)"
         yield PreflightProblem(text, "Upgrade these hosts to Docker 29.2.1 or newer")
-    majors = {version[0] for version in versions.values()}
+    majors = {version.major for version in versions.values()}
     if len(majors) > 1:
-        text = f"the hosts have different versions of Docker: {', '.join(sorted({_text(version) for version in versions.values()}))}"
+        text = f"the hosts have different versions of Docker: {', '.join(sorted({str(version) for version in versions.values()}))}"
         yield PreflightProblem(text, "Upgrade the older ones", warning=True)
 
 
@@ -188,15 +188,11 @@ def engine_vulnerable(preflight: Preflight) -> Iterator[PreflightProblem]:
         hosts = [name for name in hosts if preflight.facts[name]["firewalld"] or not vulnerability.only_firewalld]
         if hosts and (preflight.encrypted or not vulnerability.only_encrypted):
             text = f"{vulnerability.id} on {name_hosts(hosts, len(versions))}: {vulnerability.impact}"
-            yield PreflightProblem(text, f"Upgrade Docker to {_text(vulnerability.affected[-1][1])} or newer", warning=True)
+            yield PreflightProblem(text, f"Upgrade Docker to {EngineVersion(vulnerability.affected[-1][1])} or newer", warning=True)
 
 
-def _versions(preflight: Preflight) -> dict[str, Version]:
-    return {name: version for name, facts in preflight.facts.items() if (version := engine_version(facts["engine"]))}
-
-
-def _text(version: Version) -> str:
-    return ".".join(map(str, version))
+def _versions(preflight: Preflight) -> dict[str, EngineVersion]:
+    return {name: version for name, facts in preflight.facts.items() if (version := EngineVersion.parse(facts["engine"]))}
 
 
 def unique_hosts(preflight: Preflight) -> Iterator[PreflightProblem]:

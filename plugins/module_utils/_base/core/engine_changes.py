@@ -2,13 +2,40 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The Engines in which the rules of a node have changed."""
+"""The version of an Engine, and the Engines in which the rules of a node have changed."""
 
 from __future__ import annotations
+
+import re
 
 BINDS_MESH_PORTS = (29, 8)
 """From this version on, the routing mesh gives up on all ports of a service if one is in use, at any address (moby/moby#53118)."""
 _MARKS_ONLY_VXLAN = (((25, 0, 19), (26,)), ((29, 8, 2), (10**6,)))
+_VERSION = re.compile(r"(?:^\s*|version )(?:\d+:)?v?(\d+(?:\.\d+){0,2})")
+LAST = 999
+"""Stands for the last release of a series."""
+
+
+class EngineVersion(tuple[int, ...]):
+    """Up to three numbers, which compare with tuples such as (29, 8). It is empty, and so the oldest, if the version is not known."""
+
+    @classmethod
+    def parse(cls, text: str | None) -> EngineVersion:
+        """Read the version that an Engine, its package or `dockerd --version` reports: v29.1.3, 5:28.5.2-1~debian, 29.*."""
+        found = _VERSION.search(text or "")
+        return cls(map(int, found[1].split(".")) if found else ())
+
+    def __str__(self) -> str:
+        return ".".join(map(str, self))
+
+    @property
+    def major(self) -> int:
+        return self[0] if self else 0
+
+    @property
+    def newest(self) -> EngineVersion:
+        """The newest version that a short one such as 29.1 can mean."""
+        return EngineVersion((*self, LAST, LAST)[:3]) if self else self
 
 
 def marks_only_vxlan(version: tuple[int, ...]) -> bool:

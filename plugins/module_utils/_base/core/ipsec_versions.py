@@ -10,8 +10,7 @@ buildSPI and its callers (libnetwork/drivers/overlay/encryption.go) in each tag 
 
 from __future__ import annotations
 
-import math
-import re
+from .engine_changes import EngineVersion
 
 OTHER_SPI = (
     ((25, 0, 13), (25, 0, 15)),
@@ -25,6 +24,5 @@ LATEST = "latest"
 
 def has_other_spi(version: str) -> bool:
     """Return whether this is such an Engine. A short version such as 29.1 means the last one of its series."""
-    numbers = [int(number) for number in re.findall(r"\d+", version)]
-    padded = (*numbers, math.inf)[:3]
-    return any(first <= padded < corrected for first, corrected in OTHER_SPI)
+    newest = EngineVersion.parse(version).newest
+    return any(first <= newest < corrected for first, corrected in OTHER_SPI)

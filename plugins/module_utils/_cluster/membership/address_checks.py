@@ -10,6 +10,7 @@ import ipaddress
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.plan import Problem
 from ..._base.core.values import host_part
 from .addresses import Addresses, Interfaces, port_part, resolved, usable_addresses, with_port
@@ -100,9 +101,8 @@ def _unsupported_data_path(addresses: Addresses, interfaces: Interfaces, engine_
     (seen with Engine 20.10). Names resolve, but containers do not reach containers on other nodes.
     """
     address = resolved(addresses.data_path_addr or addresses.advertise_addr or "", interfaces)
-    numbers = engine_version.split(".")
-    known = len(numbers) > 1 and numbers[0].isdigit() and numbers[1].isdigit()
-    if ":" not in address or not known or (int(numbers[0]), int(numbers[1])) >= IPV6_DATA_PATH:
+    version = EngineVersion.parse(engine_version)
+    if ":" not in address or not version or version.newest >= IPV6_DATA_PATH:
         return None
     reason = f"container traffic would use the IPv6 address {address}, but Engine {engine_version} supports only IPv4 for it"
     return Problem(item, reason, "Set data_path_addr to an IPv4 address of this host")

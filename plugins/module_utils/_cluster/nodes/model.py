@@ -9,10 +9,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.node_names import with_hostname
 from ..._base.core.plan import Problem
-from ..._base.core.table import Row, Table, read
+from ..._base.core.table import Row, Table, dig, read
 from ..._base.core.values import LABELS, choice
 from .stale import stale_name
 
@@ -43,6 +44,10 @@ def read_node(document: Mapping[str, Any]) -> Item:
         version=int(document["Version"]["Index"]),
         document=document,
     )
+
+
+def engine_of(node: Item) -> EngineVersion:
+    return EngineVersion.parse(dig(node.document, ("Description", "Engine", "EngineVersion")))
 
 
 def hostname(node: Item) -> str:

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
 from ..._base.core.clocks import clock_skews
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.table import Document
 from ..._cluster.membership.ports import DATA_PATH_PORT
 from ..flows.model import Passage, read_passage
@@ -87,7 +87,7 @@ class HostState:
         self.node_id = str(self.membership.get("node_id") or "")
         self.address = str(self.membership.get("node_addr") or "")
         self.vtep = str(self.membership.get("data_path_addr") or self.address)
-        self.version = engine_version(str(self.engine.get("version") or ""))
+        self.version = EngineVersion.parse(self.engine.get("version"))
         self.skew = skew
         self.now = float(evidence.get("clock") or 0.0) - skew
 
@@ -152,10 +152,7 @@ class HostState:
         return {container["name"]: container["created"] - self.skew for container in self.evidence.get("containers") or ()}
 
 
-def engine_version(text: str) -> tuple[int, ...]:
-    """Return the numbers of a version such as 28.5.2+dfsg1. Empty without an Engine."""
-    found = re.match(r"(\d+)\.(\d+)\.(\d+)", text)
-    return tuple(map(int, found.groups())) if found else ()
+engine_version = EngineVersion.parse
 
 
 def addresses_of(link: Document) -> list[str]:

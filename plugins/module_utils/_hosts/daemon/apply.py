@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import os
-import re
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
@@ -16,6 +15,7 @@ from typing import Any
 
 from ..._base.core.commands import Command, Commands, Finished, WriteFile
 from ..._base.core.context import context_of
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.plan import Plan, Step
@@ -266,8 +266,7 @@ class DaemonWork(Reconciliation[Daemon]):
 
 def read_version(output: str) -> tuple[int, ...]:
     """Return (20, 10) for "Docker version 20.10.24+dfsg1, build 297e128", () without a version."""
-    found = re.search(r"version v?(\d+)\.(\d+)", output)
-    return (int(found[1]), int(found[2])) if found else ()
+    return EngineVersion.parse(output)[:2]
 
 
 def _without_file(arguments: Sequence[str]) -> list[str]:

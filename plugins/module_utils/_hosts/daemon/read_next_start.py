@@ -14,6 +14,7 @@ from xml.etree import ElementTree
 
 from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION
 from ..._base.core.commands import Command
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.errors import SwarmError
 from ..._base.system.docker_process import docker_pid
 from ..._base.system.host import Host
@@ -29,8 +30,7 @@ CERTIFICATES = Path("/etc/docker/certs.d")
 def installed_version(host: Host) -> str:
     """Return the version of the program dockerd, "" if it is not known. The running Engine can be older."""
     output = host.run(Command(("dockerd", "--version"))).output if host.has("dockerd") else ""
-    found = re.search(r"version v?(\d+(?:\.\d+)+)", output)
-    return found[1] if found else ""
+    return str(EngineVersion.parse(output))
 
 
 def read_configuration(host: Host) -> tuple[Settings, tuple[str, ...]]:

@@ -6,24 +6,22 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 
+from ..._base.core.engine_changes import LAST, EngineVersion
 from ..._base.core.ipsec_versions import LATEST
 
 Series = tuple[int, ...]
 NEWEST_TESTED = (29, 7)
 STRICT_REGISTRIES = (29, 10)
 """With insecure-registries, a registry at a loopback address needs TLS unless it is listed (moby/moby#53868)."""
-_LAST = 999
 
 
 def series(version: str) -> Series:
     """Return (29, 7) for "29.7.2", and () for an unknown version. "29" and LATEST mean the newest one that they can be."""
     if version == LATEST:
-        return (_LAST, _LAST)
-    numbers = [int(number) for number in re.findall(r"\d+", version)]
-    return (*numbers, _LAST)[:2] if numbers else ()
+        return (LAST, LAST)
+    return EngineVersion.parse(version).newest[:2]
 
 
 def docker_name(version: str) -> str:

@@ -16,6 +16,7 @@ import hashlib
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json
 from ..._firewall.ruleset.docker_rules import published_ports
@@ -181,8 +182,8 @@ def overtakes_chain(engine_version: str) -> bool:
 
     The port then returns to the routing mesh before its load balancer exists (moby initIngressConfiguration, also in late 25.0.x).
     """
-    major = engine_version.partition(".")[0]
-    return major.isdigit() and (int(major) == 25 or int(major) >= 29)
+    major = EngineVersion.parse(engine_version).major
+    return major == 25 or major >= 29
 
 
 def early_table(routes: Sequence[Route], address: str) -> str:

@@ -6,13 +6,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from ..._base.core.engine_changes import BINDS_MESH_PORTS
 from ..._base.core.item import Item
-from ..._base.core.table import dig
-from ..._cluster.nodes.model import ready
+from ..._cluster.nodes.model import engine_of, ready
 
 Version = tuple[int, ...]
 Versions = tuple[tuple[Version, Version], ...]
@@ -44,9 +42,4 @@ def includes(versions: Versions, version: Version) -> bool:
 
 def nodes_with(versions: Versions, nodes: Sequence[Item]) -> list[Item]:
     """Return the ready nodes that have one of these versions."""
-    return [node for node in nodes if ready(node) and includes(versions, _version(node))]
-
-
-def _version(node: Item) -> Version:
-    text = dig(node.document, ("Description", "Engine", "EngineVersion")) or ""
-    return tuple(int(number) for number in re.findall(r"\d+", text)[:3])
+    return [node for node in nodes if ready(node) and includes(versions, engine_of(node))]

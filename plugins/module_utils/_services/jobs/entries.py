@@ -6,14 +6,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.table import Values, differences, dig
-from ..._cluster.nodes.model import is_stale
+from ..._cluster.nodes.model import engine_of, is_stale
 from ..spec.model import JOBS, SERVICE, has_completed, own_options
 from ..spec.schedule import SCHEDULE_LABEL, schedule_of
 from ..spec.spec import all_options
@@ -121,8 +120,7 @@ def _own_placement(values: Values) -> tuple[bool, list[str]]:
 def counts_completed_tasks(nodes: Sequence[Item]) -> bool:
     """Return whether a manager still counts the reservations of completed tasks. Each one can become the leader."""
     for node in nodes:
-        text = str(dig(node.document, ("Description", "Engine", "EngineVersion")) or "")
-        version = tuple(map(int, re.findall(r"\d+", text)[:2]))
+        version = engine_of(node)
         if node.values["role"] == "manager" and not is_stale(node) and version and version < FIXED_IN:
             return True
     return False
