@@ -103,6 +103,9 @@ options:
     description: Compare the published ports and the checks before and after each run that changes something. By default V(true).
   swarm_compare_timeout:
     description: How many seconds this comparison waits for a port or a check. By default V(120).
+  swarm_require_answer:
+    description: Fail if a TCP port of a service or a container that the run creates or changes does not answer. By default, the run only names it.
+    version_added: 1.10.0
   swarm_progress:
     description: Show the progress of services. By default V(true).
   swarm_task_logs:

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import partial
@@ -24,6 +24,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import LOST
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.wording import list_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import (
     BLOCKED,
     FAILED,
@@ -36,12 +37,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckResults, RemoteCheck, Request
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender, await_answers
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.silent_ports import SilentPort, read_silent_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.urls import url_targets, with_owners
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switch_baseline import with_stored_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import UNCHECKED, UNREAD_HEALTH, readable, take
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS, UNCHECKED, UNREAD_HEALTH, readable, take
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import (
     begin_operation,
@@ -51,6 +53,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run i
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.node_names import hosts_of_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import answers as rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import released_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.failed_checks import (
     compared_services,
     end_with_failed_checks,
@@ -126,8 +129,9 @@ class ActionModule(ActionBase):
         return {"changed": False, "services": take(UNCHECKED), "has_checks": rules.has_checks(self._run), "unhealthy": unhealthy}
 
     def _show_health(self, task: Json) -> Json:
-        """Print the last output of the health check of a task on this host."""
-        options = {**self._connection_options(), "request": {"health_of": task["container"]}}
+        """Print the last output of the health check of a task on this host, or why its ports are closed."""
+        request = {"causes_of": task["ports"]} if "ports" in task else {"health_of": task["container"]}
+        options = {**self._connection_options(), "request": request}
         result = execute_module(self, "meshwork.swarm._answers", options, self._variables)
         self._remove_tmp_path(self._connection._shell.tmpdir)
         if result.get("health"):
@@ -167,6 +171,8 @@ class ActionModule(ActionBase):
             return rules.first_request(self._run, ports=self._step == NOTE)
         baseline = self._baseline()
         request = rules.comparing_request(self._run, baseline, bool(self._task.args.get("removes_nodes")))
+        if self._judges_release:
+            request = released_ports.with_released_ports(self._run, request)
         if self._is_role:
             release = release_of_role(self._run)
             return replace(request, only_services=[*release.updated, *release.created, *release.resumed])
@@ -200,6 +206,7 @@ class ActionModule(ActionBase):
         if not urls_work:
             urls = await_aloud(partial(self._ask_urls, request, results), request.before, deadline - time.monotonic(), has_failed=True)
         answers = [*results.answers, *urls]
+        silent_ports = list(results.silent_ports)
         remote_checks = []
         for remote_check in results.remote_checks:
             host = rules.remote_check_host(self._run, remote_check)
@@ -207,13 +214,14 @@ class ActionModule(ActionBase):
                 remote_checks.append({"host": host, "caller": self._run.caller, **asdict(remote_check)})
             else:
                 answers += rules.unsent(remote_check, f"the inventory has no host for the node {remote_check.hostname}")
+                silent_ports += remote_check.silent_ports
         warn_once(results.warnings)
         if request.before is None:
             return {"errands": remote_checks, **self._keep(request, replace(results, answers=(), remote_checks=(), warnings=()), answers)}
         if remote_checks:
             # one verdict for all: a URL fails together with the service behind it, which can need a rollback
-            return {"errands": remote_checks, "answers": show_answers(answers)}
-        return self._judge(request, answers, verified=urls_work and results.verified)
+            return {"errands": remote_checks, "answers": show_answers(answers), "silent_ports": list(map(asdict, silent_ports))}
+        return self._judge(request, answers, silent_ports, verified=urls_work and results.verified)
 
     def _early_results(self, request: Request) -> CheckResults | None:
         """Return what the manager has answered together with the plan."""
@@ -224,16 +232,22 @@ class ActionModule(ActionBase):
     def _collect(self, request: Request) -> Json:
         """Add the answers of the remote checks to the baseline, or judge them."""
         answers: list[Answer] = []
+        silent_ports: list[SilentPort] = []
         for result in self._run.result("__checks_sent")["results"]:
-            remote_check = result["__checks_errand"]
+            errand = result["__checks_errand"]
             if "check_results" in result:
-                answers += CheckResults.read(result["check_results"]).answers
+                results = CheckResults.read(result["check_results"])
+                answers += results.answers
+                silent_ports += results.silent_ports
             else:
-                answers += rules.unsent(RemoteCheck.read(remote_check), f"Ansible cannot run a module on {remote_check['host']}")
+                remote_check = RemoteCheck.read(errand)
+                answers += rules.unsent(remote_check, f"Ansible cannot run a module on {errand['host']}")
+                silent_ports += remote_check.silent_ports
         if request.before is None:
             return self._keep(request, CheckResults.read(self._notes[self._scope]), answers)
         answers += read_answers(self._run.result("__checks_compared")["answers"])
-        return self._judge(request, answers, verified=False)
+        silent_ports += read_silent_ports(self._run.result("__checks_compared")["silent_ports"])
+        return self._judge(request, answers, silent_ports, verified=False)
 
     def _keep(self, request: Request, earlier: CheckResults, answers: list[Answer]) -> Json:
         baseline = replace(earlier, answers=[*earlier.answers, *answers])
@@ -249,7 +263,7 @@ class ActionModule(ActionBase):
         warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed))
         return {}
 
-    def _judge(self, request: Request, answers: list[Answer], verified: bool) -> Json:
+    def _judge(self, request: Request, answers: list[Answer], silent_ports: Sequence[SilentPort], verified: bool) -> Json:
         """Return the failure of the task if an answer is worse than in the baseline. Otherwise, the release is verified."""
         before = request.before or CheckResults()
         warn_once(rules.warnings_after(before, answers))
@@ -262,10 +276,13 @@ class ActionModule(ActionBase):
             relevant = {target.answer.name for target in url_targets(urls, request, now)}
             failed = [answer for answer in failed if answer.name in relevant or answer.name not in urls]
         if failed:
-            return self._fail(request, failed, replace(now, answers=answers))
+            return self._fail(request, failed, replace(now, answers=answers, silent_ports=silent_ports))
+        dead = released_ports.failing_ports(request, silent_ports)
+        if dead:
+            return self._end_release(released_ports.failure_message(dead), released_ports.broken_services(before, dead))
         if not verified and self._services_to_verify():
             self._ask_services(Request(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
-        return {}
+        return {SILENT_PORTS: released_ports.silent_lines(silent_ports)}
 
     def _fail(self, request: Request, failed: list[Answer], now: CheckResults) -> Json:
         """Return the failure of the task, after the rollback of the services whose checks or ports this release has broken."""
@@ -281,6 +298,10 @@ class ActionModule(ActionBase):
         failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
         failing |= rules.without_answer(worse, now.answers)
         self._note_broken(worse)
+        causes = released_ports.silent_lines(port for port in now.silent_ports if port.cause)
+        return self._end_release("\n".join([message, *causes]), failing)
+
+    def _end_release(self, message: str, failing: Collection[str]) -> Json:
         ended = end_with_failed_checks(self._run, message, failing, self._run_services)
         return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}
 
@@ -340,7 +361,13 @@ class ActionModule(ActionBase):
                 rounds.append(early or self._ask_services(replace(request, seconds=seconds), is_last))
             return rounds[-1].answers
 
-        await_aloud(ask, request.before, request.seconds)
+        answers = await_aloud(ask, request.before, request.seconds)
+        dead = released_ports.failing_ports(request, rounds[-1].all_silent_ports)
+        if dead and request.before and not rules.worse_answers(request.before, answers):
+            remaining = released_ports.seconds_to_answer(self._run, request, dead) - request.answer_seconds
+            if remaining > 0:
+                Display().display(f"Waiting for up to {remaining:.0f} s: no answer from {list_names([port.name for port in dead])}.")
+                return self._ask_services(replace(request, answer_seconds=remaining))
         return rounds[-1]
 
     def _ask_services(self, request: Request, is_last: bool = False) -> CheckResults:

@@ -64,3 +64,6 @@ swarm_services:
       order: start-first
     placement:
       constraints: [node.role == worker]
+
+# A run fails if a port that it has published does not answer.
+swarm_require_answer: true

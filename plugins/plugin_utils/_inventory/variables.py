@@ -78,6 +78,7 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_checks": CHECKS,
     "swarm_compare": {"type": "bool"},
     "swarm_compare_timeout": {"type": "int"},
+    "swarm_require_answer": {"type": "bool"},
     "swarm_wait_timeout": {"type": "int"},
     "swarm_allow_interruption": {"type": "bool"},
     "swarm_progress": {"type": "bool"},

@@ -11,7 +11,7 @@ import functools
 import json
 import shlex
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from pathlib import Path
 from typing import Any
 
@@ -42,7 +42,9 @@ FOLLOWING = "following"
 UNCHECKED = "unchecked"
 """The updated services that stay after a failed release."""
 UNREAD_HEALTH = "health"
-"""The containers of a failed release whose health check only another node can show, each as JSON."""
+"""The containers of a failed release whose health check or closed ports only another node can show, each as JSON."""
+SILENT_PORTS = "_silent_ports"
+"""The lines about published ports that do not answer. The result of a task has them under this name, too."""
 DEFAULT_CALLBACK = ("default", "ansible.builtin.default")
 ActionRun = Callable[..., Json]
 
@@ -54,10 +56,13 @@ def readable(run_action: ActionRun) -> ActionRun:
     def run(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
         is_for_user = not is_ours(task_vars or {})
         with with_known_secrets(action, task_vars or {}, is_for_user):
-            if is_for_user or action._task.no_log:
+            if action._task.no_log:
                 return _with_censored_error(run_action(action, tmp, task_vars))
-            with with_node_names(action):
+            with nullcontext() if is_for_user else with_node_names(action):
                 result = _with_censored_error(run_action(action, tmp, task_vars))
+            _report_silent_ports(result.pop(SILENT_PORTS, ()), task_vars or {})
+        if is_for_user:
+            return result
         if result.get("warnings"):
             result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
         revise_warnings(without_positions)
@@ -69,6 +74,15 @@ def readable(run_action: ActionRun) -> ActionRun:
         return _printed_once(action._task, result, task_vars or {})
 
     return _with_safeguards(run)
+
+
+def _report_silent_ports(lines: Sequence[str], variables: Json) -> None:
+    """Keep the ports that do not answer for the last lines of our playbook. The play of a user has none."""
+    if not in_our_playbook(variables):
+        for line in lines:
+            warn(line)
+    elif lines:
+        remember(SILENT_PORTS, map(censored_message, lines))
 
 
 def _with_safeguards(run_action: ActionRun) -> ActionRun:
@@ -151,6 +165,7 @@ def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Seq
         ("Result", done, None),
         ("Left out", left_out, "yellow"),
         ("Warnings", warnings, "yellow"),
+        ("No answer", take(SILENT_PORTS), "red"),
         ("Next", [_with_command(text) for text in dict.fromkeys([*take(FOLLOWING), *following])], "cyan"),
     )
     if done:

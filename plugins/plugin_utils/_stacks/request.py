@@ -40,6 +40,7 @@ FOR_SERVICES = (
     "_volume_nodes",
     "_checks",
     "_skip_checks",
+    "_requires_answer",
     "_compare_tags",
     "_timeout_name",
     "supersede_updates",

@@ -52,3 +52,6 @@ swarm_settings:
 # This driver keeps at most 100 MB of logs for each container.
 engine_daemon: {log-driver: local}
 host_prune_days: 14
+
+# A run fails if a port that it has published does not answer.
+swarm_require_answer: true

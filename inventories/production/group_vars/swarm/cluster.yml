@@ -70,3 +70,6 @@ swarm_backups:
     schedule: "04:00"
     test_schedule: Sun 06:00
     keep: *keep
+
+# A run fails if a port that it has published does not answer.
+swarm_require_answer: true

@@ -31,6 +31,9 @@ class Context:
     declared: Sequence[str] = ()  # the objects of other roles, which `exclusive` keeps
     unlisted: Sequence[str] = ()  # the kinds in which a plan looks for objects without an entry
 
+    # services, containers
+    requires_answer: bool = False  # a published port that is dead fails the run
+
     # services
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host

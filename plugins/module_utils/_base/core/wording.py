@@ -118,9 +118,9 @@ def _by_name(entries: Sequence[Any]) -> dict[str, Any]:
     return named if len(named) == len(entries) else {_entry_text(entry): entry for entry in entries}
 
 
-def list_names(names: Sequence[str]) -> str:
+def list_names(names: Sequence[str], most: int = SHOWN_NAMES) -> str:
     """Return the first names, and the number of the others: "a, b, c and 2 more"."""
-    shown = ", ".join(names[:SHOWN_NAMES])
-    if len(names) > SHOWN_NAMES:
-        return f"{shown} and {len(names) - SHOWN_NAMES} more"
+    shown = ", ".join(names[:most])
+    if len(names) > most:
+        return f"{shown} and {len(names) - most} more"
     return shown

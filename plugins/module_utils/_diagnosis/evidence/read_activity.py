@@ -24,6 +24,7 @@ from ..._base.kernel import host_network
 from ..._base.kernel.namespaces import Namespace
 from ..._base.kernel.socket_load import unaccepted
 from ..._cluster.membership.model import instant
+from ..._networks.connectivity.read_programs import program_ports
 from ..._services.http_checks.model import Check, parse_check
 from ..._services.http_checks.send_http import send_check
 from .activity import Activity, Image, Usage
@@ -33,7 +34,6 @@ from .read_cgroups import CgroupWatch, cgroup_members, find_cgroup
 from .read_engine import SERVICE
 from .read_host import text_of
 from .read_mounts import Mount, read_mounts
-from .read_namespaces import program_ports
 from .read_processes import read_file_limits, read_lock_holders, read_sleeps, read_users, still_blocked
 from .read_task_mounts import MountWatch, Questions
 from .read_tasks import TASK_ID

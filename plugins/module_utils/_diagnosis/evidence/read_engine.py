@@ -18,13 +18,14 @@ from ..._base.core.item import STACK_LABEL
 from ..._base.core.table import Document
 from ..._base.engine.balancers import find_balancers
 from ..._base.engine.client import Engine
+from ..._networks.connectivity.read_programs import read_program_ports
 from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.read_overlays import read_endpoints
 from ..._services.local_data.read_containers import read_loose_database
 from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
-from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
+from .read_tasks import TASK, covered_mounts, full_mounts
 from .resolvers import listed_nameservers
 
 Shown = dict[str, Any]

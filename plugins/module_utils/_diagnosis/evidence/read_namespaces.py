@@ -16,7 +16,6 @@ from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.core.overlay_links import Links, is_overlay
 from ..._base.kernel import host_network, ipvs, netlink
 from ..._base.kernel.namespaces import in_namespace
-from ..._base.kernel.ports import listening
 from ..._base.system.host import Host
 from ..._firewall.ruleset.docker_rules import mark_of, mesh_ports, of_one_port
 from ..._firewall.ruleset.iptables import denying, from_iptables
@@ -24,6 +23,7 @@ from ..._firewall.ruleset.model import Ruleset
 from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ..._firewall.ruleset.walk import translate, walk
 from ..._hosts.settings.read import read_parameter
+from ..._networks.connectivity.read_programs import program_ports
 from .namespaces import BALANCER, CONTAINER, NETWORK, balancer_of
 
 Shown = dict[str, Any]
@@ -92,12 +92,6 @@ def read_shaped(links: Mapping[str, Any]) -> dict[str, str]:
 
 def _has_address(state: Mapping[str, Any], addresses: Collection[str]) -> bool:
     return any(own.partition("/")[0] in addresses for link in state["links"].values() for own in link["addresses"])
-
-
-def program_ports() -> dict[str, list[str]]:
-    """Return the ports of the programs in a container, without those of the DNS server that dockerd runs in its namespace."""
-    found = {port: [address for address in addresses if address != EMBEDDED_DNS] for port, addresses in listening().items()}
-    return {port: addresses for port, addresses in found.items() if addresses}
 
 
 def _balancer(host: Host, iptables: bool) -> Shown:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads what only the node of a task knows: why its container has ended, its full mounts, and the ports of its program."""
+"""Reads what only the node of a task knows: why its container has ended, and its full mounts."""
 
 from __future__ import annotations
 
@@ -15,13 +15,11 @@ from typing import Any
 
 from ..._backups.restic.apply_files import ORIGIN
 from ..._base.core.credentials import without_credentials
-from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
+from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.table import Document
-from ..._base.kernel.namespaces import in_namespace
 from ..._cluster.membership.model import instant
 from .errors import shortened
 from .read_mounts import FileSystems, covering, is_empty, read_mounts, unseen_below
-from .read_namespaces import program_ports
 
 Shown = dict[str, Any]
 TASK_ID, TASK = "com.docker.swarm.task.id", "com.docker.swarm.task.name"
@@ -163,12 +161,3 @@ def _source(engine: Any, mount: Document) -> str:
     if "bind" in str(options.get("o") or ""):
         return str(options.get("device") or "")
     return path if not options or (options.get("type") == "tmpfs" and os.path.ismount(path)) else ""
-
-
-def read_program_ports(engine: Any, container: str) -> dict[str, list[str]] | None:
-    """Return the ports on which the programs of a container listen. None if it has stopped in the meantime."""
-    try:
-        with in_namespace(engine.get(f"/containers/{container}/json")["NetworkSettings"]["SandboxKey"]):
-            return program_ports()
-    except SwarmError:
-        return None

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.core.commands import Commands
 from ..._base.core.context import context_of
-from ..._base.core.errors import EngineError
+from ..._base.core.errors import EngineError, SwarmError
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import argument_spec, check_api, show
 from ..._base.core.work import Reconciliation
@@ -21,12 +21,15 @@ from ..._base.system.host import Host
 from ..._networks.attachments.apply import named_error
 from ..._networks.attachments.plan import Attachments
 from ..._networks.attachments.read import NetworkReader, network_options
+from ..http_checks.silent_ports import ANSWER_SECONDS
 from ..registries.registry import credentials, registry_options
+from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.mounts import without_defaults
 from .apply_change import Changes
 from .model import CONTAINER, STATES, check_sysctls, parse_containers
 from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, unready
 from .read import ContainerReader
+from .read_silent_ports import find_silent_ports
 
 
 class ContainersWork(Reconciliation[Containers]):
@@ -44,6 +47,8 @@ class ContainersWork(Reconciliation[Containers]):
         self._containers = ContainerReader(self.engine)
         self._changes = Changes(self.engine, self._containers, self.deadline)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
+        self._requires_answer = context_of(module.params).requires_answer
+        self._changed: set[str] = set()
 
     def read(self) -> Containers:
         return replace(self._containers.all(self.requested.items), networks=Attachments({}, *self._networks.read()))
@@ -59,6 +64,7 @@ class ContainersWork(Reconciliation[Containers]):
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""
         self._networks.changed = True
+        self._changed.add(step.name)
         try:
             if isinstance(step.call, Commands):
                 Host().do(step.call)
@@ -83,7 +89,12 @@ class ContainersWork(Reconciliation[Containers]):
         return {"containers": [{"name": name, **shown[name]} for name in names]}
 
     def final_results(self, found: Containers) -> Mapping[str, Any]:
-        return self.results(found)
+        changed = [item for name, item in found.items.items() if name in self._changed and is_running(item)]
+        seconds = FAILURE_TIMEOUT if self._requires_answer else ANSWER_SECONDS
+        lines = [port.line for port in find_silent_ports(self.engine, changed, seconds)] if self.engine.on_this_host else []
+        if lines and self._requires_answer:
+            raise SwarmError("\n".join([*lines, "swarm_require_answer fails the run for this. For a slow program, add a health check."]))
+        return {**self.results(found), "_silent_ports": lines} if lines else self.results(found)
 
 
 def options() -> dict[str, Any]:

@@ -118,6 +118,13 @@ class Baseline:
             return False
         return not self._states[answer.name].isdisjoint((PASSED, FAILED))
 
+    def is_unproved(self, answer: Answer) -> bool:
+        """Return whether a port has never answered, and a request can show why. A firewall can be meant to block the manager."""
+        if answer.is_check or PASSED in self._states.get(answer.name, ()) or self.must_pass(answer):
+            return False
+        earlier = self._earlier(answer)
+        return earlier is None or earlier.state not in (BLOCKED, UNSENT) or earlier.target_port != answer.target_port
+
     def is_worse(self, answer: Answer) -> bool:
         """Return whether an answer after the change fails the run."""
         if not self.must_pass(answer):

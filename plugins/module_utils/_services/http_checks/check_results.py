@@ -14,6 +14,7 @@ from dataclasses import asdict, dataclass, field, replace
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
 from .answers import Answer, read_answers
+from .silent_ports import SilentPort, read_silent_ports
 from .targets import Target
 
 
@@ -36,6 +37,8 @@ class RemoteCheck:
     targets: Sequence[Target]
     labels: Mapping[str, str]
     """The checks in the labels of the services. A worker cannot read them."""
+    silent_ports: Sequence[SilentPort] = ()
+    """Those whose cause is in a container of this node."""
 
     @classmethod
     def read(cls, document: Document) -> RemoteCheck:
@@ -44,7 +47,8 @@ class RemoteCheck:
         for target in document["targets"]:
             kind = NameTarget if "container" in target else Target
             targets.append(kind(**{**target, "answer": Answer(**target["answer"])}))
-        return cls(document["node_id"], document["hostname"], document["address"], targets, document["labels"])
+        silent_ports = read_silent_ports(document.get("silent_ports", ()))
+        return cls(document["node_id"], document["hostname"], document["address"], targets, document["labels"], silent_ports)
 
 
 @dataclass(frozen=True)
@@ -67,12 +71,20 @@ class CheckResults:
     """Those of each service that has networks. With dnsrr, it has none."""
     unverified: Sequence[str] = ()
     """The services whose release an earlier run has not verified."""
+    silent_ports: Sequence[SilentPort] = ()
+    """Without those of the remote checks."""
 
     @classmethod
     def read(cls, document: Document) -> CheckResults:
         """Read the results from JSON."""
         remote_checks = [RemoteCheck.read(remote_check) for remote_check in document["remote_checks"]]
-        return cls(**{**document, "answers": read_answers(document["answers"]), "remote_checks": remote_checks})
+        records = {"answers": read_answers(document["answers"]), "silent_ports": read_silent_ports(document.get("silent_ports", ()))}
+        return cls(**{**document, **records, "remote_checks": remote_checks})
+
+    @property
+    def all_silent_ports(self) -> list[SilentPort]:
+        """The ports that do not answer, with those that another node has yet to explain."""
+        return [*self.silent_ports, *(port for remote_check in self.remote_checks for port in remote_check.silent_ports)]
 
     def shown(self) -> Json:
         """Return the results as JSON."""
@@ -103,6 +115,10 @@ class Request:
     logs_for: Sequence[Answer] = ()
     """Failed answers. The results have the end of a log for each of their services, without the `secrets`."""
     secrets: Sequence[str] = ()
+    answer_seconds: float = 0
+    """How long the other ports of the `released` services get to answer. With 0, they are not asked."""
+    requires_answer: bool = False
+    """Whether a release with a dead port stays unverified."""
 
     @classmethod
     def read(cls, document: Document) -> Request:
@@ -124,6 +140,13 @@ class Request:
         before = self.before or CheckResults()
         changed = {name for name, ips in now.virtual_ips.items() if bool(ips) != bool(before.virtual_ips.get(name, ips))}
         return {name: before.virtual_ips.get(name, {}) for name in changed.union(before.unverified)}
+
+    def released(self, now: CheckResults) -> set[str]:
+        """Return the services whose ports are all asked: those that this run has created or changed, or has yet to verify."""
+        if self.before is None or not self.answer_seconds:
+            return set()
+        changed = {name for name, value in now.fingerprints.items() if value != self.before.fingerprints.get(name)}
+        return changed.union(self.before.unverified) - self.of_other_runs(now)
 
     def changed_by_others(self, now: CheckResults) -> set[str]:
         """Return the services that another run has created, changed or removed since the baseline of a deploy."""

@@ -112,6 +112,22 @@ def _port_state(connection: ConnectAnswer) -> tuple[str, str]:
     return FAILED, str(connection)
 
 
+def await_ports(sender: Sender, find_targets: Callable[[], Sequence[Target]], first: Sequence[Answer], seconds: float) -> list[Answer]:
+    """Repeat the requests for the ports that have not answered in the `first` round, for up to `seconds`."""
+    answers = list(first)
+    waiting = {answer.name for answer in answers if answer.state in (FAILED, BLOCKED)}
+
+    def look() -> set[str]:
+        latest = sender.send([target for target in find_targets() if target.answer.name in waiting])
+        answers[:] = [*(answer for answer in answers if answer.name not in waiting), *latest]
+        waiting.intersection_update(answer.name for answer in latest if answer.state in (FAILED, BLOCKED))
+        return waiting
+
+    if waiting:
+        look_until(look, lambda left: not left, seconds, PAUSE_SECONDS)
+    return answers
+
+
 def await_answers(sender: Sender, find_targets: Callable[[], Sequence[Target]], before: Baseline, seconds: float) -> list[Answer]:
     """Repeat the requests whose answer is worse than before, for up to `seconds`.
 

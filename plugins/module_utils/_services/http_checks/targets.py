@@ -64,7 +64,7 @@ class Target:
         return self.answer.node_id != self.answer.sender and not self.network
 
 
-def port_targets(swarm: Swarm, deployed: Collection[str] | None = None) -> list[Target]:
+def port_targets(swarm: Swarm, deployed: Collection[str] | None = None, most: int = MAX_PORTS) -> list[Target]:
     """Return the published TCP ports of all services, on each node that should serve them.
 
     A deploy asks the port of a database only if this is among its `deployed` services.
@@ -72,7 +72,7 @@ def port_targets(swarm: Swarm, deployed: Collection[str] | None = None) -> list[
     targets = []
     for service in swarm.services:
         name = service["Spec"]["Name"]
-        for port in tested_ports(service)[:MAX_PORTS]:
+        for port in tested_ports(service)[:most]:
             if deployed is not None and name not in deployed and port["TargetPort"] in DATABASE_PORTS:
                 continue
             subject = port_subject(name, port)

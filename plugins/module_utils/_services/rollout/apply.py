@@ -80,7 +80,7 @@ class ServicesWork(ManagerWork[Services]):
         self._continue(kept)
         self.requested = replace(requested_services(module.params, entries, module.check_mode), force=self.counts)
         items = self.requested.items
-        self.waiting = Waiting(kept, failure_timeouts(items, entries), bool(module.params["logs"]), self._context.checks)
+        self.waiting = Waiting(kept, failure_timeouts(items, entries), bool(module.params["logs"]), self._context)
         self.waits = bool(module.params["wait"])
         self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
         continued = bool(self.watch and self.watch.until is not None)
@@ -329,6 +329,7 @@ class ServicesWork(ManagerWork[Services]):
         progress = [self._continued(service) if service.name in self.updated else service for service in self._progress(names)]
         self.waiting.look(self.engine, self.listed, progress, checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
+        self.waiting.read_port_causes(self.engine, self.here)
         self.replacing.update({name: self.clock for name, seen in self.replacing.items() if seen is None})
         try:
             left = unfinished(self.waiting.found, self._released)

@@ -13,22 +13,25 @@ from typing import Any
 from ..._base.core.table import Document, dig
 from ..._networks.connectivity.untested_ports import tested_ports
 from ..http_checks.health import health_check
+from ..http_checks.silent_ports import ANSWER_SECONDS
 from ..spec.ports import ranges
 from .apply_checks import with_deadline
 from .port_answers import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
 from .service_progress import Progress
 
-LISTEN_SECONDS = 10.0
-"""How long a port that has never answered gets to do so, after the tasks run."""
 MOST_NODES = 20
 MOST_PORTS = 10
 
 
 class PortTests:
-    """Compares the answers of the routing mesh before and after a change. `kept` holds the tests that have not passed, as JSON."""
+    """Compares the answers of the routing mesh before and after a change. `kept` holds the tests that have not passed, as JSON.
 
-    def __init__(self, kept: dict[str, Any]) -> None:
+    If the run `is_compared` at its end, the comparison waits for the ports that have never answered, for those of all services together.
+    """
+
+    def __init__(self, kept: dict[str, Any], is_compared: bool = False) -> None:
         self._kept = kept
+        self._is_compared = is_compared
         self.warnings: list[str] = []
 
     def begin(self, service: Document, addresses: Mapping[str, str]) -> None:
@@ -72,12 +75,12 @@ class PortTests:
         new = set(published) - self._old_ports(found.name)
         waited = now - test.setdefault("since", now)
         wrong = wrong_answers(before, after, published)
-        silent = ranges(unanswered(after, new))
+        silent = "" if self._is_compared else ranges(unanswered(after, new))
         if wrong:
             # without a health check, a task runs long before a slow program listens
             limit = timeout if health_check(service["Spec"]["TaskTemplate"]) else 0
             return with_deadline(replace(found, closed=wrong), waited, limit)
-        if silent and waited < LISTEN_SECONDS:
+        if silent and waited < ANSWER_SECONDS:
             return replace(found, closed=f"port {silent} does not answer")
         if silent:
             fix = "Check that the program listens on its target_port, and that no firewall blocks it."

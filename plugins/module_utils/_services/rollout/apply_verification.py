@@ -186,6 +186,8 @@ class Verification:
         planned = {"Spec": step.call.body}
         if check_labels([planned]) or any(check["service"] == step.name for check in self._context.checks):
             return True
+        if self._context.requires_answer and dig(planned, ("Spec", "EndpointSpec", "Ports")):
+            return True
         if step.action == "update" and (is_global(planned) or not runs):
             return True
         # another service can roll this one back, and a continued update loses Docker's previous spec

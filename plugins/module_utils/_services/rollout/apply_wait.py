@@ -7,9 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
+from ..._base.core.context import Context
 from ..._base.core.private import HIDDEN
 from ..._base.core.progress import Watch
 from ..._base.core.sensitive import is_sensitive
@@ -18,12 +19,15 @@ from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.logs import read_log
 from ..http_checks.health import Health
+from ..http_checks.read_causes import read_causes
 from ..http_checks.read_health import container_of, read_health
+from ..http_checks.silent_ports import SilentPort
 from ..spec.model import read_service
 from .apply_checks import CheckTests
 from .apply_ports import PortTests
 from .failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
 from .read import ServiceList
+from .read_silent_ports import ports_to_explain
 from .service_progress import Progress, with_attempts
 
 SHOWN_FAILURES = 5
@@ -35,13 +39,14 @@ WATCH_SECONDS, WATCH_PAUSE = 12.0, 0.05
 class Waiting:
     """What one wait has seen. `kept` is the part that its runs share, as JSON. `timeouts` has the `failure_timeout` of each service."""
 
-    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int | None], logs: bool, checks: Sequence[Document]) -> None:
+    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int | None], logs: bool, context: Context) -> None:
         self._timeouts, self._shows_logs = timeouts, logs
         self._attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
         self._history: dict[str, Any] = kept.setdefault("history", {})
         self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
-        self.ports = PortTests(kept.setdefault("ports", {}))
-        self.checks = CheckTests(kept.setdefault("checks", {}), checks)
+        self.ports = PortTests(kept.setdefault("ports", {}), is_compared=context.noted is not None)
+        self.checks = CheckTests(kept.setdefault("checks", {}), context.checks)
+        self._unread_ports: dict[str, list[SilentPort]] = {}
         self.found: list[Progress] = []
         self._logs: dict[str, list[str]] = {}
         self._services: Mapping[str, Document] = {}
@@ -79,6 +84,18 @@ class Waiting:
             service = self.found[index]
             task = max(service.starting, key=lambda task: task.get("NodeID") == here)
             self.found[index] = replace(service, health=self._health(engine, service, task, here))
+
+    def read_port_causes(self, engine: Engine, here: str) -> None:
+        """Add the cause to the services whose changed ports fail. A task on another node is left to the controller."""
+        closed = [index for index, service in enumerate(self.found) if service.closed and not service.fails_check]
+        self._unread_ports = {}
+        for index in closed[:SHOWN_FAILURES]:
+            service = self.found[index]
+            ports = ports_to_explain(engine, self._services[service.name])
+            if ports and ports[0].node_id != here:
+                self._unread_ports[service.name] = ports
+            elif causes := sorted({port.cause for port in read_causes(engine, ports)} - {""}):
+                self.found[index] = replace(service, closed=f"{service.closed} ({'; '.join(causes)})")
 
     def _health(self, engine: Engine, service: Progress, task: Document, here: str) -> Health | None:
         health = read_health(engine, task, here)
@@ -153,11 +170,13 @@ class Waiting:
         summaries = {str(service): service.summary for service in failed if not service.monitored}
         # another node does not know what to hide
         unread = _unread_health([service for service in failed if not self._has_secret_check(service)], here)
+        for name, ports in self._unread_ports.items():
+            unread.append({"service": name, "node_id": ports[0].node_id, "ports": list(map(asdict, ports))})
         results = {"logs": self._logs, "failures": reports, "_summaries": summaries, "_unread_health": unread}
         return {name: value for name, value in results.items() if value}
 
 
-def _unread_health(failed: Sequence[Progress], here: str) -> list[dict[str, str]]:
+def _unread_health(failed: Sequence[Progress], here: str) -> list[dict[str, Any]]:
     """Return one container of each failed service whose health check only another node can show."""
     containers = []
     for service in failed:

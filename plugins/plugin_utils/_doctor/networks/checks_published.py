@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import ipaddress
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -15,6 +14,7 @@ from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.flows.model import LIMITED, NODE, Passage
+from ....module_utils._networks.connectivity.programs import why_closed
 from ....module_utils._networks.connectivity.untested_ports import in_range
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ....module_utils._services.spec.dead_ports import Cause, DeadPort, by_cause
@@ -145,16 +145,9 @@ def _single_ports(service: Document, sockets: Mapping[str, Sequence[str]] | None
 
 def _not_listening(host: HostState, container: Document, port: Document, sockets: Mapping[str, Sequence[str]]) -> str:
     """Return why the connections to a published port reach no program. "" if they do."""
-    target = f"{port['target']}/{port['protocol']}"
-    if target not in sockets:
-        return f"the program listens on {listed(list(sockets))}, not on {target}" if sockets else "the program listens on no port"
     ingress = {address for name, address in container["networks"].items() if (host.networks.get(name) or {}).get("ingress")}
-    for text in sockets[target]:
-        address = ipaddress.ip_address(text)
-        address = getattr(address, "ipv4_mapped", None) or address
-        if address.is_unspecified or str(address) in ingress or (port["mode"] == "host" and not address.is_loopback):
-            return ""
-    return f"the program listens on {target} of {listed(sockets[target])} only"
+    closed = why_closed(f"{port['target']}/{port['protocol']}", sockets, ingress, port["mode"] == "host")
+    return closed.cause if closed else ""
 
 
 @dataclass(frozen=True)

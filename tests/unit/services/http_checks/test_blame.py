@@ -12,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.action import _answers
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import send_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import send_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import answers as rules
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of

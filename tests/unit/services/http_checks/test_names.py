@@ -12,8 +12,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import send_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import UNSENT, Baseline
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import RemoteCheck, Request, list_services
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send_checks import run_remote_check
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Node, Swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.send_checks import run_remote_check
 
 NODES = {name: Node(name, name, name) for name in ("m", "w", "idle")}
 VIP = "10.0.1.2"

@@ -13,7 +13,6 @@ from dataclasses import replace
 from .....module_utils._base.core.table import Document, Json
 from .....module_utils._base.core.wording import list_names
 from .....module_utils._firewall.rules.model import port_range
-from .....module_utils._networks.connectivity.untested_ports import LABEL as UNTESTED_LABEL
 from .....module_utils._services.http_checks.answers import (
     BLOCKED,
     DOWN,
@@ -33,7 +32,7 @@ from ...model.run import Run
 from ...model.variables import Variables
 
 DEFAULT_TIMEOUT = 120
-VARIABLES = ("swarm_checks", "swarm_compare", "swarm_compare_timeout")
+VARIABLES = ("swarm_checks", "swarm_compare", "swarm_compare_timeout", "swarm_require_answer")
 
 
 def settings(run: Run) -> Variables:
@@ -44,6 +43,11 @@ def settings(run: Run) -> Variables:
 def compares(run: Run) -> bool:
     """Return whether the run notes and compares the answers."""
     return not run.check_mode and settings(run).value("swarm_compare") is not False
+
+
+def requires_answer(run: Run) -> bool:
+    """Return whether a port that the run publishes fails it, if it does not answer."""
+    return bool(settings(run).value("swarm_require_answer"))
 
 
 def is_role_release(run: Run) -> bool:
@@ -242,11 +246,7 @@ def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None 
         broken = [answer for answer in broken if answer.is_check or answer.service in deployed]
     if not broken:
         return []
-    warning = f"Already before this run, {'; '.join(describe(broken))}. This does not stop the run."
-    working = {answer.name for answer in answers if answer.state == PASSED}
-    if any(not answer.is_check and answer.node and answer.name not in working for answer in broken):
-        warning += f" If a port works as it should, name it in the service label {UNTESTED_LABEL}."
-    return [warning]
+    return [f"Already before this run, {'; '.join(describe(broken))}. This does not stop the run. The playbook doctor finds the cause."]
 
 
 def warnings_after(note: CheckResults, answers: Sequence[Answer]) -> list[str]:

@@ -36,7 +36,9 @@ def _options(run: Run, late: bool) -> Json | None:
         return None
     manager = run.site[run.hosts.manager or run.host]
     registries = own.containers_registries or manager.containers_registries
-    options = {"containers": entries, "registries": registries, "_availability": availability(run, run.host)}
+    options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host)}
+    if own.value("swarm_require_answer"):
+        options["_requires_answer"] = True
     if run.check_mode or run.planning:
         local = [{"driver": "bridge", **network} for network in present(requested_local(own))]
         options["_network_traits"] = planned_traits([*(swarm_networks(manager) if late else present(manager.networks_list)), *local])

@@ -11,7 +11,7 @@ from .....module_utils._services.http_checks.answers import read_answers, show_a
 from .....module_utils._services.rollout.unverified import summarize
 from ...._runtime.this_run import COMMON_TIMEOUT
 from ...model.run import Run
-from .answers import compares, role_services
+from .answers import compares, requires_answer, role_services
 
 
 def release_options(run: Run) -> Json:
@@ -22,6 +22,8 @@ def release_options(run: Run) -> Json:
     note = run.result("__checks_notes").get("notes", {}).get("run")
     if note and (run.in_site or role_services(run)) and compares(run):
         options["_noted"] = show_answers(summarize(read_answers(note["answers"])))
+        if requires_answer(run):
+            options["_requires_answer"] = True
     return options
 
 

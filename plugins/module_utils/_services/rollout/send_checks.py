@@ -15,16 +15,21 @@ from ..._base.engine.client import Engine, argument_spec
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
-from .answers import Baseline
-from .check_results import CheckResults, RemoteCheck, Request, list_services
-from .model import check_labels, collect_checks, secrets_of
-from .read import read_swarm
-from .read_health import read_container_health
-from .send import await_answers
-from .send_names import SenderWithNames, name_targets
-from .targets import Swarm, Target, check_targets, failing_task, port_targets
+from ..http_checks.answers import Answer, Baseline
+from ..http_checks.check_results import CheckResults, RemoteCheck, Request, list_services
+from ..http_checks.model import check_labels, collect_checks, secrets_of
+from ..http_checks.read import read_swarm
+from ..http_checks.read_causes import read_causes
+from ..http_checks.read_health import read_container_health
+from ..http_checks.send import Sender, await_answers, await_ports
+from ..http_checks.send_names import SenderWithNames, name_targets
+from ..http_checks.silent_ports import SilentPort, read_silent_ports
+from ..http_checks.targets import Node, Swarm, Target, check_targets, failing_task, port_targets
+from .read_silent_ports import find_silent_ports
 
 MOST_LOGS = 5
+MOST_RELEASED_PORTS = 100
+"""For each service that the run has changed."""
 REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."
 
 
@@ -39,9 +44,16 @@ def run_checks(module: Any) -> Json:
     if container_id:
         health = read_container_health(reading_engine(module.params), container_id)
         return {"health": str(health) if health and health.output else ""}
+    if "causes_of" in module.params["request"]:
+        ports = read_causes(reading_engine(module.params), read_silent_ports(module.params["request"]["causes_of"]))
+        return {"health": " ".join(port.line for port in ports if port.cause)}
     request = Request.read(module.params["request"])
     if request.remote_check:
-        return {"check_results": run_remote_check(request, request.remote_check).shown()}
+        results = run_remote_check(request, request.remote_check)
+        if request.remote_check.silent_ports:
+            silent_ports = read_causes(reading_engine(module.params), request.remote_check.silent_ports, request.answer_seconds)
+            results = replace(results, silent_ports=silent_ports)
+        return {"check_results": results.shown()}
     return {"check_results": SwarmChecks(reading_engine(module.params), request).run().shown()}
 
 
@@ -64,20 +76,49 @@ class SwarmChecks:
         self._checks = collect_checks(request.checks, self._labels)
         self._remote_checks: list[RemoteCheck] = []
         self._rounds = 0
+        self._swarm: Swarm | None = None
+        self._released: set[str] = set()
 
     def run(self) -> CheckResults:
         """Send the requests, and return their answers."""
         request = self._request
         sender = SenderWithNames(self._checks.by_name, request.limited_ports, takes_note=request.ports and request.before is None)
         answers = await_answers(sender, self._find_targets, self._before, request.seconds)
-        verified = not self._remote_checks and not any(map(self._before.is_worse, answers))
+        is_worse = any(map(self._before.is_worse, answers))
+        silent_ports = self._silent_ports(sender, answers, is_worse)
+        is_dead = request.requires_answer and any(port.is_dead for port in silent_ports)
+        verified = not self._remote_checks and not is_worse and not is_dead
         if verified and request.verifies:
             mark_verified(self._engine, request.verifies)
         if request.broken:
             note_broken(self._engine, request.blamed, request.broken)
         warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]
         results = replace(list_services(self._services), answers=answers, remote_checks=self._remote_checks, warnings=warnings)
-        return replace(results, logs=self._read_logs(), verified=verified)
+        return replace(results, logs=self._read_logs(), verified=verified, silent_ports=silent_ports)
+
+    def _silent_ports(self, sender: Sender, answers: Sequence[Answer], is_worse: bool) -> list[SilentPort]:
+        """Wait for the ports of the release, unless the run fails anyway. Return the silent ones that no other node must explain."""
+        asked = [answer for answer in answers if answer.service in self._released and not answer.is_check]
+        if is_worse:
+            names = {answer.name for answer in asked if self._before.is_worse(answer)}
+            asked = [answer for answer in asked if answer.name in names]
+        else:
+            asked = await_ports(sender, self._find_targets, list(filter(self._before.is_unproved, asked)), self._request.answer_seconds)
+        if not asked or self._swarm is None:
+            return []
+        remote_checks = {remote_check.node_id: remote_check for remote_check in self._remote_checks}
+        explained = []
+        for port in find_silent_ports(self._engine, self._swarm, asked, self._request.answer_seconds):
+            if not port.container:
+                explained.append(port)
+                continue
+            remote_check = remote_checks.get(port.node_id) or self._remote_check(self._swarm.nodes[port.node_id], ())
+            remote_checks[port.node_id] = replace(remote_check, silent_ports=[*remote_check.silent_ports, port])
+        self._remote_checks = list(remote_checks.values())
+        return explained
+
+    def _remote_check(self, node: Node, targets: Sequence[Target]) -> RemoteCheck:
+        return RemoteCheck(node.id, node.name, node.address, targets, self._labels)
 
     def _read_logs(self) -> dict[str, list[str]]:
         failed = self._request.logs_for
@@ -102,14 +143,12 @@ class SwarmChecks:
         self._rounds += 1
         swarm = read_swarm(self._engine, self._services)
         swarm = replace(swarm, pending_is_planned=self._request.pending_is_planned, answered=self._before.answered)
+        self._swarm = swarm
         by_sender: dict[str, list[Target]] = {}
         for target in self._relevant_targets(swarm):
             by_sender.setdefault(target.answer.sender or swarm.manager_id, []).append(target)
         local = by_sender.pop(swarm.manager_id, [])
-        self._remote_checks = []
-        for node_id, targets in by_sender.items():
-            node = swarm.nodes[node_id]
-            self._remote_checks.append(RemoteCheck(node.id, node.name, node.address, targets, self._labels))
+        self._remote_checks = [self._remote_check(swarm.nodes[node_id], targets) for node_id, targets in by_sender.items()]
         return local
 
     def _relevant_targets(self, swarm: Swarm) -> list[Target]:
@@ -117,8 +156,12 @@ class SwarmChecks:
         request = self._request
         targets = check_targets(swarm, self._checks.by_name)
         now = list_services(swarm.services)
+        self._released = request.released(now)
         if request.ports:
-            targets += port_targets(swarm, request.deployed)
+            released = [service for service in swarm.services if service["Spec"]["Name"] in self._released]
+            others = [service for service in swarm.services if service["Spec"]["Name"] not in self._released]
+            targets += port_targets(replace(swarm, services=others), request.deployed)
+            targets += port_targets(replace(swarm, services=released), request.deployed, MOST_RELEASED_PORTS)
         services = {service["Spec"]["Name"]: service for service in swarm.services}
         for name, old_ips in request.with_new_mode(now).items():
             targets += name_targets(swarm, services[name], old_ips) if name in services else []
@@ -134,6 +177,8 @@ class SwarmChecks:
             if answer.service in foreign or self._before.is_unreachable(answer):
                 continue
             # a check that failed before gets a warning if the change was no repair
-            if self._before.must_pass(answer) or (answer.is_check and (answer.service in changed or not target.address)):
+            is_reported = answer.is_check and (answer.service in changed or not target.address)
+            is_new = answer.service in self._released and self._before.is_unproved(answer)
+            if self._before.must_pass(answer) or is_reported or is_new:
                 relevant.append(target)
         return relevant

@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the published TCP ports of new containers on which no program accepts connections."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ..._base.core.item import Item
+from ..._base.core.table import dig
+from ..._base.engine.client import Engine
+from ..._networks.connectivity.untested_ports import untested_reasons
+from ..http_checks.read_causes import read_causes
+from ..http_checks.silent_ports import SilentPort
+
+UNBOUND = "Docker has not bound it"
+UNBOUND_FIX = "Give the container a bridge or an overlay network that is not internal as its gateway, or remove the port"
+
+
+def find_silent_ports(engine: Engine, containers: Sequence[Item], seconds: float) -> list[SilentPort]:
+    """Return the ports that are dead after `seconds`. The sockets decide, since docker-proxy accepts each connection of this host."""
+    ports = [port for container in containers for port in _tested_ports(engine, container)]
+    unbound = [port for port in ports if port.cause]
+    return [*unbound, *(port for port in read_causes(engine, [port for port in ports if not port.cause], seconds) if port.cause)]
+
+
+def _tested_ports(engine: Engine, container: Item) -> list[SilentPort]:
+    numbers = sorted({(int(port.published or 0), port.target) for port in container.values["publish"] if port.protocol == "tcp"})
+    if not numbers:
+        return []
+    document = engine.get(f"/containers/{container.name}/json")
+    # such a program listens on the host itself, or on behalf of another container
+    if str(dig(document, ("HostConfig", "NetworkMode"))).partition(":")[0] in ("host", "container"):
+        return []
+    untested = untested_reasons(numbers, dig(document, ("Config", "Labels")) or {})
+    bound = dig(document, ("NetworkSettings", "Ports"))
+    ports = []
+    for published, target in numbers:
+        if (published, target) in untested:
+            continue
+        name = f"port {published or target}/tcp of container {container.name}"
+        port = SilentPort(name, "", target, is_host_mode=True, container=document["Id"])
+        is_unbound = bound is not None and not bound.get(f"{target}/tcp")
+        ports.append(replace(port, cause=UNBOUND, fix=UNBOUND_FIX) if is_unbound else port)
+    return ports

@@ -1,0 +1,25 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads from the containers of this node why ports do not answer."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..._base.core.waiting import look_until
+from ..._base.engine.client import Engine
+from ..._networks.connectivity.read_programs import read_program_ports
+from .answers import UNSENT
+from .silent_ports import SilentPort
+
+
+def read_causes(engine: Engine, ports: Sequence[SilentPort], seconds: float = 0) -> list[SilentPort]:
+    """Return the ports with their causes. The program of one that no request has waited for gets `seconds` to listen."""
+
+    def look() -> list[SilentPort]:
+        sockets = {container: read_program_ports(engine, container) for container in {port.container for port in ports}}
+        return [port.with_sockets(sockets[port.container]) for port in ports]
+
+    return look_until(look, lambda found: not any(port.cause and port.state == UNSENT for port in found), seconds)

@@ -1,0 +1,220 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The ports that a release adds, with the action plugin of the comparison and the modules on a simulated Engine."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.action import _answers
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.release_options import release_options
+from fakes.container_host import WEB, Host
+from fakes.scheduling import SchedulingEngine
+from fakes.site import report, run_of
+
+ON_8080 = {"8080/tcp": ["0.0.0.0"]}
+WRONG_TARGET = "port 8002/tcp of service web does not answer: the program listens on 8080/tcp, not on 80/tcp. Correct the target port"
+REQUIRED = {"swarm_require_answer": True}
+
+
+def port(published, target, mode="ingress"):
+    return {"published_port": published, "target_port": target, "mode": mode}
+
+
+class Swarm:
+    """Three nodes. Each program has the `sockets` from the time `listens_at` on."""
+
+    def __init__(self, run_module, monkeypatch):
+        self.run_module = run_module
+        self.engine = SchedulingEngine.with_three_nodes()
+        self.engine.on_this_host = True
+        self.sockets, self.listens_at = ON_8080, 0.0
+        self.blocked = set()
+        self.module_runs = 0
+        self.warnings = []
+        display = SimpleNamespace(warning=self.warnings.append, display=lambda _line: None, verbosity=0)
+        monkeypatch.setattr(_answers, "Display", lambda: display)
+        monkeypatch.setattr(_answers, "warn_once", self.warnings.extend)
+        monkeypatch.setattr(_answers, "refusal", lambda _action, problems: {"failed": True, "msg": problems[0]})
+        monkeypatch.setattr(_answers, "execute_module", self._execute)
+        monkeypatch.setattr(apply, "monotonic", run_module.clock)
+        for module in (send, send_ports):
+            monkeypatch.setattr(module, "ask_ports", lambda targets, _seconds=0: [self._connect(*target) for target in targets])
+        monkeypatch.setattr(read_causes, "read_program_ports", lambda _engine, _container: self._listening())
+
+    def _execute(self, _action, _name, options, _variables):
+        self.module_runs += 1
+        return self.run_module("_answers", self.engine, options)
+
+    def _listening(self):
+        return self.sockets if self.run_module.clock.now >= self.listens_at else {}
+
+    def _connect(self, address, number):
+        if address in self.blocked:
+            return results.ConnectAnswer(results.TIMED_OUT)
+        for service in self.engine.managed().services.values():
+            ports = service["Spec"]["EndpointSpec"].get("Ports") or ()
+            bound = {each["TargetPort"] if each["PublishMode"] == "host" else -each["PublishedPort"]: each for each in ports}
+            for each in bound.values():
+                if each["PublishedPort"] == number and "0.0.0.0" in self._listening().get(f"{each['TargetPort']}/tcp", ()):
+                    return results.ConnectAnswer(results.ANSWERED)
+        return results.ConnectAnswer(results.REFUSED)
+
+    def images(self):
+        specs = [service["Spec"] for service in self.engine.managed().services.values()]
+        return [spec["TaskTemplate"]["ContainerSpec"]["Image"].partition("@")[0] for spec in specs]
+
+    def deploy(self, *entries, **variables):
+        """Take the steps of the role services. Return the result of the last one, and the seconds of the comparison."""
+        entries = [{"name": "web", "image": "web:1", "check_image": False, **entry} for entry in entries]
+        known = {"live_manager_info": report(1, "manager"), "swarm_services": entries, **variables}
+        known.update(site_phase={"role": "checks"}, site_plan={"_includes": [{"role": "services", "tasks": "update"}]})
+        action = object.__new__(_answers.ActionModule)
+        action._task = SimpleNamespace(args={}, no_log=False)
+        action._play_context = SimpleNamespace(no_log=False)
+        action._run_services = lambda options: self.run_module("services", self.engine, options)
+        vars(action).update(_variables={}, _notes={}, _scope="run", _judges_release=True)
+
+        def step(name, **arguments):
+            hosts = {"m1": known, "w1": {"live_manager_info": report(2, "worker"), "swarm_address": "10.0.0.12"}}
+            action._task.args = arguments
+            vars(action).update(_step=name, _run=replace(run_of(hosts), selection={"service": [entry["name"] for entry in entries]}))
+            return action._run_step()
+
+        known["__stacks_hosts"] = {"all": False}
+        step("note")
+        known["__checks_notes"] = {"notes": action._notes}
+        options = release_options(run_of({"m1": known}))
+        plan = self.run_module("services", self.engine, {"services": entries}, check=True)
+        known["__services_result"] = deployed = self.run_module("services", self.engine, {"services": entries, **options})
+        if deployed["failed"]:
+            return deployed, 0
+        if not plan["changed"]:
+            return {}, 0
+        unproved = {baseline["service"]: baseline["before"] for baseline in deployed.get("_release", {}).get("baselines", ())}
+        resumed = {name: before for name, before in unproved.items() if any(each["action"] == "check" for each in plan["steps"])}
+        known["__stacks_plan"] = {"plans": {"services": {"unproved": resumed}}}
+        self.module_runs, started = 0, self.run_module.clock.now
+        known["__checks_compared"] = result = step("compare")
+        if result.get("errands"):
+            sent = [{**step("compare", errand=errand), "__checks_errand": errand} for errand in result["errands"]]
+            known["__checks_sent"] = {"results": sent}
+            result = step("compare", collect=True)
+        return result, self.run_module.clock.now - started
+
+
+@pytest.fixture
+def swarm(run_module, monkeypatch):
+    return Swarm(run_module, monkeypatch)
+
+
+def test_a_port_that_answers_costs_no_further_module_run(swarm):
+    result, seconds = swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)
+    assert (result, seconds, swarm.module_runs) == ({SILENT_PORTS: []}, 0, 1)
+
+
+@pytest.mark.parametrize("node", ["node1", "node2"])
+@pytest.mark.parametrize("mode", ["ingress", "host"])
+def test_a_wrong_target_port_is_named_with_its_cause(swarm, node, mode):
+    result, _seconds = swarm.deploy({"publish": [port(8002, 80, mode)], "placement": {"constraints": [f"node.hostname=={node}"]}})
+    (line,) = result[SILENT_PORTS]
+    assert line.startswith(WRONG_TARGET) and not result.get("failed")
+
+
+def test_all_dead_ports_share_one_wait(swarm):
+    one_target = {"name": "two", "publish": [port(8003, 8080, "host"), port(8004, 8080, "host")]}
+    result, seconds = swarm.deploy({"publish": [port(8002, 80)]}, one_target)
+    first, second = result[SILENT_PORTS]
+    assert first.startswith(WRONG_TARGET)
+    assert second.startswith("port 8003/tcp of service two does not answer: Docker binds only one port in host mode to each target port")
+    assert seconds == pytest.approx(10)
+
+
+@pytest.mark.parametrize(
+    ("sockets", "text"),
+    [({}, "listens on no port. It may still be starting"), ({"8080/tcp": ["127.0.0.1"]}, "of 127.0.0.1 only. Let it listen on 0.0.0.0")],
+)
+def test_each_cause_has_its_fix(swarm, sockets, text):
+    swarm.sockets = sockets
+    assert text in swarm.deploy({"publish": [port(8002, 8080)]})[0][SILENT_PORTS][0]
+
+
+@pytest.mark.parametrize(("start", "variables"), [(8, {}), (35, REQUIRED)])
+def test_a_slow_program_gets_its_time(swarm, start, variables):
+    swarm.listens_at = swarm.run_module.clock.now + start
+    assert swarm.deploy({"publish": [port(8002, 8080)]}, **variables)[0] == {SILENT_PORTS: []}
+
+
+def test_a_port_that_is_added_later_is_named_once(swarm):
+    swarm.deploy({"publish": [port(8001, 8080)]})
+    result, seconds = swarm.deploy({"publish": [port(8001, 8080), port(8002, 80)]})
+    assert [line[: len(WRONG_TARGET)] for line in result[SILENT_PORTS]] == [WRONG_TARGET]
+    assert seconds == pytest.approx(10) and not any("answers on no node" in warning for warning in swarm.run_module.warnings)
+
+
+def test_the_eleventh_port_is_asked(swarm):
+    result, _seconds = swarm.deploy({"publish": [*(port(7000 + number, 8080) for number in range(10)), port(8002, 80)]})
+    assert result[SILENT_PORTS][0].startswith(WRONG_TARGET)
+
+
+def test_a_dead_port_gets_no_offer_to_hide_it(swarm):
+    swarm.deploy({"publish": [port(8002, 80)]})
+    result, _seconds = swarm.deploy({"publish": [port(8002, 81)]})
+    assert "not on 81/tcp" in result[SILENT_PORTS][0]
+    assert any("Already before this run" in warning for warning in swarm.warnings)
+    assert "untested" not in " ".join([*swarm.warnings, *result[SILENT_PORTS]])
+
+
+def test_a_firewall_between_the_nodes_fails_no_run_and_delays_only_the_first(swarm):
+    swarm.blocked = {"10.0.0.13"}
+    result, _seconds = swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)
+    assert "does not answer the manager on node3" in result[SILENT_PORTS][0]
+    assert swarm.deploy({"publish": [port(8002, 8080)], "image": "web:2"}, **REQUIRED) == ({SILENT_PORTS: []}, 0)
+
+
+def test_a_required_port_fails_each_retry_until_it_answers(swarm):
+    for _attempt in range(2):
+        result, seconds = swarm.deploy({"publish": [port(8002, 80)], "failure_timeout": 25}, **REQUIRED)
+        assert result["failed"] and result["msg"].startswith(WRONG_TARGET) and seconds == pytest.approx(25)
+    assert swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)[0] == {SILENT_PORTS: []}
+    assert swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)[0] == {}
+
+
+@pytest.mark.parametrize(("on_failure", "image"), [("fail", "web:2"), ("rollback", "web:1"), ("rollback_all", "web:1")])
+def test_on_failure_applies_to_a_required_port(swarm, on_failure, image):
+    swarm.deploy({"publish": [port(8001, 8080)]}, **REQUIRED)
+    entry = {"publish": [port(8001, 8080), port(8002, 80)], "image": "web:2", "on_failure": on_failure}
+    result, _seconds = swarm.deploy(entry, **REQUIRED)
+    assert result["failed"] and swarm.images() == [image]
+
+
+def test_a_port_that_was_dead_rolls_nothing_back(swarm):
+    swarm.deploy({"publish": [port(8002, 80)]})
+    result, _seconds = swarm.deploy({"publish": [port(8002, 80)], "image": "web:2", "on_failure": "rollback"}, **REQUIRED)
+    assert result["failed"] and swarm.images() == ["web:2"]
+
+
+def test_a_changed_target_that_kills_a_port_fails_with_its_cause(swarm):
+    swarm.deploy({"publish": [port(8002, 8080)]})
+    result, _seconds = swarm.deploy({"publish": [port(8002, 80)]})
+    assert result["failed"] and "the program listens on 8080/tcp, not on 80/tcp" in result["msg"]
+
+
+@pytest.mark.parametrize(("target", "required"), [(8080, True), (80, False), (80, True)])
+def test_the_port_of_a_standalone_container(run_module, monkeypatch, target, required):
+    monkeypatch.setattr(read_causes, "read_program_ports", lambda _engine, _container: ON_8080)
+    host = Host(run_module)
+    host.engine.on_this_host = True
+    entry = {**WEB, "publish": [{"target_port": target}]}
+    result = run_module("containers", host.engine, {"containers": [entry], "_requires_answer": required})
+    text = result["msg"] if result["failed"] else " ".join(result.get(SILENT_PORTS, ()))
+    assert ("of container web does not answer: the program listens on 8080/tcp, not on 80/tcp" in text) == (target == 80)
+    assert result["failed"] == (required and target == 80)
