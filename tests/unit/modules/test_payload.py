@@ -21,7 +21,7 @@ import pytest
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
 LIMITS = {"_deploy": (312, 1_600_000), "services": (203, 1_110_000), "_answers": (87, 368_000)}
-"""The most files and bytes of each module, about a hundredth above what it needs. A deploy runs only `_deploy`, and the roles the other two."""
+"""The most files and bytes of each module, a hundredth above what it needs. A deploy runs only `_deploy`, and the roles the other two."""
 
 
 @functools.cache

@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A run names each port that it has published and that curl cannot reach. The program of the lab's image listens on 8080."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+WRONG_TARGET = "does not answer: the program listens on 8080/tcp, not on 80/tcp"
+OBJECTS = ("--tags", "services,containers")
+
+
+def service(name, node, *ports, **options):
+    placement = {"constraints": [f"node.hostname=={node}"]}
+    return {"name": f"new-{name}", "image": "meshwork-lab:1", "placement": placement, "publish": list(ports), **options}
+
+
+def in_host_mode(published, target):
+    return {"published_port": published, "target_port": target, "mode": "host"}
+
+
+def variables(*services, required=False, **others):
+    return "-e", json.dumps({"swarm_services": services, "swarm_require_answer": required, **others})
+
+
+def answers(cluster, node, port):
+    return cluster.curl(f"http://{cluster.addresses[node]}:{port}/") is not None
+
+
+@pytest.fixture(autouse=True)
+def removed_afterwards(cluster):
+    yield
+    cluster.shell(cluster.manager, "docker service ls --quiet --filter name=new- | xargs -r docker service rm")
+    cluster.everywhere("docker rm --force new-single 2>/dev/null", check=False)
+
+
+def test_the_last_lines_name_the_ports_that_curl_cannot_reach(cluster, ansible):
+    worker = cluster.workers[0]
+    services = [
+        service("right", worker, "8001:8080"),
+        service("here", cluster.manager, "8002:80"),
+        service("there", worker, "8005:80"),
+        service("twice", worker, in_host_mode(8003, 8080), in_host_mode(8004, 8080)),
+    ]
+    container = {"name": "new-single", "image": "meshwork-lab:1", "publish": ["8006:80", "8007:8080"]}
+    containers = f"{{{{ {[container]} if inventory_hostname == '{worker}' else [] }}}}"
+    output = ansible.playbook("site.yml", *OBJECTS, *variables(*services, swarm_containers=containers)).succeeded().output
+    last_lines = output.rpartition("No answer: ")[2]
+    ports = range(8001, 8008)
+    dead = [port for port in ports if not answers(cluster, worker, port)]
+    assert [port for port in ports if f"port {port}/tcp" in last_lines] == dead == [8002, 8003, 8005, 8006], output
+    assert last_lines.count(WRONG_TARGET) == 3 and "Docker binds only one port" in last_lines and "untested" not in output
+
+
+def test_a_required_port_is_rolled_back_and_a_new_service_fails_until_it_answers(cluster, ansible):
+    def deploy(*ports, **options):
+        entry = service("web", cluster.workers[0], *ports, failure_timeout=15, **options)
+        return ansible.playbook("service.yml", "-e", "service=new-web", *variables(entry, required=True))
+
+    for _attempt in range(2):
+        failed = deploy("8001:80")
+        assert failed.returncode and WRONG_TARGET in failed.output, failed.output
+    assert "No answer" not in deploy("8001:8080").succeeded().output
+    failed = deploy("8001:8080", "8002:80", on_failure="rollback")
+    assert failed.returncode and WRONG_TARGET in failed.output and "Rolled back: new-web" in failed.output, failed.output
+    assert [port["PublishedPort"] for port in cluster.inspect("service", "new-web")["Endpoint"]["Ports"]] == [8001]
+    assert all(answers(cluster, node, 8001) for node in cluster.nodes)
