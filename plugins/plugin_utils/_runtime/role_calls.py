@@ -154,6 +154,7 @@ class _Walk:
         self._loader = play.get_loader()
         self._manager = play.get_variable_manager()
         self._calls = Calls()
+        self._noted: set[str] = set()
         self._is_for_swarm = True
         self._depends_on = ""
 
@@ -204,27 +205,36 @@ class _Walk:
         self._progress.is_ahead |= can_be_current
 
     def _visit(self, nodes: Iterable[Any], inside: Sequence[str] = ()) -> None:
-        """Note each call, by the include in main.yml of the role. `inside` are the places of the includes around the nodes."""
+        """Note each call. `inside` are the places of the includes around the nodes."""
         for node in nodes:
             kind = kind_of(node)
             if kind == "block":
                 self._visit([*node.block, *node.rescue, *node.always], inside)
                 continue
             role, entry_point = role_of(node)
-            is_include = kind != "task"
-            if is_include and (role, entry_point) == (COLLECTION + self._role, "main"):
-                place = inside[-1] if inside else self._play.get_path()
-                self._add(place, self._readings(node), call_of(node), self._can_be_current(node, inside))
+            if role == COLLECTION + self._role and entry_point in ("main", "role", self._role):
+                self._visit_call(node, inside)
             elif role.startswith(COLLECTION):
                 continue
-            elif is_include:
+            elif kind != "task":
                 self._visit_include(node, inside)
             else:
                 self._visit_task(node)
 
+    def _visit_call(self, node: Any, inside: Sequence[str]) -> None:
+        """Note a call at its first task. Ansible loads a role again for each call, and gives it a new ID."""
+        readings = self._readings(node)
+        call_id = readings[0]["role_uuid"]
+        if call_id in self._noted:
+            return
+        self._noted.add(call_id)
+        place = inside[-1] if inside else self._play.get_path()
+        self._add(place, readings, call_of(node), self._can_be_current(node, inside))
+
     def _can_be_current(self, node: Any, inside: Sequence[str]) -> bool:
-        has_same_includes = {node.get_path(), *inside} <= set(_includes_of(self._current))
-        return self._is_current_play and has_same_includes and _role_names(node) <= _role_names(self._current)
+        current = self._current
+        has_same_way = set(inside) <= set(_includes_of(current)) and _role_names(node) <= _role_names(current)
+        return self._is_current_play and has_same_way and role_of(node) == role_of(current)
 
     def _visit_include(self, include: Any, inside: Sequence[str]) -> None:
         place = include.get_path()
