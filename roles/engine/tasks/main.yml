@@ -22,9 +22,10 @@
 - name: Check whether a host needs packages or a restart
   meshwork.swarm._decide:
     what: engine_work
-  register: __engine_left
+  # Plays of users read this name. If there is work, restart.yml replaces the result.
+  register: engine_waiting
   run_once: true
 
 - name: Install, upgrade or restart Docker
   ansible.builtin.include_tasks: finish.yml
-  when: __engine_left is skipped or __engine_left.any
+  when: engine_waiting is skipped or engine_waiting.any

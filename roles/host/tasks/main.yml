@@ -13,8 +13,11 @@
 
     - name: Configure kernel modules and sysctls
       ansible.builtin.import_tasks: kernel.yml
-      when: __live_manager_hosts is not skipped
+      # --start-at-task can leave out the first task
+      when: __live_manager_hosts | default({}) is not skipped
 
     - name: Create or update docker_gwbridge
       ansible.builtin.include_tasks: finish.yml
-      when: __live_manager_hosts is skipped or __live_manager_hosts.has_gwbridge
+      when: __live_manager_hosts.has_gwbridge | default(true)
+      # Plays of users read this name. If there is work, gwbridge.yml replaces the result.
+      register: host_gwbridge_result

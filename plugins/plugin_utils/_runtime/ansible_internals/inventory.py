@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any
 
+from ansible import context
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.vars.manager import VariableManager
@@ -18,6 +19,19 @@ from ansible.vars.manager import VariableManager
 from .changes import expect, expect_members, needed_to
 
 reads_inventory = needed_to("check that Ansible has read the whole inventory")
+
+
+class PlainLoader(DataLoader):
+    """A loader without vault passwords, which does not open the files of `-e`.
+
+    Ansible keeps the extra variables only if there is one. So it reads these files again only if all of them are empty.
+    """
+
+    def load_from_file(self, file_name: str, *arguments: Any, **options: Any) -> Any:
+        """Return the content of a file."""
+        if f"@{file_name}" in (context.CLIARGS.get("extra_vars") or ()):
+            return {}
+        return super().load_from_file(file_name, *arguments, **options)
 
 
 @reads_inventory
@@ -67,7 +81,7 @@ def probe_inventory() -> None:
     """Check that a task and its variables lead to their inventory."""
     from ansible.vars.hostvars import HostVars
 
-    loader = DataLoader()
+    loader = PlainLoader()
     inventory = InventoryManager(loader, parse=False)
     manager = VariableManager(loader, inventory)
     hostvars = HostVars(inventory=inventory, variable_manager=manager, loader=loader)

@@ -11,10 +11,9 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ansible import constants
-from ansible.parsing.dataloader import DataLoader
 
 from .changes import CHANGED_INTERFACE, expect_members, needed_to
-from .inventory import inventory_of
+from .inventory import PlainLoader, inventory_of
 
 COLLECTION = "meshwork.swarm."
 reads_variables = needed_to("tell which variables apply")
@@ -74,7 +73,7 @@ def extra_variables() -> Mapping[str, Any]:
     """Return the variables of `-e`, which Ansible read at its start. A plugin gets them only mixed with all others."""
     from ansible.utils.vars import load_extra_vars
 
-    found: Mapping[str, Any] = load_extra_vars(DataLoader())
+    found: Mapping[str, Any] = load_extra_vars(PlainLoader())
     return found
 
 

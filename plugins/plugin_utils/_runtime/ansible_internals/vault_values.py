@@ -15,10 +15,10 @@ from typing import Any, NamedTuple
 from ansible import constants
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing import vault
-from ansible.parsing.dataloader import DataLoader
 from ansible.vars.manager import VariableManager
 
 from .changes import expect, expect_members, needed_to
+from .inventory import PlainLoader
 
 opens_vault = needed_to("use the vault passwords")
 hides_values = needed_to("hide the values of the vault")
@@ -102,7 +102,7 @@ def probe_passwords() -> None:
 @hides_values
 def probe_values() -> None:
     """Set a variable in each way that Ansible has, and check that all of them are found."""
-    loader = DataLoader()
+    loader = PlainLoader()
     inventory = InventoryManager(loader, parse=False)
     inventory.add_host("probe")
     host = inventory.hosts["probe"]
