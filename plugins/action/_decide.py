@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT, Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import inventory_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import find_skipping, inventory_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal, variable_warnings
@@ -46,6 +46,8 @@ class ActionModule(ActionBase):
             problems = [*run.site.problems, *problems]
         if what == "role":
             warnings += inventory_warnings(run)
+        if what in ("role", "view"):
+            result.update(find_skipping(variables))
         warn_once(warnings)
         if problems:
             return refusal(self, problems)

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache, partial
 from typing import Any
 
@@ -14,44 +14,42 @@ from ...module_utils._base.core.table import Json
 from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
 from .._runtime.output import in_our_playbook
 from .._site.model.call_variables import hidden_entries
-from .._site.model.run import SWARM_ROLES, OwnPlay, Run
+from .._site.model.run import HOSTS_RESULT, SWARM_ROLES, OwnPlay, Run
 from .._site.model.without_effect import variables_without_effect
 from .._site.options import exclusive
 from .._site.options.networks.missed_limits import missed_limits
 from .._site.plan.across_hosts import no_manager_warning
 from .conditions import meets_conditions
 
-CALL_RESULT = "__live_manager_call"
+CALL_FACT = "__live_manager_entered"
 REMOVALS = ("remove", "disconnect")
 
 
 def our_roles(variables: Mapping[str, Any]) -> list[str]:
     """Return the role of a task and those that have included it, if they are of this collection."""
-    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
+    return _ours([variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())])
+
+
+def _ours(roles: Iterable[str]) -> list[str]:
     return [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
 
 
-def find_skipping(run: Run) -> Json:
-    """Return the hosts that have not entered this call of a role. Ansible still lists them as hosts of the play."""
-    batch = run.own.raw["ansible_play_batch"]
-    skipping = [host for host in batch if host != run.caller and not _has_entered(run.site[host].result(CALL_RESULT))]
-    return {"role": run.roles[-1], "skipping": skipping}
-
-
-def _has_entered(call: Mapping[str, Any]) -> bool:
-    """Return whether a host has the result of the include in the role's main.yml.
-
-    The result of `find_skipping` then replaces it on all hosts, so it does not count for a later call.
-    """
-    return bool(call) and not call.get("skipped") and "skipping" not in call
+def find_skipping(variables: Mapping[str, Any]) -> Json:
+    """Return the ID of the `call` of a task's role, and the hosts that have not entered it. Empty if the role does not record that."""
+    call = variables.get(CALL_FACT)
+    if not call or _ours(call["roles"])[-1:] != our_roles(variables)[-1:] or in_our_playbook(variables):
+        return {}
+    # so that the task of each host does not read all others
+    compared = variables.get(HOSTS_RESULT) or {}
+    if compared.get("call") == call["id"]:
+        return {"call": call["id"], "skipping": compared["skipping"]}
+    calls = {host: variables["hostvars"][host].get(CALL_FACT) for host in variables["ansible_play_batch"]}
+    return {"call": call["id"], "skipping": [host for host, other in calls.items() if not other or other["id"] != call["id"]]}
 
 
 def skipping_hosts(variables: Mapping[str, Any]) -> frozenset[str]:
     """Return the hosts that a condition keeps out of the role of a task."""
-    call = variables.get(CALL_RESULT) or {}
-    if our_roles(variables)[-1:] != [call.get("role")] or in_our_playbook(variables):
-        return frozenset()
-    return frozenset(call["skipping"]).difference([variables["inventory_hostname"]])
+    return frozenset(find_skipping(variables).get("skipping", ())).difference([variables["inventory_hostname"]])
 
 
 def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:

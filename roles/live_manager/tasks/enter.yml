@@ -2,8 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Select the hosts for this role
-  meshwork.swarm._decide:
-    what: skipping_hosts
-  register: __live_manager_call
-  run_once: true
+# Ansible lists the hosts that skip a role as hosts of the play, too. Each call of a role has another ID.
+- name: Record that this host runs the role
+  ansible.builtin.set_fact:
+    __live_manager_entered:
+      id: "{{ role_uuid }}"
+      roles: "{{ ansible_parent_role_names }}"

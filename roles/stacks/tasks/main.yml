@@ -5,5 +5,3 @@
 # With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
 - name: Deploy the stacks
   ansible.builtin.include_tasks: role.yml
-  # the result shows which hosts run the role
-  register: __live_manager_call  # noqa: var-naming[no-role-prefix]

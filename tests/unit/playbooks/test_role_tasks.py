@@ -108,7 +108,7 @@ def test_a_later_host_can_skip_the_roles_of_hosts(play: Play, tmp_path: Path) ->
 
 def test_each_call_finds_its_own_hosts(play: Play, tmp_path: Path) -> None:
     call = {"include_role": {"name": "meshwork.swarm.networks"}}
-    show = {"debug": {"msg": "without <{{ __live_manager_call.skipping | join }}>"}, "run_once": True}
+    show = {"debug": {"msg": "without <{{ __live_manager_hosts.skipping | join }}>"}, "run_once": True}
     tasks = [call, show, {**call, "when": "inventory_hostname == 'm1'"}, show]
     tasks += [*imported("networks", when="inventory_hostname == 'w1'"), show]
 
