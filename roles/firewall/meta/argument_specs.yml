@@ -14,7 +14,7 @@ argument_specs:
       firewall_state:
         description:
           - V(absent) removes the rules of this role, and no others. C(swarm_firewall_state) overrides this variable.
-          - The states of a service belong to the role geerlingguy.firewall, and count as V(present).
+          - The role geerlingguy.firewall has a variable of the same name, so its values count as V(present).
         type: str
         choices: [present, absent, started, stopped, restarted, reloaded]
         default: present
@@ -22,7 +22,7 @@ argument_specs:
         description:
           - The firewall to use. V(auto) uses the active one.
           - V(firewalld) starts firewalld if it is not running, and restarts Docker, one host at a time.
-          - The role does not stop firewalld. See "Switch from firewalld" in the README of the role.
+          - The role never stops firewalld.
         type: str
         choices: [auto, firewalld, ufw, nftables, iptables]
         default: auto
@@ -49,7 +49,7 @@ argument_specs:
         type: bool
       firewall_block_others:
         description:
-          - Whether to block the ports for all other hosts. With V(false), your other rules decide. See M(meshwork.swarm.firewall).
+          - Whether to block the ports for all other hosts. With V(false), your other rules decide.
         type: bool
         default: true
       firewall_persistent:
@@ -95,7 +95,6 @@ argument_specs:
       firewall_restart_docker:
         description:
           - Whether to restart Docker, one host at a time, if a reload or flush of the firewall has removed its rules.
-          - With three or more managers, one restarts only if the others keep the majority. One or two managers restart anyway.
           - With autolock, the role unlocks the manager afterwards.
         type: bool
         default: true

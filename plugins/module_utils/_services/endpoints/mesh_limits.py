@@ -27,7 +27,7 @@ def mesh_warnings(before: Sequence[Item], after: Sequence[Item], nodes: Sequence
     if others and nodes_with(CLOSES_OTHER_PORTS, nodes):
         yield (
             f"{_named(new)}: while this Engine opens a port of the routing mesh, a few new connections to "
-            f"{list_names(sorted(others))} can time out. docs/contributing/engine-facts/lost-requests.md has a rule that prevents this."
+            f"{list_names(sorted(others))} can time out. docs/deploy/updates.md has a rule that prevents this."
         )
     udp = [port for port in new if port.protocol == "udp"]
     if udp and nodes_with(DROPS_DATAGRAMS, nodes):
