@@ -35,6 +35,7 @@ from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .read_stale_targets import removal_step
 from .rules import guard
 from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
+from .rules.peers import Uses
 from .rules.plan import (
     ABSENT,
     OUTGOING_TEXTS,
@@ -152,7 +153,8 @@ class FirewallWork(Reconciliation[Observed]):
         # a firewalld that this run starts has no rules to read yet
         if self._desired.present and not (found.problems or self._starts):
             desired = parse_firewall(with_current(self._options, found))
-            found = replace(found, blocked=read_blocked(self._host, found, desired, self._docker))
+            uses = Uses(**context_of(self._options).site.get("uses", {}))
+            found = replace(found, blocked=read_blocked(self._host, found, desired, self._docker, uses))
         return found
 
     def plan(self, found: Observed) -> Plan[Observed]:
@@ -192,8 +194,9 @@ class FirewallWork(Reconciliation[Observed]):
     def _complete_options(self, found: Observed) -> None:
         """Add what must stay to the requested rules, and note the limits that do not."""
         options = with_current(self._options, found)
-        if found.blocked and found.blocked.needs_outgoing_rules:
-            options["opens_output"] = True
+        if found.blocked:
+            options["opens_output"] = options["opens_output"] or found.blocked.needs_outgoing_rules
+            options["openings"] = found.blocked.outgoing.openings
         unlisted = without(parse_published(current_published(found)), parse_published(options["published"]))
         self._kept_limits = kept_limits(unlisted, context_of(options).leaving)
         self._removed_limits = without(unlisted, [limit for limit, _warning in self._kept_limits])

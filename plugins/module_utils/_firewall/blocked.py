@@ -7,15 +7,17 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple, TypedDict
 
+from .outgoing import Outgoing
 from .removal.commands import TO_KEEP, allow_commands
 from .removal.plan import Way, sent_packet
-from .removal.verdicts import End, by_base_chain, denials, is_ours
+from .removal.verdicts import End, by_base_chain, denials
 from .rules.model import Desired, Published
 from .rules.plan import join_words
+from .ruleset.docker_rules import BRIDGES
 from .ruleset.model import NFT, Chain, Ruleset
 from .ruleset.nftables_parse import PROGRAMS
 from .ruleset.packet import Packet
@@ -61,6 +63,7 @@ class Blocked:
     output: Sequence[Denial] = ()
     in_use: Sequence[ClosedPort] = ()
     unused: Sequence[ClosedPort] = ()
+    outgoing: Outgoing = field(default_factory=Outgoing)
 
     @property
     def needs_outgoing_rules(self) -> bool:
@@ -68,7 +71,7 @@ class Blocked:
 
     def warnings(self, has_steps: bool) -> list[str]:
         """Return what the run leaves blocked. Without steps, that includes what a rule denies before ours."""
-        warnings = [port["warning"] for port in self.in_use]
+        warnings = [port["warning"] for port in self.in_use] + self.outgoing.warnings()
         left = [denial for denial in self.output if denial.is_certain and not (denial.can_open and has_steps)]
         if left:
             subjects = join_words([denial.subject for denial in left])
@@ -78,30 +81,38 @@ class Blocked:
         return warnings
 
 
-def denied_output(rules: HostRules, desired: Desired, ways: Iterable[Way]) -> list[Denial]:
+def denied_output(rules: HostRules, outgoing: Outgoing) -> list[Denial]:
     """Return the packets of the swarm that this host cannot send to its peers."""
-    found: list[Denial] = []
-    for way in ways:
-        for rule in desired.sent:
-            found += _denials(rules, rule.subject, sent_packet(rule, way))
-    return found
+    return [denial for rule, way in outgoing.sends for denial in _denials(rules, rule.subject, sent_packet(rule, way))]
 
 
-def filters_output(ruleset: Ruleset, family: int) -> bool:
-    """Return whether a rule of another can deny any packet that the host sends."""
-    of_others = ruleset.without(is_ours)
-    return any(map(of_others.can_deny, of_others.at("OUTPUT", family)))
-
-
-def listed_clients(limit: Published, desired: Desired, family: int) -> dict[str, str]:
-    """Return the sources of a limit, each by one of its addresses."""
+def listed_clients(limit: Published, desired: Desired, family: int, routes: Sequence[tuple[str, str]]) -> dict[str, str]:
+    """Return the sources of a limit, each by one of its addresses. `routes` are subnets with their interfaces."""
     peers = desired.peers[family] if limit.peers else ()
     clients = {}
     for source in (*peers, *limit.sources[family]):
-        subnet = ipaddress.ip_network(source)
+        subnet = ipaddress.ip_network(routed_part(source, routes))
         if not subnet.is_loopback:
             clients[str(subnet[subnet.num_addresses // 2])] = source
     return clients
+
+
+def routed_part(source: str, routes: Sequence[tuple[str, str]]) -> str:
+    """Return the part of a source in which its clients are.
+
+    Tailscale routes only its peers, and not 100.64.0.0/10. Any other address of that range would seem to arrive on the uplink.
+    """
+    whole = ipaddress.ip_network(source, strict=False)
+    if whole.prefixlen in (0, whole.max_prefixlen):
+        return source
+    parsed = [(ipaddress.ip_network(subnet, strict=False), interface) for subnet, interface in routes]
+    overlapping = [(subnet, interface) for subnet, interface in parsed if subnet.version == whole.version and subnet.overlaps(whole)]
+    covering = {interface: subnet for subnet, interface in overlapping if subnet.prefixlen <= whole.prefixlen}
+    # two /1 routes replace a default route
+    if any(subnet.prefixlen > 1 for subnet in covering.values()):
+        return source
+    parts = (str(subnet) for subnet, interface in overlapping if interface not in covering and not interface.startswith(BRIDGES))
+    return next(parts, source)
 
 
 def closed_port(rules: HostRules, port: int, protocol: str, sources: Mapping[Way, str]) -> ClosedPort | None:

@@ -17,7 +17,6 @@ from .rules.plan import Observed, current_published, join_words
 Line = tuple[str, str]
 """An action and its description."""
 FIRST_RULES = ("create", "allow the ports of the swarm only between its hosts, now and at boot")
-OUTGOING = "allow outgoing packets to the ports of the swarm on its other hosts"
 
 
 def summarize(desired: Desired, planned: Plan[Observed]) -> list[Line]:
@@ -26,7 +25,7 @@ def summarize(desired: Desired, planned: Plan[Observed]) -> list[Line]:
     if not (desired.present and desired.persistent and planned.steps) or before.previous or _needs_repair(before):
         return []
     if not _peers(before):
-        outgoing = [("create", OUTGOING)] if after.runtime[4].outgoing else []
+        outgoing = [("create", text) for text in _outgoing(after)]
         return [FIRST_RULES, *outgoing, *_limits(desired, before)]
     return [*_swarm_changes(before, after), *_limits(desired, before)]
 
@@ -55,9 +54,19 @@ def _swarm_rules(state: Observed) -> list[str]:
         texts.append("block the ports of the swarm for other hosts")
     if layer.output:
         texts.append("block programs on the host from sending into overlay networks")
-    if layer.outgoing:
-        texts.append(OUTGOING)
-    return texts
+    return texts + _outgoing(state)
+
+
+def _outgoing(state: Observed) -> list[str]:
+    """Describe the outgoing rules, with one line for the addresses that have the same ports on the same interface."""
+    ports: dict[tuple[str, str], set[str]] = {}
+    for layer in state.runtime.values():
+        for opening in filter(None, (entry.opening for entry in layer.outgoing or ())):
+            ports.setdefault((opening.address, opening.interface), set()).add(opening.subject)
+    addresses: dict[tuple[str, str], list[str]] = {}
+    for (address, interface), subjects in sorted(ports.items()):
+        addresses.setdefault((join_words(sorted(subjects)), f" on {interface}" if interface else ""), []).append(address or "all peers")
+    return [f"allow outgoing {subjects} to {join_words(peers)}{on}" for (subjects, on), peers in addresses.items()]
 
 
 def _swarm_changes(before: Observed, after: Observed) -> Iterator[Line]:

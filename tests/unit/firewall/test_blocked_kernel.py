@@ -62,7 +62,7 @@ def test_only_the_ports_of_the_swarm_open_to_the_peers(node: Any, options: dict[
     assert not can_send(STRANGER) and not can_send(port=53)
     again = planned(node, options, backend=backend, role="worker")
     assert (again.steps, again.warnings) == ((), ())
-    assert "2377/tcp" in [entry.subject for entry in again.before.permanent[4].outgoing]
+    assert f"2377/tcp to {PEER} on eth0" in [entry.subject for entry in again.before.permanent[4].outgoing]
     apply(node, options, backend=backend, state="absent", _without_swarm=True)
     assert not can_send() and "meshwork" not in shell("nft list ruleset").lower()
 
@@ -151,7 +151,7 @@ def test_firewalld_gets_a_second_policy(node: Any, options: dict[str, Any]) -> N
     plan = planned(node, options)
     apply(node, options)
     rules = daemon.policies[firewalld_outgoing.POLICY]["rich rules"]
-    assert 'destination ipset="meshwork-swarm-4" port port="7946" protocol="udp" accept' in str(rules)
+    assert f'destination address="{PEER}" port port="7946" protocol="udp" accept' in str(rules)
     node.do(Commands(tuple(rollback_actions(plan, FirewalldOnNftables(node, False, True)))))
     assert not rules and firewalld_outgoing.FILE not in node.files
     apply(node, options)

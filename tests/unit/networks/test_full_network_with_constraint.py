@@ -55,3 +55,16 @@ def test_nodes_count_although_a_new_constraint_excludes_them(run_module):
     web = next(service for service in engine.managed().services.values() if service["Spec"]["Name"] == "web")
     web["Spec"]["TaskTemplate"]["Placement"]["Constraints"] = ["node.hostname == node1"]
     assert "docker service scale" in run_module("networks", engine, LARGER, check=True).get("msg", "")
+
+
+@pytest.mark.parametrize(("constraints", "fits"), [([], False), (["node.hostname == node1"], True)], ids=["spread", "on one node"])
+def test_a_deploy_counts_the_nodes_of_each_service(run_module, constraints, fits):
+    """14 addresses: the gateway, two virtual IPs, nine tasks, and one node or three."""
+    engine = SchedulingEngine.with_three_nodes()
+    run_module("networks", engine, {"networks": [{"name": "tiny", "subnets": [{"subnet": "10.20.3.0/28"}]}]})
+    common = {"image": "app:1", "networks": [{"name": "tiny"}]}
+    web = {**common, "name": "web", "replicas": 8, "placement": {"constraints": constraints}}
+    database = {**common, "name": "db", "placement": {"constraints": ["node.hostname == node1"]}}
+    result = run_module("services", engine, {"services": [web, database]}, check=True)
+    assert ("some tasks would never start" not in result.get("msg", "")) == fits, result
+    assert bool(result.get("failed")) != fits

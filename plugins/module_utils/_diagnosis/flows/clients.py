@@ -6,13 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from ipaddress import IPv4Address, IPv4Network
 from itertools import islice
 
 from ..._base.core.bridge_subnets import GWBRIDGE
+from ..._firewall.blocked import routed_part
 from ..._firewall.rules.model import Published
 from ..._firewall.ruleset.matches import Values, inside
 from ..._firewall.ruleset.model import DENIED, Ruleset
@@ -41,7 +42,7 @@ class Clients:
         sources = limit.sources[4] if limit else ()
         for source in sources:
             if not source.endswith("/0"):
-                yield self._flows(port, LISTED, source, _samples(source))
+                yield self._flows(port, LISTED, source, _samples(routed_part(source, self._routes)))
         is_open = not limit or "0.0.0.0/0" in sources
         if is_open:
             kind = LISTED if limit else OUTSIDE
@@ -61,6 +62,10 @@ class Clients:
         defaults.sort(key=lambda route: route.table != MAIN)
         names = list(dict.fromkeys(route.interface for route in defaults))
         return [name for name in names if not self._routing.is_tunnel(name)] or names[:1]
+
+    @cached_property
+    def _routes(self) -> list[tuple[str, str]]:
+        return [(route.subnet, route.interface) for route in self._in_use(self._routing.routes)]
 
     def can_arrive(self, address: str, interface: str) -> bool:
         """Return whether any table has a route to a client through an interface."""
@@ -93,8 +98,11 @@ class Clients:
         return next(iter(self.uplinks), "")
 
     def _usable(self, address: str) -> list[Route]:
+        return self._in_use(self._routing.covering(address))
+
+    def _in_use(self, candidates: Iterable[Route]) -> list[Route]:
         tables = {MAIN, *(rule.table for rule in self._routing.rules)}
-        routes = (route for route in self._routing.covering(address) if route.table in tables and not route.kind)
+        routes = (route for route in candidates if route.table in tables and not route.kind)
         return [route for route in routes if not self._routing.is_dead_end(route.interface)]
 
     def _singled_out(self, sources: Sequence[str]) -> Iterator[str]:

@@ -4,7 +4,7 @@
 
 """The second policy of firewalld, which lets a host reach its peers if a policy of the administrator filters its output. Pure.
 
-firewalld itself accepts the replies.
+firewalld itself accepts the replies. A rich rule cannot name an interface.
 """
 
 from __future__ import annotations
@@ -27,7 +27,8 @@ def render(desired: Desired, family: int) -> tuple[Entry, ...] | None:
     """Return the rich rules for one address family. None if the host needs none."""
     if not desired.opens_output:
         return None
-    return firewalld_policy.sort_entries([firewalld_policy.allow_peers(rule, family, "destination") for rule in desired.sent]) or None
+    rules = [firewalld_policy.allow_peers(rule, family, "destination", opening.address) for rule, opening in desired.opened(family)]
+    return firewalld_policy.sort_entries(rules) or None
 
 
 def has_output_policy(policies: Listing) -> bool:

@@ -17,7 +17,7 @@ from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
 from ..._base.core.errors import CommandFailed
-from ..rules.model import Desired, Entry, Rule, port_range
+from ..rules.model import Desired, Entry, Opening, Rule, port_range
 
 POLICY = "meshwork-swarm"
 SETS = {4: "meshwork-swarm-4", 6: "meshwork-swarm-6"}
@@ -59,10 +59,10 @@ def render_policy(desired: Desired, family: int) -> tuple[Entry, ...]:
     return sort_entries(entries)
 
 
-def allow_peers(rule: Rule, family: int, side: str) -> Entry:
-    """Return the rich rule that accepts packets whose "source" or "destination" is a peer."""
-    start = f'rule priority="{ALLOW_PRIORITY}" family="{FAMILY[family]}" {side} ipset="{SETS[family]}"'
-    return Entry(f"{start} {_element(rule)} accept", "allow", rule.subject)
+def allow_peers(rule: Rule, family: int, side: str, address: str = "") -> Entry:
+    """Return the rich rule that accepts packets whose "source" or "destination" is a peer, or only the one with this `address`."""
+    peers = f'address="{address}"' if address else f'ipset="{SETS[family]}"'
+    return _read_rich(f'rule priority="{ALLOW_PRIORITY}" family="{FAMILY[family]}" {side} {peers} {_element(rule)} accept')
 
 
 def sort_entries(entries: Sequence[Entry]) -> tuple[Entry, ...]:
@@ -118,16 +118,19 @@ def _by_family(entries: Sequence[Entry], families: Sequence[int]) -> dict[int, t
 
 
 _OWN_RULE = re.compile(
-    rf'rule priority="-\d+" family="ipv[46]" (?:(?:source|destination) ipset="{POLICY}-[46]" )?'
+    rf'rule priority="-\d+" family="ipv[46]" '
+    rf'(?P<peers>(?:source|destination) ipset="{POLICY}-[46]" |destination address="(?P<address>[^"]+)" )?'
     r'(?:port port="(?P<port>[\d-]+)" protocol="(?P<protocol>\w+)"|protocol value="(?P<bare>\w+)") (?P<action>accept|reject type="\S+")'
 )
 
 
 def _read_rich(text: str) -> Entry:
     match = _OWN_RULE.fullmatch(text)
-    if match is None or (match["action"] == "accept") != (" ipset=" in text):
+    if match is None or (match["action"] == "accept") != bool(match["peers"]):
         return Entry(text)
     subject = match["bare"].upper() if match["bare"] else f"{match['port']}/{match['protocol']}"
+    if " destination " in text:
+        return Opening(subject, match["address"] or "").entry(text)
     if match["action"] == "accept":
         return Entry(text, "allow", subject)
     ports = port_range(match["port"])

@@ -11,7 +11,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ..rules.model import PEERS, Desired, Entry, Published, Rule, in_order, port_range, range_text
+from ..rules.model import PEERS, REPLIES, Desired, Entry, Opening, Published, Rule, in_order, port_range, range_text
 from ..ruleset.iptables import split_table
 from ..ruleset.packet import BARE_PROTOCOLS
 
@@ -57,15 +57,16 @@ def render_outgoing(desired: Desired, family: int) -> tuple[Entry, ...] | None:
     """Return the rules that let this host reach its peers. None if it needs none."""
     if not desired.opens_output:
         return None
+    to_peers = f"-m set --match-set {SETS[family]} dst"
     matches = []
-    for rule in desired.sent:
+    for rule, (_subject, address, interface) in desired.opened(family):
         # an ACCEPT would skip the chain that blocks programs, if its jump comes later
         is_kernel_only = (rule.protocol, rule.port) == ("udp", desired.kernel_only_port)
-        owner = " -m owner ! --socket-exists" if is_kernel_only else ""
-        matches.append((rule, _to_port(rule) + owner))
-    matches += [(rule, f"-p tcp -m tcp --sport {rule.port} -m conntrack --ctdir REPLY") for rule in desired.answered]
-    to_peers = f"-m set --match-set {SETS[family]} dst"
-    return tuple(_entry(f"{match} {to_peers}", rule.purpose, "ACCEPT", "allow", rule.subject, OUTGOING) for rule, match in matches) or None
+        match = _to_port(rule) + (" -m owner ! --socket-exists" if is_kernel_only else "")
+        match = f"-o {interface} {match}" if interface else match
+        matches.append((rule, f"-d {address}/{PREFIX_LENGTH[family]} {match}" if address else f"{match} {to_peers}"))
+    matches += [(rule, f"-p tcp -m tcp --sport {rule.port} -m conntrack --ctdir REPLY {to_peers}") for rule in desired.answered]
+    return tuple(_read_entry(_entry(match, rule.purpose, "ACCEPT", "", "", OUTGOING).text) for rule, match in matches) or None
 
 
 def render_output(desired: Desired) -> tuple[Entry, ...]:
@@ -212,6 +213,7 @@ def _target(line: str) -> str:
 _PORTS = re.compile(r"--[ds]ports? (\S+)")
 _PROTOCOL = re.compile(r"-p (\S+)")
 _SOURCE = re.compile(r"-s (\S+?)(?:/32|/128)?(?:\s|$)")
+_DESTINATION = re.compile(r"(?:-d (\S+)/\d+ )?(?:-o (\S+) )?-p ")
 _VERBS = {"REJECT": "block", "DROP": "block"}
 
 
@@ -227,6 +229,8 @@ def _read_entry(line: str) -> Entry:
     subject = f"{subject} inside IPsec" if " --pol ipsec " in text else subject
     subject = subject if ports else subject.upper()
     verb = _VERBS.get(_target(line), "loopback" if "-i lo" in text else "allow")
+    if text.startswith(f"-A {OUTGOING.name} ") and (destination := _DESTINATION.search(text)):
+        return Entry(text, verb, REPLIES.format(subject)) if " --sport " in text else Opening(subject, *destination.groups("")).entry(text)
     if not (text.startswith(f"-A {PUBLISHED.name} ") and ports and protocol):
         return Entry(text, verb, subject)
     port = (port_range(ports.group(1)), protocol.group(1))

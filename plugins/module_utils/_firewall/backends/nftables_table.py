@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 
-from ..rules.model import PEERS, Desired, Entry, Layer, Published, Rule, in_order, port_range, range_text
+from ..rules.model import PEERS, REPLIES, Desired, Entry, Layer, Opening, Published, Rule, in_order, port_range, range_text
 from ..rules.plan import join_words
 from ..ruleset.nftables_parse import NamedSet, Ruleset, Table, format_addresses, in_braces, subnet_ranges, to_subnets
 from ..ruleset.nftables_parse import Rule as Found
@@ -72,10 +72,13 @@ def render_outgoing(desired: Desired, family: int) -> tuple[Entry, ...] | None:
     """Return the rules that let this host reach its peers. None if it needs none."""
     if not desired.opens_output:
         return None
-    matches = [(rule, _to_port(rule)) for rule in desired.sent]
-    matches += [(rule, f"tcp sport {rule.port} ct direction reply") for rule in desired.answered]
-    to_peers = f"{DESTINATION[family]} @{SETS[family]}"
-    return tuple(_entry(f"{to_peers} {match} accept", rule.purpose, "allow", rule.subject) for rule, match in matches) or None
+    peers = f"@{SETS[family]}"
+    matches = []
+    for rule, (_subject, address, interface) in desired.opened(family):
+        destination = f'{address} oifname "{interface}"' if interface else address or peers
+        matches.append((rule, f"{destination} {_to_port(rule)}"))
+    matches += [(rule, f"{peers} tcp sport {rule.port} ct direction reply") for rule in desired.answered]
+    return tuple(read_entry(_entry(f"{DESTINATION[family]} {match} accept", rule.purpose, "", "").text) for rule, match in matches) or None
 
 
 def _to_port(rule: Rule) -> str:
@@ -124,6 +127,7 @@ def _entry(text: str, purpose: str, verb: str, subject: str, port: tuple[range, 
 
 _PORTS = re.compile(r"(\w+) [ds]port (?:\{ )?([\d, -]*\d)")
 _SOURCES = re.compile(r"ip6? saddr (?:\{ )?([^@{} ,]+(?:, [^ ,]+)*)")
+_DESTINATION = re.compile(r'ip6? daddr (?:@\S+|(\S+))(?: oifname "([^"]+)")?')
 
 
 def read_entry(text: str) -> Entry:
@@ -143,6 +147,8 @@ def read_entry(text: str) -> Entry:
         verb = "loopback"
     else:
         verb = "allow"
+    if destination := _DESTINATION.match(text):
+        return Entry(text, verb, REPLIES.format(subject)) if " sport " in text else Opening(subject, *destination.groups("")).entry(text)
     if FROM_OUTSIDE not in text or not ports:
         return Entry(text, verb, f"{subject} inside IPsec" if "meta secpath exists" in text else subject)
     port = (port_range(ports.group(2)), ports.group(1))

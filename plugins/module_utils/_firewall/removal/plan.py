@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ..._base.core.plan import Plan, Problem
 from ..._cluster.membership.ports import MANAGEMENT_PORT
-from ..rules.model import VRRP, Rule, parse_published, swarm_rules
+from ..rules.model import DATA_PATH, VRRP, Rule, parse_published, swarm_rules
 from ..rules.plan import Observed, current_published, join_words, last_options
 from ..ruleset.model import Ruleset
 from ..ruleset.packet import Packet
@@ -22,7 +22,6 @@ from .verdicts import Block, new_blocks, stays_blocked
 STRANGER = "192.0.2.1"
 """An address that no rule names (RFC 5737)."""
 NO_RULES = Ruleset()
-DATA_PATH = ("encryption", "data-path")
 
 
 class Way(NamedTuple):

@@ -14,7 +14,7 @@ from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.engine.client import SOCKET, Engine
 from ..._base.engine.plain import local_engine
 from ..._base.engine.socket_client import UNIX
-from ..._base.kernel import netlink
+from ..._base.kernel import netlink, routes
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import GOSSIP_PORT
 from ..backends.read_nftables_listing import JSON, list_ruleset
@@ -74,10 +74,17 @@ def member_of(engine: Engine) -> Member | None:
     return Member(nodes, is_manager, has_encrypted=any(encrypted), has_cleartext=not networks or not all(encrypted))
 
 
+def read_own_addresses() -> dict[str, str]:
+    """Return the interface of each address of this host."""
+    return {address.partition("/")[0]: name for name, link in netlink.links().items() for address in link["addresses"]}
+
+
 def read_ways(peers: Sequence[str]) -> list[Way]:
-    interfaces = {address.partition("/")[0]: name for name, link in netlink.links().items() for address in link["addresses"]}
-    own_addresses = {peer: _own_address_for(peer) for peer in peers if peer not in interfaces}
-    return [Way(peer, own, interfaces.get(own, "")) for peer, own in own_addresses.items()]
+    """Return the way to each peer but this host. The interface is that of the route, since the address can be on another one."""
+    own = read_own_addresses()
+    others = [peer for peer in peers if peer not in own]
+    interfaces = {peer: path.interface for peer, path in routes.paths(others).items()}
+    return [Way(peer, _own_address_for(peer), interfaces.get(peer, "")) for peer in others]
 
 
 def _own_address_for(peer: str) -> str:

@@ -10,7 +10,7 @@ import ipaddress
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.core.errors import InvalidOption
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
@@ -44,6 +44,9 @@ OPTIONS: dict[str, Any] = {
 ESP = "ESP"
 """The subject of the rule for encrypted networks."""
 INSIDE_IPSEC = " inside IPsec"
+DATA_PATH = ("encryption", "data-path")
+"""The purposes of the rules for the packets of containers."""
+REPLIES = "replies from {} to peers"
 PEERS = "peers"
 """The source that stands for the addresses of all peers."""
 ANY_SOURCE = {4: "0.0.0.0/0", 6: "::/0"}
@@ -78,6 +81,19 @@ class Rule:
             "ipsec": self.ipsec,
             "description": self.description,
         }
+
+
+class Opening(NamedTuple):
+    """This host can send the `subject` of a rule to an `address`, or else to all peers, and on an `interface`, or else on all."""
+
+    subject: str
+    address: str = ""
+    interface: str = ""
+
+    def entry(self, text: str) -> Entry:
+        """Return the rule of a backend for this opening."""
+        interface = f" on {self.interface}" if self.interface else ""
+        return Entry(text, "allow", f"{self.subject} to {self.address or PEERS}{interface}", opening=self)
 
 
 MANAGEMENT = Rule("management", "tcp", MANAGEMENT_PORT, "cluster management, on managers")
@@ -139,6 +155,7 @@ class Entry:
 
     `verb` is "allow", "loopback" (allow this host itself) or "block". It is empty for a rule that this module did not create.
     `subject` names the ports for users. A rule for a published port also has its `port`, and the `sources` that it allows.
+    One for packets to the ports of the peers has its `opening`.
     """
 
     text: str
@@ -146,6 +163,7 @@ class Entry:
     subject: str = field(default="", compare=False)
     port: tuple[range, str] | None = field(default=None, compare=False)
     sources: tuple[str, ...] = field(default=(), compare=False)
+    opening: Opening | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
@@ -188,6 +206,8 @@ class Desired:
     confirm_within: int = 0
     kernel_only_port: int = 0
     opens_output: bool = False
+    openings: tuple[Opening, ...] | None = None
+    """What the outgoing rules allow. Without them, each port opens towards all peers."""
 
     @property
     def sent(self) -> tuple[Rule, ...]:
@@ -195,6 +215,14 @@ class Desired:
         rules = [rule for rule in self.rules if not rule.ipsec and rule != MANAGEMENT]
         is_node = any(rule.port for rule in rules)
         return (MANAGEMENT, *rules) if is_node else tuple(rules)
+
+    def opened(self, family: int) -> list[tuple[Rule, Opening]]:
+        """Return the outgoing rules of an address family. The data path has the most packets, so it comes first."""
+        if self.openings is None:
+            return [(rule, Opening(rule.subject)) for rule in self.sent]
+        own = sorted({opening for opening in self.openings if opening.address in self.peers[family]})
+        rules = sorted(self.sent, key=lambda rule: rule.purpose not in DATA_PATH)
+        return [(rule, opening) for rule in rules for opening in own if opening.subject == rule.subject]
 
     @property
     def answered(self) -> tuple[Rule, ...]:
@@ -237,6 +265,7 @@ def parse_firewall(options: Mapping[str, Any]) -> Desired:
         confirm_within=options.get("confirm_within") or 0,
         kernel_only_port=port if options.get("block_local_vxlan") else 0,
         opens_output=bool(options.get("opens_output")),
+        openings=options.get("openings"),
     )
     _check_swarm_ports(desired)
     return desired

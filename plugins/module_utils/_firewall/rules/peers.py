@@ -9,7 +9,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.core.errors import SwarmError
 from ..._base.core.values import host_part
@@ -75,6 +75,39 @@ def members(hosts: Sequence[Mapping[str, Any]]) -> Members:
         encrypted=tuple(sorted(encrypted)),
         complete=complete,
     )
+
+
+class Uses(NamedTuple):
+    """The advertise addresses of the `nodes` and of the `managers`, and the addresses of their `data_path`, as far as they are known."""
+
+    nodes: Sequence[str] = ()
+    managers: Sequence[str] = ()
+    data_path: Sequence[str] = ()
+
+
+def uses(hosts: Sequence[Mapping[str, Any]], managers: Collection[str]) -> Uses:
+    """Return the addresses of the swarm and of the inventory, since a node can be about to move. `managers` are names of hosts.
+
+    A host that was not read can have joined with other addresses, so its own stay unknown.
+    """
+    nodes: list[str] = []
+    of_managers: list[str] = []
+    data_path: list[str] = []
+    for host in filter(_membership, hosts):
+        membership, interfaces = _membership(host), host["live_manager_info"].get("interfaces") or {}
+        requested = [resolved(value, interfaces) for value in _inventory_addresses({**host, "swarm_data_path_addr": None})]
+        own = [*requested, membership.get("node_addr") or ""]
+        nodes += own
+        of_managers += own if host["inventory_hostname"] in managers else ()
+        of_managers += map(host_part, membership.get("managers") or ())
+        separate = host.get("swarm_data_path_addr")
+        data_path += [resolved(str(separate), interfaces)] if separate else requested
+        data_path.append(membership.get("data_path_addr") or membership.get("node_addr") or "")
+    return Uses(_sources(nodes), _sources(of_managers), _sources(data_path))
+
+
+def _sources(texts: Sequence[str]) -> list[str]:
+    return sorted({str(ipaddress.ip_address(text)) for text in texts if _is_source(text)})
 
 
 def _is_source(address: str) -> bool:

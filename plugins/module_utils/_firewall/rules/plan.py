@@ -78,12 +78,15 @@ def _data_path_port(allowed: Sequence[str]) -> int | None:
 def current_options(layers: Collection[Layer]) -> dict[str, Any]:
     """Return the options that these rules show. A run keeps them unless it sets them."""
     allowed = _allowed(layers)
+    openings = tuple(entry.opening for layer in layers for entry in layer.outgoing or () if entry.opening)
     return {
         "data_path_port": _data_path_port(allowed),
         "encrypted": ESP in allowed,
         "vrrp": VRRP.subject in allowed,
         "block_local_vxlan": any(layer.output for layer in layers),
         "opens_output": any(layer.outgoing for layer in layers),
+        # the rules of 1.9.0 name no address
+        "openings": openings if all(opening.address for opening in openings) else None,
     }
 
 
@@ -214,7 +217,8 @@ PUBLISHED_TEXTS = {"allow": "allow {}", "block": "block {} for other clients"}
 """The same for a published port. Its subject includes the clients."""
 OUTPUT_TEXTS = {"block": "block programs on this host from sending to {}"}
 """The same for packets that this host sends."""
-OUTGOING_TEXTS = {"allow": "allow outgoing {} to {}"}
+OUTGOING_TEXTS = {"allow": "allow outgoing {}"}
+"""The same for the ports of the peers. Its subject includes the address and the interface."""
 
 
 def describe_layers(desired: Desired, found: Mapping[int, Layer], requested: Mapping[int, Layer], peers: bool = True) -> str:
@@ -233,7 +237,7 @@ def describe_rules(desired: Desired, found: Layer, requested: Layer) -> list[str
     texts = _describe_changes(found.entries or (), requested.entries or (), desired.peer_count, SWARM_TEXTS)
     texts += _describe_changes(found.published or (), requested.published or (), "", PUBLISHED_TEXTS)
     texts += _describe_changes(found.output or (), requested.output or (), "", OUTPUT_TEXTS)
-    texts += _describe_changes(found.outgoing or (), requested.outgoing or (), desired.peer_count, OUTGOING_TEXTS)
+    texts += _describe_changes(found.outgoing or (), requested.outgoing or (), "", OUTGOING_TEXTS)
     if requested.attached and not found.attached:
         texts.append("apply these rules to incoming packets")
     return texts

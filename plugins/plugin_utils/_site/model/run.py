@@ -41,6 +41,8 @@ class Hosts:
     network_problems: Sequence[str] = ()
     peers: Sequence[str] = ()
     node_addresses: Sequence[str] = ()
+    uses: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """Which of the peers are for what. See `Uses` in peers.py."""
     unlisted: Sequence[str] = ()
     complete: bool = True
     encrypted: bool = False
