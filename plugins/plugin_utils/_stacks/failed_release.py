@@ -71,6 +71,7 @@ def end_failed_release(
     release = read_release(result)
     lines = [sentence(str(result.get("msg") or "The release has failed"), capital=False)]
     reverted = Release()
+    groups = {stack: set(group).difference(release.overruled) for stack, group in groups.items()}
     runs = [_rollback_options(release, stack, group) for stack, group in groups.items()]
     runs += [_job_options(release, stack, group) for stack, group in groups.items()]
     for options in runs:

@@ -157,8 +157,10 @@ class HoldWork(ManagerWork[Restored]):
 
     def _await_stop(self, service: str) -> None:
         query = {"filters": {"label": [f"{SERVICE_LABEL}={service}"]}}
-        if look_until(lambda: self.engine.get("/containers/json", query), lambda running: not running, self.deadline):
-            raise NotReady(f"Timed out after {self.deadline:g} s: service {service} still has a task on this host. Run this again.")
+        left = look_until(lambda: self.engine.get("/containers/json", query), lambda running: not running, self.deadline)
+        if left:
+            tasks = ", ".join(f"{container['Names'][0].lstrip('/')} ({container['State']})" for container in left)
+            raise NotReady(f"Timed out after {self.deadline:g} s: these tasks on this host have not stopped: {tasks}. Run this again.")
 
     def _filled(self, sources: Sequence[str]) -> dict[str, str]:
         """Return the folder of each source that has files now."""

@@ -19,6 +19,7 @@ from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork
 from ..._cluster.nodes.model import node_name, ready, takes_tasks
 from ..._cluster.nodes.read import list_nodes
+from ..._cluster.nodes.task_names import describe_tasks
 from ..._operations.maintenance.move import replicas
 from ..._operations.maintenance.workload import Service, read_services
 from ..._services.rollout.convergence import progress
@@ -65,6 +66,7 @@ class ServiceWork(ManagerWork[Swarm]):
         self._switch = read_record(Switch, module.params["switch"])
         self._member = self._switch.target if self._state == ON_NEW_DATA else self._switch.source
         self._has_waited = False
+        self._was_stopped = False
         self._earlier_tasks: set[str] | None = None
         self._failed_tasks: dict[str, Document] = {}
         self._running_since: dict[str, float] = {}
@@ -114,11 +116,16 @@ class ServiceWork(ManagerWork[Swarm]):
         return self._starting(found.service, found)
 
     def _stopping(self, service: Service, swarm: Swarm) -> Sequence[str]:
-        busy = {task.get("NodeID") for task in swarm.tasks if task["Status"]["State"] not in ENDED}
+        """Say which tasks have not ended. Raises NotReady if another client has started the service again."""
+        has_steps = bool(self._steps(swarm))
+        if has_steps and self._was_stopped:
+            raise NotReady(f"Another client has changed service {service.name} while this run waited for its tasks to stop.")
+        self._was_stopped = not has_steps
+        nodes = {node.id: node_name(node) for node in swarm.nodes if ready(node)}
+        busy = [task for task in swarm.tasks if task["Status"]["State"] not in ENDED and task.get("NodeID") in nodes]
         if not service.replicated and not self._switch.is_shared:
-            busy &= {self._switch.target.id}
-        hosts = [node_name(node) for node in swarm.nodes if node.id in busy and ready(node)]
-        return [f"service {service.name} still has a task on {host}" for host in hosts]
+            busy = [task for task in busy if task["NodeID"] == self._switch.target.id]
+        return [f"these tasks have not stopped: {describe_tasks(busy, {service.id: service.name}, nodes)}"] if busy else []
 
     def _starting(self, service: Service, swarm: Swarm) -> Sequence[str]:
         """Say what the start waits for. Raises NotReady if waiting would only prolong the downtime."""

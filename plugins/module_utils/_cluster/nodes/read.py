@@ -14,12 +14,14 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
+from ..._base.core.table import Document
 from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..membership.replaced_managers import replaced_managers
-from .model import INVENTORY_NAME, REJOINED_AS, SUCCESSOR, Nodes, hostname, read_node, ready
+from .model import INVENTORY_NAME, REJOINED_AS, SUCCESSOR, Nodes, hostname, node_name, read_node, ready
 from .stale import MANAGER_ADDRESS, rejoined_nodes, stale_nodes
+from .task_names import describe_tasks
 
 HELD_STATES = frozenset({"assigned", "accepted", "preparing", "ready", "starting", "running"})
 """The states in which a task occupies its node."""
@@ -57,10 +59,26 @@ def list_nodes_with_tasks(engine: Engine, ids: Sequence[str]) -> Nodes:
     existing = [node.id for node in listed if node.id in ids]
     if not existing:
         return listed
-    # the call fails with HTTP 404 if the filter has an unknown node
-    tasks = list_tasks(engine, "node", existing)
-    held = Counter(str(task["NodeID"]) for task in tasks if task["Status"]["State"] in HELD_STATES and task.get("ServiceID"))
+    held = Counter(str(task["NodeID"]) for task in tasks_on(engine, existing))
     return tuple(replace(node, document={**node.document, "RunningTasks": held[node.id]}) for node in listed)
+
+
+def tasks_held(engine: Engine, tasks: Sequence[Document]) -> tuple[list[Document], dict[str, str]]:
+    """Return those of the tasks that occupy a node, and the names of the nodes by ID. A node that is down never reports their end."""
+    held = [task for task in tasks if task["Status"]["State"] in HELD_STATES]
+    nodes = {node.id: node_name(node) for node in list_nodes(engine) if ready(node)} if held else {}
+    return [task for task in held if task.get("NodeID") in nodes], nodes
+
+
+def name_tasks(engine: Engine, tasks: Sequence[Document]) -> str:
+    """Describe tasks, for a caller that lacks the names of their services and nodes."""
+    services = {service["ID"]: service["Spec"]["Name"] for service in engine.get("/services") or ()}
+    return describe_tasks(tasks, services, {node.id: node_name(node) for node in list_nodes(engine)})
+
+
+def tasks_on(engine: Engine, ids: Sequence[str]) -> list[Document]:
+    """Return the tasks of services that occupy these nodes. The call fails with HTTP 404 for an unknown node."""
+    return [task for task in list_tasks(engine, "node", ids) if task["Status"]["State"] in HELD_STATES and task.get("ServiceID")]
 
 
 def is_up(node: Item | None) -> bool:

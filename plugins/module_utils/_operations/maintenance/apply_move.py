@@ -15,6 +15,7 @@ from ..._base.core.errors import NotReady, OutOfSequence
 from ..._base.core.table import Document
 from ..._base.core.waiting import despite_elections, look_until
 from ..._base.engine.client import Engine
+from ..._cluster.nodes.read import name_tasks
 from ..._services.spec.writes import write_service
 from .move import (
     LABEL,
@@ -95,7 +96,7 @@ def _move_to_new_slots(engine: Engine, move: Move, seconds: float, tasks: Tasks)
         look_until(tasks, joined, min(seconds, JOIN_SECONDS))
     found = look_until(tasks, started, seconds)
     _scale_down(engine, move if started(found) else replace(move, nodes=()), tasks)
-    return "" if started(found) else _last_error(found, known)
+    return "" if started(found) else _why_not_moved(engine, found, known)
 
 
 def _scale_down(engine: Engine, move: Move, tasks: Tasks) -> None:
@@ -135,7 +136,7 @@ def _move_in_slots(engine: Engine, move: Move, seconds: float, tasks: Tasks) -> 
         look_until(tasks, lambda found: all_new(found, _has_networks), min(seconds, JOIN_SECONDS))
     found = look_until(tasks, started, seconds)
     if not started(found):
-        return _last_error(found, known)
+        return _why_not_moved(engine, found, known)
     shared = len(shared_slots(look_until(tasks, lambda found: not shared_slots(found), 2)))
     if shared:
         # a new task ran only at its second attempt. Docker stops the old one at the next change of the spec
@@ -144,9 +145,13 @@ def _move_in_slots(engine: Engine, move: Move, seconds: float, tasks: Tasks) -> 
     return ""
 
 
-def _last_error(tasks: Sequence[Document], known: Collection[str]) -> str:
-    errors = [task["Status"] for task in tasks if task["ID"] not in known and task["Status"].get("Err")]
-    return str(max(errors, key=lambda status: str(status["Timestamp"]))["Err"]) if errors else "they are not healthy yet"
+def _why_not_moved(engine: Engine, tasks: Sequence[Document], known: Collection[str]) -> str:
+    """Return the last error of a new task, or else their nodes and states."""
+    new = [task for task in tasks if task["ID"] not in known]
+    errors = [task["Status"] for task in new if task["Status"].get("Err")]
+    if errors:
+        return str(max(errors, key=lambda status: str(status["Timestamp"]))["Err"])
+    return despite_elections(lambda: name_tasks(engine, new)) or "Docker has created none"
 
 
 def _has_networks(task: Document) -> bool:

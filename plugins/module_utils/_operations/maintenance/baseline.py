@@ -13,6 +13,7 @@ from dataclasses import asdict, dataclass, field
 from ..._base.core.item import Item
 from ..._base.core.table import Document, Json
 from ..._cluster.nodes.model import hostname, node_name, ready, takes_tasks
+from ..._cluster.nodes.task_names import describe_tasks
 from ..._networks.connectivity.untested_ports import tested_ports
 from ..._services.rollout.convergence import progress
 from .data import REMOVAL, Away, is_waiting, needed_hold
@@ -151,6 +152,9 @@ def missing_services(
         problems += _missing_held_tasks(service, nodes, back)
         if problems:
             missing[service.id] = f"service {service.name} {problems[0]}"
+        if problems and service.waiting:
+            names = {node.id: node_name(node) for node in nodes}
+            missing[service.id] += f": {describe_tasks(service.waiting, {service.id: service.name}, names)}"
     return missing
 
 

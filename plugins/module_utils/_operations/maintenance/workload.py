@@ -37,6 +37,8 @@ class Service:
     tasks: tuple[Document, ...]
     placed: Mapping[str, int] = field(default_factory=dict)
     storage: tuple[Storage, ...] = ()
+    waiting: tuple[Document, ...] = ()
+    """The tasks that should run, and do not yet."""
 
     @cached_property
     def spec(self) -> Document:
@@ -119,14 +121,15 @@ def read_services(
     `storage` has that of each node by ID. The key "" is for the other nodes.
     """
     known = storage or {}
-    placed = tasks_by_service([task for task in tasks if task.get("NodeID")])
+    wanted = tasks_by_service([task for task in tasks if task.get("DesiredState") in ("ready", "running")])
     found = []
     for document in sorted(services, key=lambda service: str(service["Spec"]["Name"])):
-        own = [task for task in placed.get(document["ID"], ()) if task.get("DesiredState") in ("ready", "running")]
+        own = [task for task in wanted.get(document["ID"], ()) if task.get("NodeID")]
+        waiting = tuple(task for task in wanted.get(document["ID"], ()) if not is_running(task))
         nodes = Counter(str(task["NodeID"]) for task in own)
         views = tuple(known.get(node) or known.get("") or Storage() for node in nodes or ("",))
         if {"Replicated", "Global"} & set(document["Spec"].get("Mode") or {}):
-            found.append(Service(document, tuple(filter(is_running, own)), dict(nodes), views))
+            found.append(Service(document, tuple(filter(is_running, own)), dict(nodes), views, waiting))
     return tuple(found)
 
 

@@ -16,8 +16,8 @@ from ..._base.core.waiting import look_until, pause_for
 from ..._base.engine.balancers import OVERLAYS
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listening
-from ..._cluster.nodes.model import node_name, ready
-from ..._cluster.nodes.read import HELD_STATES, list_nodes
+from ..._cluster.nodes.read import tasks_held
+from ..._cluster.nodes.task_names import describe_tasks
 from ..spec.model import stopping_seconds
 from ..spec.names import aliases_of
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
@@ -82,16 +82,17 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
         spec: Document = step.call.body
         return spec
 
-    def busy_nodes() -> list[str]:
+    def old_tasks() -> str:
         if not is_stopped(updates.read()["Spec"]):
-            return []
-        return _nodes_of(engine, engine.get("/tasks", {"filters": {"service": [service_id]}}) or ())
+            return ""
+        tasks, nodes = tasks_held(engine, engine.get("/tasks", {"filters": {"service": [service_id]}}) or ())
+        return describe_tasks(tasks, {service_id: step.name}, nodes)
 
     seconds += stopping_seconds(service)
     try:
-        nodes = look_until(busy_nodes, lambda nodes: not nodes, seconds, POLL_SECONDS)
-        if nodes:
-            raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop on {', '.join(nodes)}")
+        left = look_until(old_tasks, lambda left: not left, seconds, POLL_SECONDS)
+        if left:
+            raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop: {left}")
         _await_nodes(engine, reused_ports(service, step.call.body), service)
         updates.send(new_spec, step.call.auth, may_unpin=True)
     except (NoLeader, OutOfSequence):
@@ -148,7 +149,8 @@ def await_release(engine: Engine, release: PortRelease, tasks: Collection[str], 
         if states - {None, "updating", "completed"}:
             return True
         # the API cannot filter by a removed service
-        return not _nodes_of(engine, [task for task in engine.get("/tasks") or () if task["ID"] in tasks])
+        held, _nodes = tasks_held(engine, [task for task in engine.get("/tasks") or () if task["ID"] in tasks])
+        return not held
 
     look_until(is_over, bool, seconds)
     _await_nodes(engine, release.ports)
@@ -182,11 +184,3 @@ def _has_backlog(engine: Engine, spec: Document) -> bool:
         if spec["Name"] in services or any(name and known.get("LocalLBIndex") == 0 for name, known in services.items()):
             return True
     return False
-
-
-def _nodes_of(engine: Engine, tasks: Sequence[Document]) -> list[str]:
-    """Return the nodes that these tasks still occupy. A node that is down never reports their end."""
-    occupied = {task.get("NodeID") for task in tasks if task["Status"]["State"] in HELD_STATES}
-    if not occupied:
-        return []
-    return [node_name(node) for node in list_nodes(engine) if node.id in occupied and ready(node)]

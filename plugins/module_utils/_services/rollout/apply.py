@@ -47,12 +47,12 @@ from .apply_history import Recording
 from .apply_update import with_credentials, with_safe_previous
 from .apply_verification import Verification
 from .apply_wait import Waiting
-from .descriptions import tasks_text
 from .model import Services, updating
 from .old_objects import ContentRemoval
 from .on_failure import ROLLBACKS, awaited_rollbacks, found_paused, open_rollbacks, plan_rollback, requested_rollbacks
+from .other_clients import OtherClients
 from .plan import find_removed, plan_services
-from .read import ServiceList, tasks_held
+from .read import ServiceList
 from .read_history import Records
 from .read_options import failure_timeouts, options, requested_services
 from .release import Release
@@ -114,7 +114,7 @@ class ServicesWork(ManagerWork[Services]):
 
     def _continue(self, kept: dict[str, Any]) -> None:
         """Restore the state that the runs of one wait share."""
-        self.removed: list[str] = kept.setdefault("removed", [])
+        self._others = OtherClients(kept.setdefault("others", {}))
         self.updated: list[str] = kept.setdefault("updated", [])
         self.created: list[str] = kept.setdefault("created", [])
         # the unverified releases of earlier runs that this run cannot roll back. The others count as updated
@@ -129,8 +129,8 @@ class ServicesWork(ManagerWork[Services]):
             return Services()
         self._read_at = monotonic()
         self.listed = ServiceList(self.engine)
-        records = Records(self.engine, self.listed, self.clock)
-        self.requested, services = self._history.read(self.listed, records, self.requested)
+        self._records = Records(self.engine, self.listed, self.clock)
+        self.requested, services = self._history.read(self.listed, self._records, self.requested)
         self._specs = {item.name: item.document["Spec"] for item in services.items}
         self._broken = services.broken
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
@@ -148,7 +148,7 @@ class ServicesWork(ManagerWork[Services]):
             self.forced = frozenset()
         removed, _unlisted = find_removed(self.requested, services)
         services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed]))
-        self._verification.read(records)
+        self._verification.read(self._records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
         services = replace(services, stuck=stuck, unverified=self._verification.recorded)
@@ -157,6 +157,9 @@ class ServicesWork(ManagerWork[Services]):
     def plan(self, found: Services) -> Plan[Services]:
         self.requested = self._history.with_reruns(self.requested, found)
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        # a run without steps plans again during its wait
+        if self._others.has_looked:
+            self._look_for_others(found)
         if not self.assumed:
             plan = self._cutovers.planned(plan, self.listed)
         plan = self._history.explained(plan, found, has_begun=bool(self.updated))
@@ -181,7 +184,7 @@ class ServicesWork(ManagerWork[Services]):
             for step in plan.steps:
                 self.release.note(step)
         self._unrecorded = (*plan.steps, *checks)
-        return replace(plan, steps=(*steps, *checks))
+        return replace(plan, steps=self._others.without_changed([*steps, *checks]))
 
     def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
@@ -283,7 +286,7 @@ class ServicesWork(ManagerWork[Services]):
         if step.action == "rollback":
             self.rolled_back.append(step.name)
         if step.action == "remove" and step.name in self.listed.by_name:
-            self.removed.append(self.listed.by_name[step.name]["ID"])
+            self.waiting.removed[self.listed.by_name[step.name]["ID"]] = step.name
         if step.action == "update" and step.impact and self.waits:
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
@@ -318,15 +321,18 @@ class ServicesWork(ManagerWork[Services]):
         return "; ".join(f"the rollback of {service}" for service in remaining)
 
     def pending(self, found: Services) -> Sequence[str]:
-        running = tasks_held(self.engine, self.removed) if self.removed and self.waits else 0
-        if running:
-            return [f"{tasks_text(running)} of removed services still running"]
+        self._look_for_others(found)
+        stopping = self.waiting.removed_tasks(self.engine, self.deadline, monotonic()) if self.waiting.removed and self.waits else ()
+        if stopping:
+            return stopping
         changed = {*self.updated, *self.created, *self.rolled_back}
         names = [name for name in self.awaited if name in changed or not self._context.only_changed]
         # an old release that fails its checks must not stop the later changes of a playbook
         resumed = () if self._verification.is_compared else self.resumed
         checked = () if self._context.skip_checks else (*self.updated, *self.created, *resumed)
-        progress = [self._continued(service) if service.name in self.updated else service for service in self._progress(names)]
+        protected = [name for name in self.updated if self.on_failure.get(name) in ROLLBACKS]
+        progress = self._others.judged(self._progress(names), protected)
+        progress = [self._continued(service) if service.name in self.updated else service for service in progress]
         self.waiting.look(self.engine, self.listed, progress, checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
         self.waiting.read_port_causes(self.engine, self.here)
@@ -347,6 +353,20 @@ class ServicesWork(ManagerWork[Services]):
             if harm:
                 raise SwarmError(harm)
         return left
+
+    def _look_for_others(self, found: Services) -> None:
+        def requested() -> dict[str, Document]:
+            steps = plan_services(self.requested, found).steps
+            updates = [step for step in steps if step.action == "update" and _changes_service(step)]
+            return {step.name: self._records.comparable(step.call.body) for step in updates}
+
+        names = [name for name in self.awaited if name not in self.rolled_back]
+        if names and not self._checking and not self.assumed:
+            self._others.look(names, {*self.updated, *self.created}, self._records.services, requested)
+
+    @property
+    def _overruled(self) -> list[str]:
+        return [service.name for service in self.waiting.found if service.overruled]
 
     def _continued(self, found: Progress) -> Progress:
         # a continued rollback would look like a successful update, so the run first fails
@@ -375,10 +395,12 @@ class ServicesWork(ManagerWork[Services]):
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
         policies = self._cutovers.policies(self.on_failure)
-        steps, additions = plan_rollback(
-            found.items, self.waiting.found, policies, self.updated, self.created, self._verification.ways_back(self.updated)
-        )
-        steps = self._cutovers.rollbacks(steps, self.listed, self.updated)
+        own = [service for service in self.waiting.found if not service.overruled]
+        updated = [name for name in self.updated if name not in self._overruled]
+        steps, additions = plan_rollback(found.items, own, policies, updated, self.created, self._verification.ways_back(updated))
+        steps = self._cutovers.rollbacks(steps, self.listed, updated)
+        if self._overruled:
+            additions.append("The run leaves this change in place. To keep it, put it into the inventory, which the next run applies")
         returning = {step.name for step in steps}
         # a record that stays costs the next run only a check
         with suppress(SwarmError):
@@ -397,7 +419,7 @@ class ServicesWork(ManagerWork[Services]):
         undone = self.waiting.undone(self._released)
         returned = [service.name for service in undone if service.updating.startswith("rollback")]
         failed = [service.name for service in undone]
-        release = replace(self.release, returned=[*returned, *self.rolled_back], failed=failed)
+        release = replace(self.release, returned=[*returned, *self.rolled_back], failed=failed, overruled=self._overruled)
         records = self._verification.records
         release.unverified = sorted(records.keys() & self._verification.taken)
         release.baselines = [{"service": name, "before": dict(records[name].before)} for name in release.unverified]

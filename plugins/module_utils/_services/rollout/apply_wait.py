@@ -18,6 +18,8 @@ from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.logs import read_log
+from ..._cluster.nodes.read import tasks_held
+from ..._cluster.nodes.task_names import describe_tasks
 from ..http_checks.health import Health
 from ..http_checks.read_causes import read_causes
 from ..http_checks.read_health import container_of, read_health
@@ -34,6 +36,11 @@ SHOWN_FAILURES = 5
 """For how many services the module reads a log and returns a report."""
 WATCH_SECONDS, WATCH_PAUSE = 12.0, 0.05
 """Docker deletes a task beyond the history 250 ms after its end (swarmkit: taskreaper). The next one starts after 5 s by default."""
+REMOVED = "removed services"
+"""The key of their line in the progress. No service can have this name."""
+STARTED_STATES = ("starting", "running")
+UNSTARTED_SECONDS = 10.0
+"""How long a node gets to drop a task that it has not started."""
 
 
 class Waiting:
@@ -48,6 +55,10 @@ class Waiting:
         self.checks = CheckTests(kept.setdefault("checks", {}), context.checks)
         self._unread_ports: dict[str, list[SilentPort]] = {}
         self.found: list[Progress] = []
+        self.removed: dict[str, str] = kept.setdefault("removed", {})
+        """The names of the services that the run has removed, by ID."""
+        self._stopping = ""
+        self._never_started = ""
         self._logs: dict[str, list[str]] = {}
         self._services: Mapping[str, Document] = {}
 
@@ -76,6 +87,16 @@ class Waiting:
         ended = [service for service in with_checks if service.ended]
         for service in ended[:SHOWN_FAILURES]:
             self._read_log(engine, service)
+
+    def removed_tasks(self, engine: Engine, deadline: float, now: float) -> list[str]:
+        """Describe the tasks of removed services that the wait is for. Docker can leave one that never started, so that is a warning."""
+        # the API cannot filter by a removed service
+        tasks, nodes = tasks_held(engine, [task for task in engine.get("/tasks") or () if task.get("ServiceID") in self.removed])
+        is_late = now - self._history.setdefault("removed_at", now) >= min(UNSTARTED_SECONDS, deadline / 2)
+        excused = [task for task in tasks if is_late and task["Status"]["State"] not in STARTED_STATES]
+        self._never_started = describe_tasks(excused, self.removed, nodes)
+        self._stopping = describe_tasks([task for task in tasks if task not in excused], self.removed, nodes)
+        return [f"tasks of removed services have not stopped: {self._stopping}"] if self._stopping else []
 
     def read_health_checks(self, engine: Engine, here: str) -> None:
         """Add the health check to the services whose tasks wait for it. A task on this node also has the output."""
@@ -136,6 +157,8 @@ class Waiting:
 
     def lines(self, watch: Watch) -> Mapping[str, str]:
         """Return the lines of the progress. The module ends to show them if they differ from those of `watch`."""
+        if self._stopping:
+            return {**watch.lines, REMOVED: f"waiting for the end of {self._stopping}"}
         left = [service for service in self.found if not service.done]
         # with the shortest pause, the user waits for a first line
         can_be_silent = watch.pause > Watch.pause
@@ -146,7 +169,10 @@ class Waiting:
 
     def warnings(self) -> list[str]:
         """Return what the wait has seen that does not fail the run."""
-        return [*self.ports.warnings, *self.checks.warnings, *restart_warnings(self.found, self._history)]
+        warnings = [*self.ports.warnings, *self.checks.warnings, *restart_warnings(self.found, self._history)]
+        if self._never_started:
+            warnings.append(f"Docker still lists tasks of removed services that never started: {self._never_started}.")
+        return warnings
 
     def undone(self, updated: Collection[str]) -> list[Progress]:
         """Return the services that do not run as requested, with those that Docker has rolled back."""
@@ -158,7 +184,8 @@ class Waiting:
         self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress], can_roll_back: Callable[[str], bool]
     ) -> dict[str, Any]:
         """Return the results `logs` and `failures`. Only the node `here` shows the health checks of its containers."""
-        failed = sorted(self.undone(updated), key=lambda service: not service.failure)[:SHOWN_FAILURES]
+        own = [service for service in self.undone(updated) if not service.overruled]
+        failed = sorted(own, key=lambda service: not service.failure)[:SHOWN_FAILURES]
         reports = {}
         for service in failed:
             self._read_log(engine, service)

@@ -16,7 +16,7 @@ from ..._base.core.table import Document, read
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import Nodes, node_name, paused, ready
-from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes, show_node
+from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.definitions.capacity import PLANNED_SUBNETS, NetworkSpace
 from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
 from ..._networks.definitions.parallel import temporary_networks
@@ -41,17 +41,6 @@ SLOW_STATES = ("pending", "preparing", "starting")
 PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
 GOSSIP_READS = 50
 """For each service, the Engine shows the ports of one task, which it chooses at random and lists first (moby libnetwork: Services)."""
-
-
-def tasks_held(engine: Engine, services: Sequence[str]) -> int:
-    """Return how many tasks of these services still run on a node. The services can be removed, so the API cannot filter the list by them.
-
-    The tasks of a lost node stay in the list until the node is back or removed. They do not count.
-    """
-    tasks = engine.get("/tasks") or ()
-    held = [task for task in tasks if task.get("ServiceID") in services and task["Status"]["State"] in HELD_STATES]
-    by_node = {node.id: node for node in list_nodes(engine)} if held else {}
-    return sum(1 for task in held if is_up(by_node.get(str(task.get("NodeID") or ""))))
 
 
 class ServiceList(ServiceDocuments):

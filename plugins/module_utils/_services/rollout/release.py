@@ -33,6 +33,7 @@ class Release:
     `scheduled` are the updated jobs with a schedule, which an update does not start.
     `need_timers` are the new ones.
     `resumed` have the unverified release of an earlier run, and this run cannot roll it back.
+    `overruled` are the failed ones that another client changed during the wait. No rollback touches them.
     """
 
     updated: list[str] = field(default_factory=list)
@@ -45,6 +46,7 @@ class Release:
     scheduled: list[str] = field(default_factory=list)
     need_timers: list[str] = field(default_factory=list)
     resumed: list[str] = field(default_factory=list)
+    overruled: list[str] = field(default_factory=list)
     baselines: list[ReleaseBaseline] = field(default_factory=list)
     """For the comparison in a role, which has no plan to take them from."""
 

@@ -85,11 +85,13 @@ class Progress:
     """The tasks that have not passed their health check yet."""
     health: Health | None = None
     """The health check of one of them."""
+    overruled: str = ""
+    """What another client has done to the service during the wait, such as "removed it"."""
 
     @property
     def done(self) -> bool:
         """Whether all tasks run. If they do, an update that was stopped earlier does not matter."""
-        return self.running == self.requested and self.updating not in IN_PROGRESS and not self.closed
+        return self.running == self.requested and self.updating not in IN_PROGRESS and not self.closed and not self.overruled
 
     @property
     def is_nearly_done(self) -> bool:
@@ -106,6 +108,8 @@ class Progress:
     @property
     def line(self) -> str:
         """The service on a terminal: "web 3/5 running, 1 starting (node2), 1 failed (node1: No such image: shop:2)"."""
+        if self.overruled:
+            return f"{self.name}: another client has {self.overruled}"
         parts = [f"{self.name} {self.running}/{self.requested} {self._state}", *self.stages]
         if self.failed and self.failure:
             parts.append(f"{self.failed} failed ({self.failure})")
@@ -129,6 +133,8 @@ class Progress:
     @property
     def summary(self) -> str:
         """The state of the service without its cause."""
+        if self.overruled:
+            return f"service {self.name}: another client has {self.overruled}"
         text = f"service {self.name}: {self.running} of {self.requested} tasks {self._state}"
         return f"{text}, {self._update}" if self._update else text
 
@@ -160,6 +166,8 @@ def unfinished(found: Sequence[Progress], updated: Container[str] | None = None)
         return left
     ended = "The job failed" if all(service.job for service in stopped) else "The tasks cannot run"
     reason = ended if all(service.ended and not service.closed for service in stopped) else "The update failed"
+    if any(service.overruled for service in stopped):
+        reason = "The wait has ended"
     raise NotReady(f"{reason}: {'; '.join(left)}.")
 
 
