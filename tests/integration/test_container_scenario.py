@@ -144,5 +144,5 @@ def test_the_role_of_the_page_passes_molecule_and_ansible_lint(project: Project)
     project.types("git init; ansible-lint --offline --strict --profile production")
     shutil.rmtree(project.scenario / "inventory" / "group_vars")
     keep_one_worker(project)
-    # The inventory has no service to compare, and no limit.
-    assert_all_passed(project.types(TEST), without_subject=2)
+    # The inventory has no ports and no networks of a service to compare, and no limit.
+    assert_all_passed(project.types(TEST), without_subject=3)

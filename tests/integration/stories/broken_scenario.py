@@ -53,6 +53,7 @@ DRIFT_FAILURES = {
     "test_the_services_and_stacks_of_the_inventory_exist",
     "test_a_service_publishes_the_ports_of_the_inventory[proxy]",
     "test_a_service_publishes_the_ports_of_the_inventory[shop]",
+    "test_a_service_has_the_networks_of_the_inventory[shop]",
 }
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the inventory defines, with its short forms written out."""
+"""What the inventory and its Compose files define, with their short forms written out."""
 
 import json
 import subprocess
@@ -30,7 +30,8 @@ def nodes() -> dict[str, Entry]:
     """Return the values of inventory.yml for each node."""
     with tempfile.TemporaryDirectory() as folder:
         command = ["ansible-playbook", *SOURCES, "-e", f"test_folder='{folder}'", "tests/inventory.yml"]
-        subprocess.run(command, cwd=Path(__file__).parent.parent, stdin=subprocess.DEVNULL, check=True, timeout=600)
+        ended = subprocess.run(command, cwd=Path(__file__).parent.parent, stdin=subprocess.DEVNULL, check=False, timeout=600)
+        assert ended.returncode == 0, "Ansible cannot read the inventory or one of its Compose files. Its output says why"
         return {file.stem: json.loads(file.read_text()) for file in sorted(Path(folder).iterdir())}
 
 
@@ -44,15 +45,43 @@ def setting(key: str) -> Any:
 
 
 def entries(key: str) -> dict[str, Entry]:
-    return {str(entry["name"]): entry for entry in setting(key)}
+    """Return the networks, services or stacks by name. Each has its `origin` for messages."""
+    found = {}
+    for stack in (stack for node in nodes().values() for stack in node["compose"]):
+        found.update({entry["name"]: {**entry, "origin": f"the Compose file of {stack['name']}"} for entry in stack.get(key, ())})
+    found.update({str(entry["name"]): {**entry, "origin": "the inventory"} for entry in setting(key)})
+    return found
 
 
 def is_present(entry: Entry) -> bool:
     return entry.get("state") != "absent"
 
 
-def is_encrypted(network: Entry) -> bool:
-    return str(network.get("encrypted")).lower() in ("true", "yes", "on", "1")
+def has_tasks(service: Entry) -> bool:
+    """Return whether a service must run all the time."""
+    return is_present(service) and "job" not in str(service.get("mode")) and str(service.get("replicas")) != "0"
+
+
+def is_true(value: Any) -> bool:
+    return str(value).lower() in ("true", "yes", "on", "1")
+
+
+def networks(service: Entry) -> set[str]:
+    return {str(entry["name"] if isinstance(entry, dict) else entry) for entry in as_list(service["networks"])}
+
+
+def container_ports(container: Entry) -> list[Port]:
+    """Return the ports that a running container publishes at each address of its node."""
+    if (container.get("state") or "present") != "present":
+        return []
+    written = [entry for entry in as_list(container.get("publish")) if host_address(entry) in ("", "0.0.0.0")]
+    return [port._replace(mode="container") for entry in written for port in ports(entry)]
+
+
+def host_address(entry: Entry | str | int) -> str:
+    if isinstance(entry, dict):
+        return entry.get("host_ip") or ""
+    return ":".join(str(entry).split(":")[:-2])
 
 
 def subnets(network: Entry) -> set[str]:

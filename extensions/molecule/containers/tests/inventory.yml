@@ -15,10 +15,12 @@
     test_workers: "{{ groups[swarm_workers_group | default('swarm_workers')] | default([]) }}"
     test_services: "{{ services_list | default(swarm_services) | default([], true) }}"
     test_stacks: "{{ stacks_list | default(swarm_stacks) | default([], true) }}"
-    # the other options of services and stacks can have secrets
-    test_keys: [name, state, mode, replicas, publish]
+    test_containers: "{{ containers_list | default(swarm_containers) | default([], true) }}"
+    # the other options can have secrets
+    test_keys: [name, state, mode, replicas, publish, networks, endpoint_mode]
     test_node:
       role: "{{ nodes_role | default('manager' if inventory_hostname in test_managers else 'worker', true) }}"
+      availability: "{{ nodes_availability | default(swarm_availability) | default('active', true) }}"
       firewall: "{{ swarm_firewall_state | default(firewall_state) | default('present') != 'absent' }}"
       blocks_others: "{{ firewall_block_others | default(true) | bool }}"
       limits: "{{ firewall_published | default(swarm_published) | default([], true) }}"
@@ -27,6 +29,8 @@
       networks: "{{ networks_list | default(swarm_networks) | default([], true) }}"
       services: "{{ test_services | map('dict2items') | map('selectattr', 'key', 'in', test_keys) | map('items2dict') }}"
       stacks: "{{ test_stacks | map('dict2items') | map('selectattr', 'key', 'in', test_keys) | map('items2dict') }}"
+      containers: "{{ test_containers | map('dict2items') | map('selectattr', 'key', 'in', test_keys) | map('items2dict') }}"
+      compose: "{{ query('meshwork.swarm._stack_objects') if test_stacks and inventory_hostname in test_managers else [] }}"
   tasks:
     - name: Write the file of the node
       ansible.builtin.copy:

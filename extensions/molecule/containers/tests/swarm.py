@@ -5,6 +5,8 @@
 
 import json
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import cache
 from typing import NamedTuple
 
@@ -14,6 +16,7 @@ from inventory import Entry
 from testinfra.host import Host
 
 OUTSIDER = "outsider"
+PROBE = "molecule-probe"
 
 
 class Task(NamedTuple):
@@ -59,8 +62,24 @@ def services() -> dict[str, Entry]:
     return {service["Spec"]["Name"]: service for service in inspect(manager(), "service")}
 
 
-def subnets(network: str) -> set[str]:
-    return {config["Subnet"] for config in networks()[network]["IPAM"]["Config"] or []}
+def network(name: str) -> Entry:
+    assert name in networks(), f"the swarm has no network {name}"
+    return networks()[name]
+
+
+def service(name: str) -> Entry:
+    assert name in services(), f"the swarm has no service {name}"
+    return services()[name]
+
+
+def subnets(name: str) -> set[str]:
+    return {config["Subnet"] for config in network(name)["IPAM"]["Config"] or []}
+
+
+def networks_of(name: str) -> set[str]:
+    """Return the networks of a service. `docker network ls` lacks the ID that the swarm has for the network host."""
+    targets = [attachment["Target"] for attachment in service(name)["Spec"]["TaskTemplate"].get("Networks", [])]
+    return {manager().check_output("docker network inspect --format '{{.Name}}' %s", target) for target in targets}
 
 
 def task(node: str, inspected: Entry) -> Task:
@@ -70,3 +89,25 @@ def task(node: str, inspected: Entry) -> Task:
 def tasks(condition: str) -> list[Task]:
     """Return the running containers of all nodes that meet a filter of `docker ps`."""
     return [task(node, found) for node in inventory.nodes() for found in inspect(host(node), "container", f"--filter {condition}")]
+
+
+@contextmanager
+def tasks_on(name: str, nodes: int) -> Iterator[list[Task]]:
+    """Yield the tasks of a network. If they are on fewer `nodes`, a temporary service adds one to each node."""
+    joining = "--publish 9" if network(name)["Ingress"] else f"--network {name}"
+    found = tasks(f"network={name}")
+    if len({task.node for task in found}) >= nodes:
+        yield found
+        return
+    # its image has only the links to the /usr of the node, so it needs no registry
+    for node in inventory.nodes():
+        host(node).check_output(f"find / -maxdepth 1 -type l | tar --create --files-from - | docker import - {PROBE}")
+    options = "--mode global --no-resolve-image --stop-signal KILL --update-monitor 1s --mount type=bind,source=/usr,target=/usr,readonly"
+    try:
+        created = manager().run(f"timeout 300 docker service create --quiet --name {PROBE} {options} {joining} {PROBE} /bin/sleep 3600")
+        assert created.succeeded, f"the tasks of a new service do not start on {name}. {created.stderr}"
+        yield tasks(f"network={name}")
+    finally:
+        manager().run(f"docker service rm {PROBE}")
+        for node in inventory.nodes():
+            host(node).run(f"timeout 60 sh -c 'while docker ps --all | grep {PROBE}; do sleep 1; done'; docker image rm {PROBE}")

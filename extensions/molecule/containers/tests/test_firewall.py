@@ -13,6 +13,8 @@ from traffic import TCPDUMP, capture, connects, send_udp, temporary
 VXLAN = int(inventory.setting("data_path_port"))
 PORTS = [(node, 2377, "tcp") for node in inventory.managers()]
 PORTS += [(node, *port) for node in inventory.nodes() for port in [(7946, "tcp"), (7946, "udp"), (VXLAN, "udp")]]
+# the inventory can leave this to another firewall
+BLOCKING = [name for name, node in inventory.nodes().items() if node["firewall"] and node["blocks_others"]]
 
 # Gossip does not answer strangers, and tcpdump also sees what the firewall drops. A raw socket sees only what passes.
 BEHIND_THE_FIREWALL = """
@@ -28,15 +30,12 @@ print("arrived")
 @pytest.mark.parametrize(("node", "port", "protocol"), PORTS)
 def test_a_port_is_open_for_peers(node: str, port: int, protocol: str) -> None:
     for peer in sorted(inventory.nodes().keys() - {node}):
-        assert reaches(peer, node, port, protocol), f"closed for {peer}"
+        assert reaches(peer, node, port, protocol), f"port {port}/{protocol} of {node} is closed for its peer {peer}"
 
 
-@pytest.mark.parametrize(("node", "port", "protocol"), PORTS)
+@pytest.mark.parametrize(("node", "port", "protocol"), [case for case in PORTS if case[0] in BLOCKING])
 def test_a_port_is_closed_for_others(node: str, port: int, protocol: str) -> None:
-    settings = inventory.nodes()[node]
-    if not (settings["firewall"] and settings["blocks_others"]):
-        pytest.skip("the inventory leaves this to another firewall")
-    assert not reaches(OUTSIDER, node, port, protocol)
+    assert not reaches(OUTSIDER, node, port, protocol), f"port {port}/{protocol} of {node} is open for {OUTSIDER}"
 
 
 def reaches(client: str, node: str, port: int, protocol: str) -> bool:

@@ -14,10 +14,14 @@ def node_id(node: str) -> str:
 
 def test_the_swarm_has_exactly_the_hosts_of_the_inventory() -> None:
     members = swarm.manager().check_output("docker node ls --quiet").split()
-    assert sorted(members) == sorted(map(node_id, inventory.nodes()))
+    missing = [node for node in inventory.nodes() if node_id(node) not in members]
+    assert not missing, f"these hosts are not in the swarm: {', '.join(missing)}"
+    assert len(members) == len(inventory.nodes()), f"the swarm has {len(members)} nodes, but the inventory has {len(inventory.nodes())}"
 
 
 @pytest.mark.parametrize("node", inventory.nodes())
 def test_a_node_is_ready_in_its_role(node: str) -> None:
+    assert node_id(node), f"{node} is in no swarm"
     state = swarm.manager().check_output("docker node inspect --format '{{.Status.State}} {{.Spec.Role}}' %s", node_id(node))
-    assert state == f"ready {inventory.nodes()[node]['role']}"
+    expected = f"ready {inventory.nodes()[node]['role']}"
+    assert state == expected, f"{node} is a {state}, but must be a {expected}"

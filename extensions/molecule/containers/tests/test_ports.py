@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each port is published in its mode, and only the sources of its limit reach it."""
+"""Each service has its networks and its ports, each in its mode. Only the sources of a limit reach a port."""
 
 from contextlib import ExitStack
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
@@ -17,6 +17,29 @@ from traffic import TCPDUMP, capture, connects, send_udp, temporary
 def ports_of(endpoint: Entry) -> list[Port]:
     ports = endpoint.get("Ports", [])
     return [Port(port.get("PublishedPort", 0), port["TargetPort"], port["Protocol"], port["PublishMode"]) for port in ports]
+
+
+def ports_of_spec(service: Entry) -> list[Port]:
+    return ports_of(service.get("Spec", {}).get("EndpointSpec", {}))
+
+
+def defined_ports(service: str) -> list[Port]:
+    """Return the ports in the entry of a service. Without quotes, YAML reads 2222:22 as a number in base 60, which has two meanings."""
+    published = ports_of_spec(swarm.services().get(service, {}))
+    unquoted = {port.published * 60 + port.target: f"{port.published}:{port.target}" for port in published if port.target < 60}
+    written = [unquoted.get(item, item) if isinstance(item, int) else item for item in inventory.as_list(SERVICES[service]["publish"])]
+    return [port for item in written for port in inventory.ports(item)]
+
+
+def other_ports() -> list[tuple[str, Port]]:
+    """Return the ports that only Docker knows: those of roles, and those whose number it has chosen."""
+    found = []
+    for name, service in swarm.services().items():
+        ports = [port for port in ports_of(service["Endpoint"]) if name not in WITH_PORTS or port not in ports_of_spec(service)]
+        desired = swarm.manager().check_output("docker service ps --format '{{.DesiredState}}' %s", name) if ports else ""
+        if "Running" in desired or "Ready" in desired:
+            found += [(name, port) for port in ports]
+    return [*found, *STANDALONE]
 
 
 def ports_of_containers() -> dict[tuple[str, Port], list[Task]]:
@@ -36,30 +59,58 @@ def ports_of_containers() -> dict[tuple[str, Port], list[Task]]:
 UNTESTED = "meshwork.swarm.untested-ports"
 NO_LIMIT = "The inventory allows this client. If a role limits the port, repeat its swarm_published in the inventory"
 MOST_ATTEMPTS = 3
+SERVICES = {name: entry for name, entry in inventory.entries("services").items() if inventory.is_present(entry)}
+WITH_PORTS = [name for name, entry in SERVICES.items() if entry.get("publish") is not None]
+WITH_NETWORKS = [name for name, entry in SERVICES.items() if entry.get("networks") is not None or entry.get("endpoint_mode")]
 STANDALONE = ports_of_containers()
-# Docker also lists the ports of stacks and of roles
-PUBLISHED = [(name, port) for name, service in swarm.services().items() for port in ports_of(service["Endpoint"])]
-PUBLISHED += STANDALONE
+CONTAINERS = [
+    (node, str(entry["name"]), port)
+    for node, settings in inventory.nodes().items()
+    for entry in settings["containers"]
+    for port in inventory.container_ports(entry)
+]
+DEFINED = [(name, port) for name in WITH_PORTS if inventory.has_tasks(SERVICES[name]) for port in defined_ports(name)]
+DEFINED += [(name, port) for _node, name, port in CONTAINERS]
+# the clients speak TCP and UDP, and need one number for all tasks
+PUBLISHED = [(name, port) for name, port in dict.fromkeys(DEFINED + other_ports()) if port.published and port.protocol != "sctp"]
 LIMITED = [(name, port) for name, port in PUBLISHED if any(inventory.limit(node, port) is not None for node in inventory.nodes())]
 
 
 def test_the_services_and_stacks_of_the_inventory_exist() -> None:
     stacks = swarm.manager().check_output("docker stack ls --format '{{.Name}}'").split()
-    for kind, existing in [("services", list(swarm.services())), ("stacks", stacks)]:
-        for name, entry in inventory.entries(kind).items():
-            assert (name in existing) == inventory.is_present(entry)
+    wrong = []
+    for kind, existing in [("service", list(swarm.services())), ("stack", stacks)]:
+        for name, entry in inventory.entries(f"{kind}s").items():
+            if inventory.is_present(entry) and name not in existing:
+                wrong.append(f"the swarm has no {kind} {name}, but {entry['origin']} defines it")
+            elif name in existing and not inventory.is_present(entry):
+                wrong.append(f"{kind} {name} exists, but {entry['origin']} removes it")
+    assert not wrong, "; ".join(wrong)
 
 
-@pytest.mark.parametrize("service", inventory.entries("services"))
+@pytest.mark.parametrize("service", WITH_PORTS)
 def test_a_service_publishes_the_ports_of_the_inventory(service: str) -> None:
-    entry = inventory.entries("services")[service]
-    if not inventory.is_present(entry) or entry.get("publish") is None:
-        pytest.skip("the inventory defines no ports")
-    published = ports_of(swarm.services()[service]["Spec"].get("EndpointSpec", {}))
-    # without quotes, YAML reads 2222:22 as a number in base 60
-    unquoted = {str(port.published * 60 + port.target): f"{port.published}:{port.target}" for port in published if port.target < 60}
-    written = [unquoted.get(str(item), item) for item in inventory.as_list(entry["publish"])]
-    assert set(published) == {port for item in written for port in inventory.ports(item)}
+    found, defined = (
+        {f"{port.published or 'any'}:{port.target}/{port.protocol} in {port.mode} mode" for port in ports}
+        for ports in (ports_of_spec(swarm.service(service)), defined_ports(service))
+    )
+    assert found == defined, f"{service} publishes {listed(found)}, but {SERVICES[service]['origin']} has {listed(defined)}"
+
+
+@pytest.mark.parametrize("service", WITH_NETWORKS)
+def test_a_service_has_the_networks_of_the_inventory(service: str) -> None:
+    entry = SERVICES[service]
+    origin = entry["origin"]
+    if entry.get("networks") is not None:
+        found, defined = swarm.networks_of(service), inventory.networks(entry)
+        assert found == defined, f"the networks of {service} are {listed(found)}, but {origin} has {listed(defined)}"
+    if entry.get("endpoint_mode"):
+        mode = swarm.service(service)["Spec"].get("EndpointSpec", {}).get("Mode") or "vip"
+        assert mode == entry["endpoint_mode"], f"{service} has the endpoint mode {mode}, but {origin} has {entry['endpoint_mode']}"
+
+
+def listed(names: set[str]) -> str:
+    return ", ".join(sorted(names)) or "none"
 
 
 @pytest.mark.parametrize(("service", "port"), PUBLISHED, ids=str)
@@ -89,17 +140,15 @@ def test_a_limited_port_is_closed_for_others(service: str, port: Port) -> None:
 
 
 def tasks_behind(service: str, port: Port) -> list[Task]:
-    if port.protocol == "sctp" or not port.published:
-        pytest.skip("the test needs a TCP or UDP port with one number for all tasks")
-    if (service, port) in STANDALONE:
-        return STANDALONE[service, port]
-    desired = swarm.manager().check_output("docker service ps --format '{{.DesiredState}}' %s", service)
-    if "Running" not in desired and "Ready" not in desired:
-        entry = inventory.entries("services").get(service, {})
-        is_job = "job" in str(entry.get("mode"))
-        assert is_job or not int(entry.get("replicas") or 0), f"{service} lacks the replicas of the inventory. Run `molecule converge`"
-        # a job ends, and without `replicas` in the inventory, the test cannot tell whether 0 is intended
-        pytest.skip("Docker wants no task of this service now")
+    if port.mode == "container":
+        tasks = STANDALONE.get((service, port), [])
+        lacking = {node for node, *case in CONTAINERS if case == [service, port]} - {task.node for task in tasks}
+        assert not lacking, f"no container {service} publishes port {port.published}/{port.protocol} on {listed(lacking)}"
+        return tasks
+    # the routing mesh also answers where host mode should
+    assert port in ports_of(swarm.service(service)["Endpoint"]), (
+        f"{service} does not publish port {port.published}/{port.protocol} to {port.target} in {port.mode} mode"
+    )
     tasks = swarm.tasks(f"label=com.docker.swarm.service.name={service}")
     assert tasks, f"no task of {service} runs"
     return tasks
