@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 
 from ..core.errors import SwarmError
@@ -17,6 +18,8 @@ from .client import Engine
 
 LOG_LINES, LOG_WIDTH, LOG_SECONDS = 10, 500, 10.0
 SHORTEST_CREDENTIAL = 4
+PORT_VARIABLE = re.compile(r"(\w+_)?PORT=\d{1,5}")
+"""The number of a port is no credential, and often explains the failure."""
 
 
 def read_log(engine: Engine, task: Document, secrets: Iterable[str] = ()) -> list[str]:
@@ -32,7 +35,8 @@ def read_log(engine: Engine, task: Document, secrets: Iterable[str] = ()) -> lis
 
 def printable(text: str, task: Document, secrets: Iterable[str] = ()) -> list[str]:
     """Return the last lines of a task's output without control characters, the values of its environment, and other `secrets`."""
-    environment = [entry.partition("=")[2] for entry in dig(task, ("Spec", "ContainerSpec", "Env")) or ()]
+    variables = dig(task, ("Spec", "ContainerSpec", "Env")) or ()
+    environment = [entry.partition("=")[2] for entry in variables if not PORT_VARIABLE.fullmatch(entry)]
     for value in sorted([*environment, *secrets, *KNOWN], key=len, reverse=True):
         if len(value) >= SHORTEST_CREDENTIAL:
             text = text.replace(value, HIDDEN)
