@@ -193,7 +193,7 @@ def test_a_refused_spec_starts_the_old_one_again(swarm):
 def test_tasks_that_do_not_stop_cancel_the_change(swarm):
     swarm.deploy(MESH | TWO)
     swarm.engine.delays.task_stop = 10**6
-    assert "waiting for its old tasks to stop: web.1 on node1 (running), web.2 on node2 (running)" in swarm.deploy(HOST)["msg"]
+    assert "waiting for its old tasks to stop: web.1 on node2 (running), web.2 on node1 (running)" in swarm.deploy(HOST)["msg"]
     swarm.assert_runs(MESH | TWO)
 
 
