@@ -290,7 +290,8 @@ unlock_key:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import info_options, read_for_task
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_for_task import read_for_task
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import info_options
 
 
 def main() -> None:

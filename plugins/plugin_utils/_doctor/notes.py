@@ -22,6 +22,7 @@ from .findings.observations import hints
 from .hosts.checks_flows import flow_hints
 from .hosts.checks_gwbridge import bridge_hints
 from .hosts.checks_nameservers import nameserver_hints
+from .hosts.checks_updates import update_hints
 from .hosts.failed_units import unit_notes
 from .networks.checks_networks import ipv6_hints
 from .networks.checks_overlay import hidden_namespaces
@@ -49,6 +50,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         bridge_hints,
         wide_route_hints,
         flow_hints,
+        update_hints,
         _unconfined,
         _unlimited,
         _shared_names,

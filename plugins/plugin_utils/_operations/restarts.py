@@ -40,7 +40,8 @@ def engine(run: Run) -> Json:
     )
     plan = plan_turns(run, operation)
     versions = {host["host"]: host.get("_engine_version", "") for host in hosts if host["reason"]}
-    problems, warnings = incompatible_versions(run, versions)
+    # a node that needs a repair is worse off without it
+    problems, warnings = incompatible_versions(run, {name: version for name, version in versions.items() if version or not repair})
     summary = [*plan["summary"], *warnings]
     return {
         **plan,

@@ -21,6 +21,7 @@ from ...module_utils._operations.maintenance.standalone import container_notice
 from .._hosts.newer_engines import judge_engines
 from .._hosts.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
 from .._site.model.run import Run
+from .._site.options.hosts.host_updates import update_warnings
 from .next_starts import changing_engines, host_report, zone_problems
 
 
@@ -74,6 +75,7 @@ def plan_turns(run: Run, operation: Operation) -> Json:
     is_accepted = operation.repair or bool(run.own.value("engine_allow_incompatible"))
     problems, warnings = judge_engines(engines, run.result("maintenance_before"), is_accepted)
     problems += zone_problems(run, stopping, operation.starts)
+    warnings += update_warnings(run, {host: operation.versions.get(host, "") for host in stopping})
     guards = [engine.host.name for engine in engines if host_report(run, engine.host.name).get("_has_guard")]
     first = [f"First: update {guard.NAME} on {list_names(guards)} if it is outdated, for the new Engine"] if guards else []
     return {**plan, "problems": [*plan["problems"], *problems], "summary": [*first, *plan["summary"], *warnings], "guards": guards}

@@ -27,6 +27,7 @@ from ..._cluster.membership.ports import DATA_PATH_PORT
 from ..._cluster.membership.read_files import read_cluster_files
 from ..._cluster.nodes.model import WINDOWS
 from ..._hosts.daemon.read_data_folder import stranded_folder
+from ..._hosts.daemon.read_updates import read_updates
 from ..._hosts.floating_addresses.read import read_floating
 from ..._hosts.settings.read import files_against_forwarding
 from ..._networks.definitions.read_allocation import read_reason
@@ -36,6 +37,7 @@ from ..._operations.swarm.read import read_cluster
 from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
 from .namespaces import CONTAINER, overlay_of
 from .read_activity import Watch
+from .read_apparmor import read_stacked
 from .read_attempts import read_udp_flows
 from .read_backups import read_backups
 from .read_disks import DATA_ROOT, read_disks
@@ -85,6 +87,8 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["settings"] = {**read_settings(host), "left_state": stranded_folder(host, str(evidence["engine"].get("root") or ""))}
     evidence["settings"]["against_forwarding"] = files_against_forwarding(host)
     evidence["settings"]["lacks_apparmor"] = lacks_apparmor_parser(host)
+    evidence["updates"] = asdict(read_updates(host))
+    evidence["stacked_labels"] = read_stacked(evidence["containers"])
     evidence["listening"] = [*listening()]
     evidence["unrepaired"] = read_unrepaired(host).get(OF_MEND, [])
     evidence["floating"] = read_floating(host)

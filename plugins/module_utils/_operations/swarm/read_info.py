@@ -56,15 +56,6 @@ def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
         return host
 
 
-def read_for_task(module: Any) -> Mapping[str, Any]:
-    """Return the results for a task. In check mode, an earlier task can only have planned the swarm, whose tokens are then empty."""
-    info = read_info(module.params)
-    if not module.check_mode or info["membership"]["state"] != "inactive":
-        return info
-    planned = {"join_tokens": {"manager": "", "worker": ""}, "unlock_key": ""}
-    return {**info, **{part: empty for part, empty in planned.items() if part in module.params["gather"]}}
-
-
 def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -> Mapping[str, Any]:
     """Return the results from the Engine and the kernel."""
     gather, engine = params["gather"], reading_engine(params)

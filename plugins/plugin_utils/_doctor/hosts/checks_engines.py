@@ -15,6 +15,7 @@ from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ..findings.cases import EVERYTHING, NODE, TASKS, Case
 from ..findings.model import UNKNOWN, Finding, observed, run_on
 from ..findings.repairs import RESTART, RESTART_FIX, repair, text
+from .checks_updates import check_labels
 from .failed_units import ANY_ERROR, OF_ENGINE, failure, preparations, remedy, start_again, start_docker, unit_of, with_refusal
 
 FULL_PERCENT = 2.0
@@ -36,6 +37,7 @@ def check_engines(cluster: Cluster) -> Iterator[Case]:
             yield from _unit(host)
             yield from _settings(host)
             yield from _restart_needed(host)
+            yield from check_labels(host)
         for disk in host.evidence.get("disks") or ():
             yield from _disk(host, disk)
 

@@ -15,7 +15,8 @@ from ...._hosts.rolling_restart import DRAINED, plan_restarts, read_hosts, why_n
 from ...model.node_names import node_names
 from ...model.run import Run
 from .cluster import joins, must_restart
-from .joining_engines import newer_engine_messages
+from .host_updates import pending_version, update_warnings
+from .joining_engines import newer_engine_messages, version_at_join
 
 
 def engine_hosts(run: Run) -> list[Json]:
@@ -42,7 +43,11 @@ def waiting(run: Run) -> Json:
 
 
 def incompatible_versions(run: Run, versions: Mapping[str, str]) -> tuple[list[str], list[str]]:
-    """Return the problems and the warnings if an upgrade breaks networks. `versions` has the new Engine of each host, "" if it stays."""
+    """Return the problems and the warnings if an upgrade breaks networks.
+
+    `versions` has the Engine that the run installs on each host. With "", the host starts the one that is already installed.
+    """
+    versions = {name: version or pending_version(run, name) for name, version in versions.items()}
     new = {run.info_of(name)["membership"]["node_id"]: version for name, version in versions.items() if version}
     if not (new and run.live_manager):
         return [], []
@@ -88,6 +93,7 @@ def planned_restarts(run: Run) -> Json:
     harms, doubts = newer_engine_messages(run, "active")
     problems += harms
     warnings += doubts
+    warnings += update_warnings(run, {name: version_at_join(run, name) for name in run.active})
     # the roles start stopped Engines and unlock managers first, so the majority is not known yet
     if run.live_manager and all(run.info_of(name)["membership"]["state"] not in ("unknown", "locked") for name in run.active):
         problems += _majority_problems(run, {name: results["_restart_reason"] for name, results in engines.items()})

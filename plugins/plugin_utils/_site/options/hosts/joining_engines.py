@@ -58,7 +58,7 @@ def _engine_results(run: Run, host: str) -> Mapping[str, Any]:
     return results
 
 
-def _version_at_join(run: Run, host: str) -> str:
+def version_at_join(run: Run, host: str) -> str:
     """Return the version that a host has after the role engine, "" if it is not known."""
     running = str(run.info_of(host)["membership"].get("engine_version") or "")
     return str(_engine_results(run, host).get("_next_engine") or running)
@@ -73,7 +73,7 @@ def newer_engine_messages(run: Run, state: str) -> tuple[list[str], list[str]]:
             continue
         old = membership.get("engine_version", "") if state == "active" else ""
         trust = RegistryTrust(**_engine_results(run, host).get("_trust", {}))
-        engines.append(NextEngine(listeners_of(run, host), old, _version_at_join(run, host), trust))
+        engines.append(NextEngine(listeners_of(run, host), old, version_at_join(run, host), trust))
     manager = run.hosts.manager or run.host
     swarm = run.info_of(manager)
     # the plan of the services knows only the current versions
@@ -103,7 +103,7 @@ def _split_messages(run: Run) -> tuple[list[str], list[str]]:
     members = _node_versions(run.info_of(manager))
     joining = {}
     for host in run.active:
-        membership, version = run.info_of(host)["membership"], _version_at_join(run, host)
+        membership, version = run.info_of(host)["membership"], version_at_join(run, host)
         if version and membership["state"] == "inactive":
             joining[host] = version
         elif version:
