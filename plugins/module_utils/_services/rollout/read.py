@@ -21,6 +21,7 @@ from ..._networks.definitions.capacity import PLANNED_SUBNETS, NetworkSpace
 from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
 from ..._networks.definitions.parallel import temporary_networks
 from ..._networks.definitions.read_overlays import attachments, read_endpoints
+from ..._networks.definitions.traits import traits_of
 from ..endpoints.conflicts import blocking_tasks
 from ..endpoints.port_change import has_old_ports, skipped_tasks
 from ..secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
@@ -91,6 +92,7 @@ class ServiceList(ServiceDocuments):
             encrypted=encrypted,
             ingress=self.network_names.get(self.mesh or "", "ingress"),
             tasks=self.tasks(pinned_ids) if requested else {},
+            traits={str(network["Name"]): traits_of(network) for network in self._usable},
         )
 
     def stale(self, names: Collection[str], announced: dict[str, Sequence[str] | None]) -> dict[str, int]:
