@@ -39,8 +39,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secr
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 
-NETWORK = {"name": "", "driver": "overlay", "subnets": [], "encrypted": False, "attachable": False}
-SERVICE = {"name": "", "mode": "replicated", "replicas": None, "publish": [], "endpoint_mode": "vip"}
+NETWORK: Json = {"name": "", "driver": "overlay", "subnets": [], "encrypted": False, "attachable": False}
+SERVICE: Json = {"name": "", "mode": "replicated", "replicas": None, "publish": [], "endpoint_mode": "vip"}
 """The returned options, each with its value if the files do not set it."""
 
 
