@@ -68,7 +68,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line
     chosen_hosts,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import targeted_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import check_playbook
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import check_playbook, check_syntax
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.unknown import is_only_playbook, skip_locked_files
 
 
@@ -91,6 +91,8 @@ class LookupModule(LookupBase):
             for warning in warnings_without_areas(playbook, context.CLIARGS.get("args") or (), context.CLIARGS.get("tags") or ()):
                 warn(warning)
             hosts = self._hosts(terms, variables)
+            if playbook == "validate":
+                check_syntax(variables, self._loader, hosts)
             check_extra_variables(playbook, variables, self._loader, hosts)
             name = f"{playbook}_node"
             if playbook not in ("reboot", "upgrade"):

@@ -19,6 +19,8 @@ COLLECTION = Path(__file__).resolve().parents[3]
 ROLES = COLLECTION / "roles"
 SUBFOLDERS = ("files", "templates", "")
 SEARCH_PATH = trust_as_template("{{ ansible_search_path | default([]) }}")
+MODELS = "inventories/models"
+"""The examples name their files from the folder of the collection."""
 
 
 def find_files(names: Sequence[str], template: Template | None, warn: Callable[[str], None]) -> list[str]:
@@ -32,6 +34,8 @@ def _find_file(name: str, folders: Sequence[Path], warn: Callable[[str], None]) 
     given = os.path.abspath(name)
     relative = _outside_of_our_role(name)
     places = [folder / subfolder / relative for folder in folders for subfolder in SUBFOLDERS]
+    if relative.is_relative_to(MODELS) and not os.path.exists(given):
+        places.append(COLLECTION / relative)
     found = next((os.path.abspath(place) for place in places if os.path.isfile(place)), given)
     if not os.path.exists(found) and os.path.isabs(name) and Path(name).resolve().is_relative_to(COLLECTION / "playbooks"):
         fix = "Use inventory_dir, or a path from the current directory."

@@ -12,10 +12,13 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from ...module_utils._base.core.errors import SwarmError
+import yaml
+from ansible.errors import AnsibleParserError
+
+from ...module_utils._base.core.errors import SwarmError, sentence
 from .._compose.read_files import read_text
 from .._runtime.loaded_inventory import LoadedInventory
-from .file_kinds import OUR_GROUPS, YAML_SUFFIXES, pairs, yaml_groups, yaml_root
+from .file_kinds import COPY, OUR_GROUPS, YAML_SUFFIXES, pairs, yaml_groups, yaml_root
 from .gaps import ALL_PORTS, Gap, is_ignored
 from .names import one_typo
 from .source import where
@@ -53,11 +56,37 @@ def unused_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tupl
     homes = _homes(inventory, playbook_dir)
     applied = {os.path.realpath(file) for home in homes for file in _applied(inventory, home)}
     folders = [folder for home in dict.fromkeys([*homes, Path.cwd()]) for folder in sorted(home.glob("[gh]*var*"))]
-    files = {os.path.realpath(file): file for folder in folders for file in _files(folder)}
+    files = {os.path.realpath(file): file for folder in folders for file in _files(folder, any_ending=True)}
     for target, file in files.items():
         # the vars plugin of SOPS reads GROUP.sops.yml
         if target not in applied and ".sops" not in file.suffixes:
             yield str(file), _names(file)
+
+
+def syntax_errors(inventory: LoadedInventory, hosts: Sequence[str]) -> Iterator[str]:
+    """Yield the place and the cause for each file of these hosts that is not valid YAML. Ansible would stop, and name no file."""
+    known = [inventory.hosts[name] for name in hosts if name in inventory.hosts]
+    groups = sorted({group.name for host in known for group in host.get_groups()} | {"all"})
+    for home in _homes(inventory):
+        for kind, names in ((GROUP_VARS, groups), (HOST_VARS, hosts)):
+            for file in (file for name in names for file in inventory.loader.find_vars_files(str(home / kind), name)):
+                try:
+                    inventory.loader.load_from_file(file, cache="none", unsafe=True)
+                except AnsibleParserError as error:
+                    yield _syntax_error(file, error)
+
+
+def _syntax_error(file: str, error: AnsibleParserError) -> str:
+    text, line, cause = _text(Path(file)), 0, sentence(error.message)
+    try:
+        yaml.compose(text, yaml.BaseLoader)
+    except yaml.YAMLError as found:
+        mark = getattr(found, "problem_mark", None)
+        line = mark.line + 1 if mark else 0
+    # the parser notices this character only in a later line
+    if wrong := re.search("^ *\xa0|:\xa0|^ *-\xa0", "\n".join(text.split("\n")[:line]), re.MULTILINE):
+        line, cause = text.count("\n", 0, wrong.start()) + 1, "this line has a no-break space. Replace it with a space."
+    return f"{Gap(file, cause, line=line).place}: {cause}"
 
 
 def _fix_of_name(name: str, siblings: Sequence[Path]) -> str:
@@ -135,11 +164,12 @@ def _children(folder: Path) -> list[Path]:
     return []
 
 
-def _files(path: Path) -> Iterator[Path]:
-    """Yield the files at or below a path whose ending Ansible reads."""
-    if path.suffix not in YAML_SUFFIXES or is_ignored(os.path.abspath(path)):
+def _files(path: Path, any_ending: bool = False) -> Iterator[Path]:
+    """Yield the files at or below a path whose ending Ansible reads. With `any_ending`, also the others, except for copies."""
+    is_copy = os.path.isfile(path) and COPY.search(path.name)
+    if (path.suffix not in YAML_SUFFIXES and (is_copy or not any_ending)) or is_ignored(os.path.abspath(path)):
         return
     if not os.path.isdir(path):
         yield path
     for child in _children(path):
-        yield from _files(child)
+        yield from _files(child, any_ending)

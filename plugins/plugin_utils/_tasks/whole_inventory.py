@@ -17,6 +17,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from .._inventory.playbooks import PLAYBOOKS
 from .._inventory.read_unparsed import unparsed_sources
+from .._inventory.read_unused import syntax_errors
 from .._runtime.loaded_inventory import inventory_of_play, inventory_of_task
 from .._runtime.output import in_our_playbook, is_ours, recall, remember, warn
 from .own_play import our_roles
@@ -38,6 +39,12 @@ def check_playbook(name: str, variables: Mapping[str, Any], loader: Any) -> None
         raise SwarmError("\n".join([*problems, INCOMPLETE]))
     for problem in problems:
         warn(problem)
+
+
+def check_syntax(variables: Mapping[str, Any], loader: Any, hosts: Sequence[str]) -> None:
+    """Raise SwarmError if Ansible cannot parse the variables of these hosts."""
+    if errors := list(syntax_errors(inventory_of_play(variables, loader), hosts)):
+        raise SwarmError("\n".join(errors))
 
 
 def role_refusal(variables: Mapping[str, Any]) -> str:

@@ -14,6 +14,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._firewall.rules.model import port_range
 from ....module_utils._services.spec.ports import Port
 from ..._inventory.facts import OF_ALL_HOSTS
+from ..._inventory.file_kinds import YAML_SUFFIXES
 from ..._inventory.gaps import ALL_PORTS, Gap
 from ..._inventory.guesses import guessed_variable
 from ..._inventory.names import meant_variable
@@ -68,7 +69,8 @@ def files_for_no_host(own: Variables) -> list[str]:
     inventory = inventory_of_task(own.raw)
     if inventory is None:
         return []
-    return [short_path(path) for path, names in unused_files(inventory, own.raw["playbook_dir"]) if _lacks(own, path, names)]
+    paths = [short_path(path) for path, names in unused_files(inventory, own.raw["playbook_dir"]) if _lacks(own, path, names)]
+    return [path if PurePath(path).suffix in YAML_SUFFIXES else f"{path} (its name must end in .yml)" for path in paths]
 
 
 def _gaps_in_variables(own: Variables) -> list[Gap]:
