@@ -4,6 +4,7 @@ requires_ansible: ">=2.19.0"
 action_groups:
   swarm:
     - _answers
+    - _config_users
     - _data_manager
     - _drain_impact
     - _engine_documents
@@ -170,6 +171,8 @@ plugin_routing:
     _node_addresses:
       action_plugin: meshwork.swarm.run
     _data_manager:
+      action_plugin: meshwork.swarm.run
+    _config_users:
       action_plugin: meshwork.swarm.run
     _job_timers:
       action_plugin: meshwork.swarm.run

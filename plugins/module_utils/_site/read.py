@@ -79,4 +79,8 @@ def _swarm_module(name: str) -> Module:
         from .._operations.ingress import apply as ingress
 
         return ingress.options(), ingress.IngressWork
+    if name == "_config_users":
+        from .._operations.network_replacement import apply_config_users as users
+
+        return users.options(), users.ConfigUsersWork
     return deploy_module(name)

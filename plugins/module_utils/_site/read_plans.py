@@ -62,7 +62,6 @@ class PlannedEngine:
 def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module]) -> dict[str, dict[str, Any]]:
     """Return the plan of each entry, by its name. An entry has a `name`, a `module` and the `options` of the module.
 
-    If it also has `removed_networks`, the run removes these networks before.
     All modules share one connection to the Engine. The services use the nodes, secrets and configs that were planned before them. Raises
     NoLeader while the managers elect a leader.
     With `prune`, the plan also removes the objects of these stacks whose name is not in `keep`. Its entries for them are in `pruned`.
@@ -86,8 +85,7 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
         if pruned:
             own = [*options[module], *pruned[module]]
             options = {**options, **pruned, module: own}
-        removed = entry.get("removed_networks") or ()
-        plans[name], after = _plan(module, module_of(module), options, _without_networks(engine, removed) if removed else engine)
+        plans[name], after = _plan(module, module_of(module), options, engine)
         if pruned:
             plans[name]["pruned"] = pruned[module]
         if module in NEWEST:
@@ -113,14 +111,9 @@ def _after_plan(engine: Any, name: str, module: str, options: Mapping[str, Any],
         engine = _with_subnets(engine, after.items)
     elif module == "ingress_network" and after.network and steps:
         engine = _with_subnets(engine, [after.network])
-    if name == "networks":
-        engine = _without_networks(engine, _absent(options["networks"]) - {item.name for item in after.items})
+    if name in ("networks", "local_networks") and steps:
+        engine = _with_networks(engine, options.get("scope", "swarm"), {item.name for item in after.items})
     return engine
-
-
-def _absent(entries: Sequence[Mapping[str, Any]]) -> set[str]:
-    """Return the names of the entries that are to be removed."""
-    return {str(entry["name"]) for entry in entries if entry.get("state") == "absent"}
 
 
 def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any]:
@@ -163,9 +156,9 @@ def _with_subnets(engine: Any, networks: Sequence[Item]) -> PlannedEngine:
     return PlannedEngine(engine, {"/networks": partial(with_planned_subnets, networks)})
 
 
-def _without_networks(engine: Any, names: Collection[str]) -> PlannedEngine:
-    """Return the Engine after networks were removed."""
-    return PlannedEngine(engine, {"/networks": lambda listed: [network for network in listed if network["Name"] not in names]})
+def _with_networks(engine: Any, scope: str, names: Collection[str]) -> PlannedEngine:
+    """Return the Engine after all networks of a scope but these were removed."""
+    return PlannedEngine(engine, {"/networks": lambda listed: [each for each in listed if each["Scope"] != scope or each["Name"] in names]})
 
 
 def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) -> tuple[dict[str, Any], Any]:

@@ -15,6 +15,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._site.model.run import Run
 from .._site.options.data.service_backups import backups_option
+from .._site.options.networks.networks import address_problems
 
 RESET = "remove the swarm"
 
@@ -59,6 +60,8 @@ def scale(run: Run) -> Json:
         raise SwarmError(f"scale_services: no services are given. Set the services and their replicas, for example {example}.")
     services = [{"name": name, "replicas": count} for name, count in replicas.items()]
     backups = backups_option(run.own, omits_restores="volume_backups" not in run.skipped_tags)
+    if problems := address_problems(run, replicas):
+        return {"problems": problems}
     return {"services": services, **backups, **run.own.options("services", "wait_timeout")}
 
 

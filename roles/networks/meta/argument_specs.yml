@@ -26,6 +26,7 @@ argument_specs:
       networks_exclusive:
         description:
           - Remove networks that this collection created and that are not in the list.
+          - Local networks need C(state=absent). A network with C(config_from) is removed with its config-only network.
           - If the list is empty or misspelled, the role fails and removes nothing. To remove all networks, list each one with C(state=absent).
         type: bool
         default: false
@@ -37,7 +38,7 @@ argument_specs:
       networks_services_follow:
         description:
           - Whether the role P(meshwork.swarm.services#role) runs later in the same play. A network with C(state=absent) then stays
-            until that role has disconnected its services. To remove it, run this role again with C(tasks_from=removed).
+            until that role has disconnected its services, and so does its config-only network. To remove them, run this role again with C(tasks_from=removed).
         type: bool
         default: false
       networks_skip_encryption_check:

@@ -6,4 +6,5 @@
   ansible.builtin.import_tasks: replace.yml
 
 - name: Remove local networks
-  ansible.builtin.import_tasks: absent_local.yml
+  meshwork.swarm.networks:
+    _phase: unused_local_networks

@@ -5,8 +5,6 @@
 # Each step is an include. With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
 - name: Check the play
   ansible.builtin.include_tasks: check.yml
-  # the result shows which hosts run the role
-  register: __live_manager_call  # noqa: var-naming[no-role-prefix]
 
 - name: Test encryption, and create local networks
   ansible.builtin.include_tasks: prepare.yml

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # For playbooks that run the role services after this one, with networks_services_follow.
-- name: Remove networks that services no longer use
-  meshwork.swarm.networks:
-    _phase: absent_networks
-  run_once: true
-  delegate_to: "{{ networks_manager }}"
+- name: Remove the networks of the swarm
+  ansible.builtin.import_tasks: absent.yml
+
+- name: Remove the networks of the hosts
+  ansible.builtin.import_tasks: absent_local.yml

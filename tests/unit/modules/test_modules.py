@@ -231,6 +231,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_answers",
         "_engine_documents",
         "_exec",
+        "_config_users",
         "_job_timers",
         "_lock",
         "_network_test",

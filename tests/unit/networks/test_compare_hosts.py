@@ -83,7 +83,7 @@ def test_a_missing_config_only_network_is_reported_on_hosts_that_run_tasks() -> 
 def test_a_missing_parent_interface_is_reported() -> None:
     problems = local_network_problems([host("node1", [config("192.0.2.64/27", parent="eth9.10")])])
     assert problems == [
-        "node1: swarm_local_networks[0] (lan-config): parent interface eth9.10 does not exist on node1. "
+        "node1: network lan-config: parent interface eth9.10 does not exist on this host. "
         "Use eth1, or a VLAN interface such as eth1.10, which Docker creates."
     ]
     assert local_network_problems([host("node1", [config("192.0.2.64/27", parent="eth1.10")])]) == []

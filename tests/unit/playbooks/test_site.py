@@ -67,7 +67,8 @@ def test_networks_are_removed_after_their_services(play: Play) -> None:
     assert (last["networks"], last.get("planned_services")) == ([old], None)
     planned = {each["name"]: each["options"] for each in done.of("host_plan")["m1"]["plans"]}
     assert planned["networks"]["planned_services"] == first["planned_services"]
-    assert planned["absent_networks"] == {"networks": [old], "services_updated_earlier": ["web", "old"], "wait_timeout": 120}
+    late = {"networks": [old], "services_updated_earlier": ["web", "old"], "wait_timeout": 120}
+    assert planned["absent_networks"] == {**late, "_site": {"other_tasks": {"is_last": True}}}
 
 
 def test_check_mode_shows_the_same_plan_and_ends(play: Play) -> None:
@@ -109,7 +110,7 @@ def test_the_local_networks_of_all_hosts_are_compared_before_the_first_change(pl
     """A host has the networks of its group and its own."""
     lan = {"name": "lan", "config_only": True, "subnets": [{"subnet": "192.0.2.0/24"}], "driver_opts": {"parent": "eth0"}}
     done = play("site", SITE, plans=NOTHING, swarm_local_networks=[{"name": "house"}], swarm_host_local_networks=[lan])
-    assert "m1 and w1: the address ranges of network lan overlap" in done.text
+    assert "m1, w1, w2: the address ranges of network lan overlap" in done.text
     assert (done.returncode, done.changes) == (2, []), done.output
 
 

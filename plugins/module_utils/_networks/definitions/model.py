@@ -233,6 +233,28 @@ class Networks:
 
 
 @dataclass(frozen=True)
+class OtherTasks:
+    """What the other tasks of a role or of `site` do with the networks. A user's own task has none."""
+
+    frees: bool = False
+    """Later tasks can remove services and containers. A network in use waits for them."""
+    removes_configs: bool = False
+    """A later task removes the config-only networks."""
+    is_last: bool = False
+    """This task removes what has waited. The entries that are present were in an earlier one."""
+    removed_containers: Sequence[str] = ()
+    """The IDs of the standalone containers that the run removes."""
+    removed_networks: Sequence[str] = ()
+    """The networks of the swarm that the run removes. A node lists them until their last task there has ended."""
+    removes_unlisted: bool = False
+    """The run removes all networks of the swarm whose config-only network it removes."""
+    absent_configs: Sequence[str] = ()
+    """The config-only networks that the run removes from this manager."""
+    stops_services: bool = False
+    """A manager stops the services of a config-only network that is replaced."""
+
+
+@dataclass(frozen=True)
 class RequestedNetworks:
     """The networks in the options of the module. All have the same scope: "swarm", or "local" for those of this host.
 
@@ -246,6 +268,7 @@ class RequestedNetworks:
     planned_services: Mapping[str, frozenset[str]] = field(default_factory=dict)
     declared: frozenset[str] = frozenset()
     """The networks of the other roles of the run, which `exclusive` keeps."""
+    other_tasks: OtherTasks = OtherTasks()
 
 
 def requested_driver(item: Item) -> str:

@@ -23,6 +23,7 @@ from .problems import (
     missing_config_warnings,
     overlap_problems,
     removal_problems,
+    unknown_owner_warnings,
 )
 from .steps import create_step, network_body, predicted_network, remove_step
 from .successors import former_body, local_successor
@@ -35,9 +36,10 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     present = [item for item in requested.items if item.state == "present"]
     absent = [item for item in requested.items if item.state == "absent"]
 
-    unlisted = _unlisted(requested, existing) if requested.exclusive else []
+    unlisted = _unlisted(requested, existing)
+    pruned = [item for item in unlisted if _is_ours(item, requested)]
     unneeded = [existing[item.name] for item in absent if item.name in existing]
-    removed = [item for item in unneeded if not _free_later(item, requested, networks)] + unlisted
+    removed = [item for item in (*unneeded, *pruned) if not _is_removed_later(item, requested, networks)]
     successors = _local_successors(present, existing)
     replaced = [existing.pop(name) for name in successors]
     removed += replaced
@@ -48,10 +50,12 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     bridges = place_bridges(missing, remaining, host_addresses.local)
     missing = bridges.after
 
-    unlisted_names = [item.name for item in unlisted]
-    problems = [*recreated.problems, *bridges.problems, *empty_exclusive_list("networks", present, unlisted_names)]
+    problems = [*recreated.problems, *bridges.problems]
+    if not requested.other_tasks.is_last:
+        # an absent config-only network is the consent for its own networks
+        problems += empty_exclusive_list("networks", present, [item.name for item in pruned if owned(item.document.get("Labels") or {})])
     for item in removed:
-        problems += removal_problems(item, networks, remaining)
+        problems += removal_problems(item, networks, remaining, requested.other_tasks, is_replaced=item.name in successors)
     for item in present:
         if item.name in existing:
             problems += change_problems(item, existing[item.name], networks)
@@ -72,30 +76,39 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     if requested.scope == "swarm":
         warnings = [*missing_config_warnings(missing, networks, host_addresses.config_only), *warnings]
     warnings += hidden_subnet_warnings(present, existing)
+    warnings += unknown_owner_warnings([item for item in unlisted if item not in pruned], networks)
     steps = (*removals, *recreated.steps, *creations)
     return Plan(current, after, steps, (*problems, *address_problems), (*recreated.warnings, *bridges.warnings, *warnings))
 
 
 def _local_successors(present: Sequence[Item], existing: dict[str, Item]) -> dict[str, Item]:
-    """Return the local networks that are recreated, by name."""
-    successors = (local_successor(item, existing[item.name]) for item in present if item.name in existing)
+    """Return the local networks that are recreated, by name. A network follows its config-only network."""
+    pairs = [(item, existing[item.name]) for item in present if item.name in existing]
+    configs = {item.name for item, old in pairs if old.values["config_only"] and local_successor(item, old)}
+    successors = (local_successor(item, old, has_new_config=old.values["config_from"] in configs) for item, old in pairs)
     return {item.name: item for item in successors if item}
 
 
-def _free_later(network: Item, requested: RequestedNetworks, current: Networks) -> bool:
-    """Return whether services use a network now, but a later task of the run removes all of them from it."""
-    users = current.users.get(network.id, ())
-    if not users or current.containers.get(network.id):
+def _is_removed_later(network: Item, requested: RequestedNetworks, current: Networks) -> bool:
+    """Return whether a later task of the run removes a network, after its users."""
+    others, planned = requested.other_tasks, requested.planned_services
+    if network.values["config_only"]:
+        return others.removes_configs
+    users, containers = current.users.get(network.id, ()), current.containers.get(network.id, ())
+    if not (users or containers) or any(network.name in planned.get(user, ()) for user in users):
         return False
-    planned = requested.planned_services
-    return all(user in planned and network.name not in planned[user] for user in users)
+    return others.frees or (not containers and all(user in planned for user in users))
 
 
 def _unlisted(requested: RequestedNetworks, existing: dict[str, Item]) -> list[Item]:
-    """Return the networks that `exclusive` removes: those that this collection created, except for the ingress network."""
+    """Return the networks that an exclusive list lacks, except for the ingress network."""
     names = {item.name for item in requested.items} | requested.declared
-    items = [item for item in existing.values() if item.name not in names]
-    return [item for item in items if owned(item.document.get("Labels") or {}) and not item.document.get("Ingress")]
+    return [item for item in existing.values() if requested.exclusive and item.name not in names and not item.document.get("Ingress")]
+
+
+def _is_ours(network: Item, requested: RequestedNetworks) -> bool:
+    """Return whether `exclusive` removes a network. With `config_from`, Docker allows no label that shows who created it."""
+    return owned(network.document.get("Labels") or {}) or network.values["config_from"] in requested.other_tasks.absent_configs
 
 
 def _check_addresses(

@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 
-from ..._base.core.item import Item
+from ..._base.core.item import Item, owned
 from ..._base.core.plan import Problem
 from ..._cluster.membership.addresses import overlaps
 from .address_plan import overlap_problem
 from .model import (
     Networks,
+    OtherTasks,
     RequestedNetworks,
     changes_of,
     hides_subnets,
@@ -27,6 +29,8 @@ from .successors import can_recreate_locally
 
 MIN_WINDOWS_VNI = 4096
 """The lowest VNI that Windows nodes support (Microsoft HNS)."""
+NO_PARENT = re.compile(r"lo|docker0|docker_gwbridge|veth.*|(br|dm|di)-[0-9a-f]{12}")
+"""The interfaces that lead to no other machine: the loopback, and those of Docker."""
 USE_INGRESS_MODULE = "Remove it from this list, and use the module ingress_network"
 
 
@@ -41,14 +45,23 @@ def describe_users(network: Item, current: Networks) -> str:
     return ", ".join(parts)
 
 
-def removal_problems(network: Item, current: Networks, remaining: Sequence[Item]) -> list[Problem]:
+def removal_problems(network: Item, current: Networks, remaining: Sequence[Item], others: OtherTasks, is_replaced: bool) -> list[Problem]:
     """Return why a network cannot be removed. `remaining` are the networks that are not removed."""
     where = f"network {network.name}"
     if network.document.get("Ingress"):
         return [Problem(where, "this is the ingress network", USE_INGRESS_MODULE)]
-    dependents = [other.name for other in remaining if network.values["config_only"] and other.values["config_from"] == network.name]
-    if dependents:
-        return [Problem(where, f"these networks use it in config_from: {', '.join(dependents)}", "Remove them first")]
+    dependents = [other for other in remaining if network.values["config_only"] and other.values["config_from"] == network.name]
+    of_swarm = [other for other in dependents if other.values["scope"] == "swarm"]
+    staying = [other.name for other in dependents if other not in of_swarm]
+    if not (is_replaced or others.removes_unlisted):
+        staying += [other.name for other in of_swarm if other.name not in others.removed_networks]
+    if staying:
+        return [Problem(where, f"these networks use it in config_from: {', '.join(staying)}", "Remove them first")]
+    # a network of the swarm knows only the name of its config-only network, so it can stay
+    busy = [other for other in of_swarm if is_replaced and not others.stops_services and describe_users(other, current)]
+    if busy:
+        fix = "Stop them first. For services, set `replace: rolling`, and run `site` or the role networks with a manager"
+        return [Problem(where, f"its network {other.name} is in use by {describe_users(other, current)}", fix) for other in busy]
     users = describe_users(network, current)
     return [Problem(where, f"it is in use by {users}", "Disconnect all services and containers from it first")] if users else []
 
@@ -64,7 +77,9 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
         return [Problem(requested.where, f"{shown}. This is the ingress network", USE_INGRESS_MODULE)]
     users = describe_users(existing, current)
     disconnect = f"disconnect {users}, " if users else ""
-    if can_recreate_locally(existing):
+    if can_recreate_locally(existing) and existing.values["config_only"]:
+        fix = "Restore the old value, or set `replace: unused`. If services use it, set `replace: rolling`, which stops them for the change"
+    elif can_recreate_locally(existing):
         fix = f"Restore the old value. Or {disconnect}set `replace: unused` and run again"
     elif existing.values["driver"] != "overlay" or requested_driver(requested) != "overlay":
         fix = f"Restore the old value. Or {disconnect}remove the network (`state: absent`) and run again"
@@ -85,6 +100,17 @@ def hidden_subnet_warnings(requested: Sequence[Item], existing: Mapping[str, Ite
                 "Run the module as root on the host of the Engine, where it reads them from the files of Docker."
             )
     return warnings
+
+
+def unknown_owner_warnings(unlisted: Sequence[Item], current: Networks) -> list[str]:
+    """Warn about the networks that `exclusive` keeps, although this collection has created their config-only network."""
+    ours = _config_only_names([item for item in current.items if owned(item.document.get("Labels") or {})])
+    return [
+        f"network {item.name}: `exclusive` keeps it, because Docker allows no label that shows who created a network with config_from. "
+        f"To remove it, set `state: absent` for it or for {item.values['config_from']}. To keep it, add it to the list."
+        for item in unlisted
+        if item.values["config_from"] in ours
+    ]
 
 
 def creation_problems(network: Item, requested: RequestedNetworks, current: Networks) -> list[Problem]:
@@ -158,7 +184,7 @@ def missing_config_warnings(missing: Sequence[Item], current: Networks, planned:
     )
 
 
-def parent_problems(network: Item, interfaces: frozenset[str] | None, host: str = "this host") -> list[Problem]:
+def parent_problems(network: Item, interfaces: frozenset[str] | None) -> list[Problem]:
     """Return a problem if the parent interface does not exist.
 
     Docker creates a VLAN interface such as eth1.10 automatically. It checks the parent of a config-only network only when a task starts.
@@ -169,9 +195,9 @@ def parent_problems(network: Item, interfaces: frozenset[str] | None, host: str 
     base, _dot, vlan = parent.rpartition(".")
     if base in interfaces and vlan.isdigit() and 1 <= int(vlan) <= 4094:
         return []
-    names = sorted(name for name in interfaces if name != "lo" and not name.startswith("veth"))
-    example = f", or a VLAN interface such as {names[-1]}.10, which Docker creates" if names else ""
-    return [Problem(network.where, f"parent interface {parent} does not exist on {host}", f"Use {', '.join(names)}{example}")]
+    names = sorted(name for name in interfaces if not NO_PARENT.fullmatch(name))
+    example = f", or a VLAN interface such as {names[-1].partition('.')[0]}.10, which Docker creates" if names else ""
+    return [Problem(network.where, f"parent interface {parent} does not exist on this host", f"Use {', '.join(names)}{example}")]
 
 
 def overlap_problems(missing: Sequence[Item], remaining: Sequence[Item]) -> list[Problem]:

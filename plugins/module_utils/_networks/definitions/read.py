@@ -6,8 +6,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
+from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name, platform
@@ -21,7 +22,7 @@ from .read_overlays import container_name
 NOT_FOUND = 404
 
 
-def list_networks(engine: Engine, windows: bool = False) -> Networks:
+def list_networks(engine: Engine, windows: bool = False, ignored_containers: Collection[str] = ()) -> Networks:
     """Return all networks that this manager lists, with their services and containers, and the default address pools.
 
     With `windows`, also reads the names of the Windows nodes.
@@ -32,7 +33,7 @@ def list_networks(engine: Engine, windows: bool = False) -> Networks:
     return Networks(
         items,
         users,
-        containers=attached_containers(engine),
+        containers=attached_containers(engine, ignored_containers),
         default_pools=read_default_pools(info["Swarm"].get("Cluster") or {}),
         windows_nodes=_windows_nodes(engine) if windows else (),
         engine_major=major_version(info),
@@ -45,8 +46,7 @@ def _windows_nodes(engine: Engine) -> tuple[str, ...]:
 
 def major_version(info: Document) -> int:
     """Return the major version of the Engine in its answer to GET /info, 0 if it has none."""
-    major = str(info.get("ServerVersion") or "").partition(".")[0]
-    return int(major) if major.isdigit() else 0
+    return EngineVersion.parse(info.get("ServerVersion")).major
 
 
 def list_local_networks(engine: Engine, interfaces: frozenset[str] | None) -> Networks:

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -40,22 +40,22 @@ def show_attachments(engine: Engine) -> list[dict[str, str]]:
     return shown
 
 
-def attached_containers(engine: Engine) -> dict[str, tuple[str, ...]]:
+def attached_containers(engine: Engine, ignored: Collection[str] = ()) -> dict[str, tuple[str, ...]]:
     """Return the standalone containers on each network, by network ID: those of this host, and those of other nodes on swarm-wide networks.
 
-    A manager only knows the names of its own containers. Others are shown by their ID.
+    A manager only knows the names of its own containers. Others are shown by their ID. `ignored` has the IDs of containers.
     """
     local = [
         container
         for container in engine.get("/containers/json", {"all": "true"}) or ()
-        if TASK_LABEL not in (container.get("Labels") or {})
+        if TASK_LABEL not in (container.get("Labels") or {}) and container["Id"] not in ignored
     ]
     users: dict[str, set[str]] = {}
     names = {str(container["Id"]): container_name(container) for container in local}
     for container in local:
         for network in network_ids(container):
             users.setdefault(network, set()).add(names[str(container["Id"])])
-    remote = [task for task in attachments(engine) if _container_id(task) not in names]
+    remote = [task for task in attachments(engine) if _container_id(task) not in (*names, *ignored)]
     node_names = {node.id: node_name(node) for node in list_nodes(engine)} if remote else {}
     for task in remote:
         node = str(task.get("NodeID") or "")
@@ -63,6 +63,12 @@ def attached_containers(engine: Engine) -> dict[str, tuple[str, ...]]:
         for attachment in task.get("NetworksAttachments") or ():
             users.setdefault(str(attachment["Network"]["ID"]), set()).add(user)
     return {network: tuple(sorted(found)) for network, found in users.items()}
+
+
+def standalone_ids(engine: Engine) -> dict[str, str]:
+    """Return the IDs of the standalone containers of this host by name. A manager knows those of other hosts only by their ID."""
+    listed = engine.get("/containers/json", {"all": "true"}) or ()
+    return {container_name(container): str(container["Id"]) for container in listed if TASK_LABEL not in (container.get("Labels") or {})}
 
 
 def without_automatic_addresses(container: Document) -> Document:

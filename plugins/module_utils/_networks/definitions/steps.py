@@ -79,4 +79,4 @@ def create_step(item: Item, body: Json, awaits: str = "", old: Json | None = Non
 def remove_step(item: Item, awaits: str = "") -> Step:
     """Return the step that removes a network."""
     call = Call("DELETE", f"/networks/{item.id}")
-    return Step("remove", f"network {item.name}", f"remove {describe_network(item)}", call, awaits=awaits)
+    return Step("remove", f"network {item.name}", f"remove {describe_network(item)}", call, awaits=awaits, name=item.name)

@@ -49,11 +49,10 @@ def can_recreate_locally(existing: Item) -> bool:
     return existing.values["scope"] == "local" and existing.name not in OF_DOCKER and not hides_subnets(existing.document)
 
 
-def local_successor(requested: Item, existing: Item) -> Item | None:
+def local_successor(requested: Item, existing: Item, has_new_config: bool = False) -> Item | None:
     """Return the network that replaces a local one, None if that stays. Raises SwarmError."""
-    if requested.values.get("replace", "never") == "never":
-        return None
-    if not can_recreate_locally(existing) or not changes_of(requested, existing):
+    changes = changes_of(requested, existing) if requested.values.get("replace", "never") != "never" else ()
+    if not can_recreate_locally(existing) or not (changes or has_new_config):
         return None
     kept = _own_options(existing, bool(requested.values.get("config_from")))
     values = {**kept, **requested.values}

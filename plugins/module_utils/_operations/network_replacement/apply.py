@@ -13,11 +13,12 @@ from itertools import takewhile
 from typing import Any
 
 from ..._base.core.context import context_of
-from ..._base.core.errors import InvalidOption, OutOfSequence
+from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Json, argument_spec, check_api, show
+from ..._base.core.waiting import look_until
 from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_names
@@ -25,7 +26,7 @@ from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._networks.definitions.address_plan import parse_host_addresses
 from ..._networks.definitions.allocation import describe_missing_subnet
 from ..._networks.definitions.check import check_network
-from ..._networks.definitions.model import NETWORK, POLICY, Networks, RequestedNetworks, is_allocated, requested_driver
+from ..._networks.definitions.model import NETWORK, POLICY, Networks, OtherTasks, RequestedNetworks, is_allocated, requested_driver
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
 from ..._networks.definitions.read_host_addresses import with_own_host
@@ -46,6 +47,7 @@ from .service import ServiceMove, is_possible, moved_spec, service_addresses
 from .waits import UPDATED, describe_wait, is_settled
 
 READS_BEFORE_JOURNAL = 5
+IN_USE = "is in use"
 
 
 class NetworksWork(ManagerWork[Networks]):
@@ -59,7 +61,9 @@ class NetworksWork(ManagerWork[Networks]):
             check_network(item)
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
         context = context_of(module.params)
-        self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(context.declared))
+        others = OtherTasks(**context.site.get("other_tasks", {}))
+        self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(context.declared), others)
+        self._configs: set[str] = set()
         self.used = UsedNetworks()
         self._may_interrupt = bool(module.params["allow_interruption"])
         self._removals = Removals(**context.removals)
@@ -88,14 +92,13 @@ class NetworksWork(ManagerWork[Networks]):
 
     def _read_networks(self) -> Networks:
         if self.requested.scope == "local":
-            return list_local_networks(self.engine, interface_names() if self.engine.on_this_host else None)
+            local = list_local_networks(self.engine, interface_names() if self.engine.on_this_host else None)
+            self._configs = {item.name for item in local.items if item.values["config_only"]}
+            return self._without_earlier_users(local)
         if not self.on_manager():
             return Networks(default_pools=self._host_addresses.new_pools, engine_major=major_version(self.engine.get("/info")))
-        found = list_networks(self.engine, windows=self._low_vnis)
-        if self._updated_earlier:
-            users = {network: tuple(name for name in names if name not in self._updated_earlier) for network, names in found.users.items()}
-            found = replace(found, users=users)
-        found = replace(found, former=self._former)
+        found = list_networks(self.engine, self._low_vnis, self.requested.other_tasks.removed_containers)
+        found = replace(self._without_earlier_users(found), former=self._former)
         replacements = find_replacements(self.requested, found)
         self._former.update({replacement.requested.name: replacement.existing for replacement in replacements if replacement.existing})
         if replacements:
@@ -107,6 +110,10 @@ class NetworksWork(ManagerWork[Networks]):
             attachments = [attachment for attachment in self.used.attachments if attachment["container_id"] not in removed]
             self.used = replace(self.used, tested=frozenset(self._tested), attachments=attachments)
         return self.used if replacements else found
+
+    def _without_earlier_users(self, found: Networks) -> Networks:
+        users = {network: tuple(name for name in names if name not in self._updated_earlier) for network, names in found.users.items()}
+        return replace(found, users=users)
 
     def swarm_locks(self, holder: Holder) -> Sequence[Lock]:
         return super().swarm_locks(holder) if self.requested.scope == "swarm" else ()
@@ -134,8 +141,28 @@ class NetworksWork(ManagerWork[Networks]):
             self._await_jobs(step.call.service)
             spec = move_service(self.engine, step, step.call, self.used)
             self._sent.note(self.used.services[step.call.service].document, spec)
+        elif step.action == "remove" and (step.name in self._configs or self.requested.other_tasks.removed_containers):
+            self._remove_when_free(step)
         else:
             super().apply(step)
+
+    def _remove_when_free(self, step: Step) -> None:
+        """Remove a network whose users are ending. A manager does not show if its node still has a network of the swarm, so this tries."""
+
+        def refusal() -> str:
+            try:
+                apply_call(self.engine, step)
+            except EngineError as error:
+                if IN_USE not in error.message:
+                    raise
+                return error.message
+            return ""
+
+        if message := look_until(refusal, lambda message: not message, self.deadline):
+            raise NotReady(
+                f"Timed out after {self.deadline:g} s waiting for the users of {step.item} to end: {message}. "
+                "`docker ps --all` on this host shows them. Remove their services or containers, and run again."
+            )
 
     def _await_jobs(self, name: str) -> None:
         """Wait for the runs that an update of this service would interrupt. A timer can start one at any time."""
@@ -192,7 +219,11 @@ class NetworksWork(ManagerWork[Networks]):
     def results(self, state: Networks) -> Mapping[str, Any]:
         by_name = {item.name: item for item in self._in_scope(state)}
         networks = [by_name[entry.name] for entry in self.requested.items if entry.name in by_name]
-        return {"networks": [{"name": item.name, **show(NETWORK, item.values)} for item in networks]}
+        shown: Json = {"networks": [{"name": item.name, **show(NETWORK, item.values)} for item in networks]}
+        configs = self.requested.other_tasks.absent_configs
+        if any(item.values["config_from"] in configs for item in by_name.values()):
+            shown["_needs_configs"] = True
+        return shown
 
     def final_results(self, found: Networks) -> Mapping[str, Any]:
         return self.results(found)

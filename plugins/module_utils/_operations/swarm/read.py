@@ -41,7 +41,10 @@ def read_cluster(engine: Engine, gather: Sequence[str], reference_clock: float |
     reference = None if reference_clock is None else reference_clock + time.monotonic() - began
     shown: Shown = {"membership": show_membership(membership), "host": _host(engine, membership, reference)}
     if LOCAL_NETWORKS in gather:
+        from ..._networks.definitions.read_containers import standalone_ids
+
         shown[LOCAL_NETWORKS] = _local_networks(engine)
+        shown["host"]["_containers"] = standalone_ids(engine)
     if ENDPOINTS in gather and engine.on_this_host:
         from .read_endpoints import read_endpoints
 

@@ -9,11 +9,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from ipaddress import ip_network
 
+from ....module_utils._base.core.engine_changes import EngineVersion
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._cluster.membership.leftovers import leftovers
-from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState, engine_version
+from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ....module_utils._networks.definitions.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 from ....module_utils._networks.definitions.model import container_mtu, underlay_mtu
 from ....module_utils._networks.definitions.pools import DefaultPools
@@ -79,8 +81,8 @@ def _logged_failure(network: Document, cluster: Cluster) -> str:
 
 
 def _leader_lacks_ipv6(cluster: Cluster) -> bool:
-    versions = [engine_version(node.get("engine_version") or "") for node in cluster.nodes if node["leader"]]
-    return any(version and FIRST_WITHOUT_SUBNETS <= version[0] <= LAST_KNOWN for version in versions)
+    versions = [EngineVersion.parse(node.get("engine_version")) for node in cluster.nodes if node["leader"]]
+    return any(FIRST_WITHOUT_SUBNETS <= version.major <= LAST_KNOWN for version in versions)
 
 
 def _stranded(network: Document) -> Case:
@@ -234,6 +236,11 @@ def check_node_local_networks(cluster: Cluster) -> Iterator[Case]:
         ranges = [
             (host.name, own) for host in cluster.active for own in (host.networks.get(network["config_from"]) or {"ranges": ()})["ranges"]
         ]
+        users = [service for service in cluster.services if network["name"] in service["networks"]]
+        tasks = sum(service["replicas"] if service["mode"] == "replicated" else len(cluster.active) for service in users)
+        if tasks <= 1 and not any(service["order"] == "start-first" for service in users):
+            # the same single address on each host follows this task
+            ranges = [(host, own) for host, own in ranges if ip_network(own, strict=False).num_addresses > 1]
         for index, (one, first) in enumerate(ranges):
             others = [other for other, second in ranges[index + 1 :] if other != one and overlap(first, second)]
             if others:

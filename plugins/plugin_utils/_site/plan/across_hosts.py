@@ -78,7 +78,9 @@ def whole_plan(run: Run) -> SitePlan:
         warnings += found.get("warnings", ())
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
-        problems = networks.compare_local_networks(run, "live_manager_info")
+        compared = networks.judge_local_networks(run, "live_manager_info")
+        problems = compared["problems"]
+        warnings += compared["warnings"]
     preflight_problems, preflight_warnings = _preflight(run)
     problems += preflight_problems
     if not run.selection:
@@ -126,7 +128,6 @@ def _other_phases(run: Run) -> list[str]:
         "udp_flows": bool(run.hosts.new_udp_ports),
         "floating_holders": bool(run.hosts.floating) and not run.selection,
         "compare_local_networks": not run.selection and networks.uses_local_networks(run),
-        "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
         "absent_volumes": any(networks.absent(run.site[name].volumes_list) for name in run.active),
         "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),
     }

@@ -20,7 +20,6 @@ from ..options import exclusive
 from ..options.data.backup_warnings import backup_warnings
 from ..options.hosts.bridges import bridge_warnings
 from ..options.hosts.gwbridge_mtu import mtu_warnings
-from ..options.networks.networks import absent, names
 from ..options.services.answers import plan_warnings
 from ..options.services.jobs import omitted_timers
 from .phases import PHASES, TASKS, Phase, selected
@@ -30,6 +29,7 @@ LISTS = {
     "local_networks": ("networks_local", "swarm_host_local_networks"),
     "networks": ("networks_list",),
     "absent_networks": ("networks_list",),
+    "absent_local_networks": ("networks_local", "swarm_host_local_networks"),
     "services": ("services_list",),
     "volumes": ("volumes_list",),
     "volume_backups": ("volume_backups_list",),
@@ -97,8 +97,7 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
         found.warnings += stacks.warnings
         yield from stacks.entries
     else:
-        removed = {"removed_networks": names(absent(run.own.networks_list))} if phase.name == "local_networks" else {}
-        yield {"name": phase.name, "module": phase.module, "options": options, **removed}
+        yield {"name": phase.name, "module": phase.module, "options": options}
 
 
 def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict[str, Json]:

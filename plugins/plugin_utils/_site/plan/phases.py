@@ -17,7 +17,7 @@ from ..model.run import Run
 from ..options import earlier_roles
 from ..options.data import volume_backups, volume_users, volumes, waiting_data
 from ..options.hosts import cluster, floating, hosts, joining_engines
-from ..options.networks import access, ingress, limit_verdict, limits, moved_ports, network_test, networks, ports
+from ..options.networks import access, config_users, ingress, limit_verdict, limits, moved_ports, network_test, networks, ports
 from ..options.services import containers, jobs, role_timers, services, waits
 from ..options.services.failed_checks import with_unchecked
 from . import compare
@@ -80,7 +80,9 @@ TASKS = {
     "ingress": _swarm(ingress.network, "ingress_network", encrypted=networks.requested_ingress),
     "start_bypass": Task(ingress.start_bypass),
     "remove_bypass": Task(ingress.remove_bypass),
+    "stop_config_users": _swarm(config_users.stop),
     "local_networks": Task(networks.local_networks),
+    "start_config_users": _swarm(config_users.start),
     "networks": replace(
         _swarm(one_manager.swarm_networks, "networks_list", encrypted=lambda own: own.networks_list), after=networks.after_networks
     ),
@@ -88,6 +90,7 @@ TASKS = {
     "discard_network": Task(network_test.options),
     "udp_flows": Task(ports.udp_flows),
     "move_containers": Task(networks.move_containers),
+    "unused_local_networks": Task(networks.unused_local_networks),
     "absent_local_networks": Task(networks.absent_local_networks),
     "absent_networks": _swarm(networks.absent_networks),
     **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
@@ -95,7 +98,7 @@ TASKS = {
         waits.without_waits("services", services.services),
         "services_list",
         "services_registries",
-        refused=access.service_problems,
+        refused=lambda run: [*access.service_problems(run), *networks.address_problems(run)],
     ),
     "await_services": _swarm(waits.await_services),
     "await_stacks": _swarm(waits.await_stacks),
@@ -105,7 +108,7 @@ TASKS = {
         waits.without_waits("stacks", volume_backups.stacks),
         "stacks_list",
         encrypted=networks.stack_networks,
-        refused=access.stack_problems,
+        refused=lambda run: [*access.stack_problems(run), *networks.address_problems(run)],
     ),
     "swarm_containers": Task(networks.swarm_containers, reads=True),
     "volumes": Task(volumes.volumes),
@@ -227,9 +230,10 @@ PHASES = (
     Phase("ingress", "ingress", "ingress", "ingress_network", manager=True),
     # the plan has compared only the hosts that have a variable for local networks
     Phase("compare_local_networks", "networks", "compare", follows=("local_networks", "networks")),
+    Phase("stop_config_users", "networks", "local", "_config_users", manager=True),
     Phase("local_networks", "networks", "local", "networks"),
+    Phase("start_config_users", "networks", "local", "_config_users", manager=True),
     Phase("networks", "networks", "networks", "networks", manager=True, first_tasks="swarm"),
-    Phase("absent_local_networks", "networks", "absent_local", follows=("local_networks",)),
     # Docker would create a missing volume without its options
     Phase("volumes", "volumes", "volumes", "volumes", needed_by=("containers", "services", "stacks")),
     # services can need a container to become healthy, and their tasks could take its fixed address
@@ -246,7 +250,8 @@ PHASES = (
     Phase("stacks", "stacks", "stacks", "stacks", manager=True),
     Phase("udp_flows", "ingress", "udp", follows=("services", "stacks"), tags=("services", "stacks")),
     Phase("stack_containers", "containers", "after_stacks", "containers"),
-    Phase("absent_networks", "networks", "removed", "networks", manager=True),
+    Phase("absent_networks", "networks", "absent", "networks", manager=True),
+    Phase("absent_local_networks", "networks", "absent_local", "networks"),
     Phase("attachments", "attachments", "attachments", "attachments"),
     Phase("absent_volumes", "volumes", "absent", follows=("volumes",)),
     Phase("volume_backups", "volume_backups", "main", "_volume_backups"),

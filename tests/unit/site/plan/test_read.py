@@ -135,17 +135,6 @@ def test_mistakes_in_several_modules_are_all_reported(engine: FakeEngine, plan: 
     assert problems["services"][0].startswith("services[0] (web): network 'lost' does not exist in the swarm.")
 
 
-def test_networks_that_the_run_removes_are_not_in_the_way(engine: FakeEngine, plan: Plan, run_module: Runner) -> None:
-    config = {"name": "lan-config", "config_only": True, "subnets": [{"subnet": "192.0.2.0/24"}]}
-    run_module("networks", engine, {"scope": "local", "networks": [config]})
-    run_module("networks", engine, {"networks": [{"name": "lan", "driver": "macvlan", "config_from": "lan-config"}]})
-    removal = entry("local_networks", "networks", scope="local", networks=[{"name": "lan-config", "state": "absent"}])
-    assert "Remove them first" in plan(engine, removal)["local_networks"]["problems"][0]
-    assert steps(plan(engine, {**removal, "removed_networks": ["lan"]})) == {
-        "local_networks": ["remove config-only network lan-config 192.0.2.0/24"]
-    }
-
-
 def test_secrets_are_in_no_plan(engine: FakeEngine, plan: Plan) -> None:
     plans = plan(
         engine,

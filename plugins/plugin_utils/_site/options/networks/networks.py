@@ -7,6 +7,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from ipaddress import ip_network
 from typing import Any
 
@@ -20,13 +22,16 @@ from .....module_utils._networks.definitions.free_subnets import first_ingress_s
 from .....module_utils._networks.definitions.model import is_encrypted
 from .....module_utils._networks.definitions.pools import DEFAULT
 from .....module_utils._operations.swarm.model import DEFAULT_SUBNET_SIZE
-from ...._hosts.local_networks import local_network_problems, parse_host
+from ...._hosts.local_networks import UNREAD, local_network_problems, parse_host
+from ...._hosts.shared_addresses import SharedAddresses
 from ...._preflight.hosts import route_mtu
 from ...model.run import Run
 from ...model.variables import Variables
 from ..exclusive import exclusive_options, is_exclusive
 from ..hosts.bridges import bridge_option
 from .network_needs import plugin_users, remote_addresses
+
+USER_ROLES = ("services", "stacks", "containers")
 
 
 def present(entries: Iterable[Json]) -> list[Json]:
@@ -157,7 +162,7 @@ def networks(run: Run) -> Json | None:
     own = run.own
     if not (own.networks_list or own.networks_exclusive):
         return None
-    later = _networks_of_services(own) if _services_follow(run) and absent(own.networks_list) else {}
+    later = _networks_of_services(own) if _services_follow(run) and (absent(own.networks_list) or own.networks_exclusive) else {}
     options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "wait_timeout")}
     options.update(exclusive_options(run, "networks"))
     if own.value("networks_allow_interruption"):
@@ -170,16 +175,69 @@ def networks(run: Run) -> Json | None:
     if rolling and "preflight" not in run.skipped_tags:
         was_tested = "_test" in run.result("networks_result")
         options["_tested_networks"] = run.result("__networks_verdict").get("proved", {}) if was_tested else {}
-    return {**options, **host_addresses(run), "_container_nodes": [node for node in nodes if node]}
+    addresses = host_addresses(run)
+    frees = bool(absent(own.networks_list) or options["exclusive"]) and users_follow(run)
+    addresses["_site"].update(_other_tasks(frees=frees, absent_configs=_absent_local(own)))
+    return {**options, **addresses, "_container_nodes": [node for node in nodes if node]}
 
 
 def absent_networks(run: Run) -> Json | None:
-    """Return the networks that the services have left in this run. In check mode, these still use them."""
-    own = run.own
-    if not absent(own.networks_list) or (run.planning and not _services_follow(run)):
+    """Return the networks that services and containers have left in this run. In check mode, these still use them."""
+    own, gone = run.own, absent(run.own.networks_list)
+    if not (gone or is_exclusive(run, "networks")) or (run.planning and not users_follow(run)):
         return None
-    earlier = list(_networks_of_services(own))
-    return {"networks": absent(own.networks_list), "services_updated_earlier": earlier, **own.options("networks", "wait_timeout")}
+    services = [*own.services_list] if can_run(run, "services") else []
+    if run.check_mode and can_run(run, "stacks"):
+        services += own.stack_services
+    options = {"networks": gone, "services_updated_earlier": _leaving(services, gone), **own.options("networks", "wait_timeout")}
+    if is_exclusive(run, "networks"):
+        options.update(exclusive=True, _declared=[*run.declared("networks").names, *names(own.networks_list)])
+    # only the plan of `site` knows what `exclusive` and stacks would have removed
+    is_uncertain = run.check_mode and not run.planning and bool(own.services_exclusive or own.stacks_list)
+    tasks = _other_tasks(is_last=True, frees=is_uncertain, absent_configs=_absent_local(own), removed_containers=_removed_containers(run))
+    return {**options, "_site": tasks}
+
+
+def _other_tasks(**values: Any) -> Json:
+    """Return the part of `_site` with these fields of `OtherTasks`."""
+    given = {name: value for name, value in values.items() if value}
+    return {"other_tasks": given} if given else {}
+
+
+def _absent_local(own: Variables) -> list[str]:
+    return names(absent(requested_local(own)))
+
+
+def _leaving(users: Sequence[Json], networks: Sequence[Json]) -> list[str]:
+    """Return the services or containers that use none of these networks after the run."""
+    listing = [user for user in present(users) if user.get("networks") is not None]
+    return names([*(user for user in listing if set(names(user["networks"])).isdisjoint(names(networks))), *absent(users)])
+
+
+def _removed_containers(run: Run) -> list[str]:
+    """Return the IDs of the containers that the run removes from hosts with local networks."""
+    found = []
+    for host in run.active if can_run(run, "containers") else ():
+        ids = local_report(run, host).get("host", {}).get("_containers", {})
+        found += [ids[name] for name in names(absent(run.site[host].containers_list)) if name in ids] if ids else []
+    return found
+
+
+def local_report(run: Run, host: str) -> Mapping[str, Any]:
+    """Return the latest result of cluster_info that can have the local networks of a host."""
+    return run.site[host].result("networks_info") or run.info_of(host)
+
+
+def can_run(run: Run, role: str) -> bool:
+    """Return whether a role can be part of the run. A user's play has its own tags."""
+    return run.selects(role) or not (run.planning or run.in_site)
+
+
+def users_follow(run: Run) -> bool:
+    """Return whether later tasks of the run can remove services or containers from a network."""
+    if run.planning:
+        return any(map(run.selects, USER_ROLES))
+    return not set(USER_ROLES).isdisjoint(run.result("site_plan")["roles"]) if run.in_site else run.own.networks_services_follow
 
 
 def _services_follow(run: Run) -> bool:
@@ -200,19 +258,39 @@ def _networks_of_services(own: Variables) -> dict[str, list[str]]:
 
 
 def local_networks(run: Run) -> Json | None:
-    """Return the local networks that are created, before the networks of the swarm that depend on them. The plan also has the others."""
-    return _local(run, requested_local(run.own) if run.planning else present(requested_local(run.own)))
+    """Return the local networks, before the networks of the swarm that depend on them. Those that are needed until later stay."""
+    # outside of `site`, the last task of the role removes the others, or refuses to
+    frees = users_follow(run) or not (run.planning or run.in_site)
+    entries = requested_local(run.own)
+    stops_services = run.changes_swarm and any(entry.get("replace", "never") != "never" for entry in entries)
+    return _local(run, entries, frees=frees and bool(absent(entries)), removes_configs=bool(absent(entries)), stops_services=stops_services)
+
+
+def unused_local_networks(run: Run) -> Json | None:
+    """Return what the role removes at its end. If services follow, the rest waits for `tasks_from: removed`."""
+    if not users_follow(run):
+        return _local(run, absent(requested_local(run.own)))
+    is_needed = bool(run.result("networks_result").get("_needs_configs"))
+    return _local(run, absent(requested_local(run.own)), frees=True, removes_configs=is_needed)
 
 
 def absent_local_networks(run: Run) -> Json | None:
-    """Return the local networks that are removed, after the networks of the swarm that depend on them."""
-    return _local(run, absent(requested_local(run.own)))
+    """Return the local networks that are removed last, after their containers and the networks of the swarm that depend on them."""
+    gone = absent(requested_local(run.own))
+    options = _local(run, gone)
+    if not options or not can_run(run, "containers"):
+        return options
+    return {**options, "services_updated_earlier": _leaving(run.own.containers_list, gone)}
 
 
-def _local(run: Run, entries: list[Json]) -> Json | None:
+def _local(run: Run, entries: list[Json], **tasks: Any) -> Json | None:
     if not entries:
         return None
-    return {"scope": "local", "networks": entries, "_site": {"local": bridge_option(run)}, **run.own.options("networks", "wait_timeout")}
+    if run.changes_swarm and absent(entries):
+        acting = replace(run, host=run.hosts.manager or run.host)
+        tasks.update(removed_networks=names(absent(acting.own.networks_list)), removes_unlisted=is_exclusive(acting, "networks"))
+    site = {"local": bridge_option(run), **_other_tasks(**tasks)}
+    return {"scope": "local", "networks": entries, "_site": site, **run.own.options("networks", "wait_timeout")}
 
 
 def uses_local_networks(run: Run) -> bool:
@@ -221,21 +299,55 @@ def uses_local_networks(run: Run) -> bool:
     return depends or any(requested_local(run.site[name]) for name in run.active)
 
 
-def compare_local_networks(run: Run, variable: str) -> list[str]:
-    """Return the problems of the local networks of all hosts together. Each host has the result of cluster_info in this `variable`."""
+def judge_local_networks(run: Run, variable: str) -> Json:
+    """Return the problems and warnings of the local networks of all hosts. Each host has the result of cluster_info in this `variable`."""
     site = run.site
-    unread: Json = {"local_networks": (), "interfaces": {}}
     read = [name for name in run.active if "local_networks" in site[name].result(variable)]
     try:
         hosts = [
             parse_host(name, requested_local(site[name]), site[name].result(variable), site[name].nodes_availability == "drain")
             for name in read
         ]
-        others = [parse_host(name, requested_local(site[name]), unread, False) for name in site.groups.hosts if name not in run.targeted]
-        return local_network_problems(hosts, site[run.hosts.manager or run.host].networks_list, others) if hosts else []
+        others = [parse_host(name, requested_local(site[name]), UNREAD, False) for name in site.groups.hosts if name not in run.targeted]
+        if not hosts:
+            return {"problems": [], "warnings": []}
+        acting = site[run.hosts.manager or run.host]
+        problems = local_network_problems(hosts, acting.networks_list, others, only_unchanged=run.planning)
+        shared = SharedAddresses([*hosts, *others], acting.networks_list)
+        if shared.fixed:
+            problems += shared.second_tasks(all_services(acting))
+        return {"problems": problems, "warnings": shared.warnings()}
     except SwarmError as error:
         # the plan of the networks reports an option that is not valid
-        return [] if run.planning else [str(error)]
+        return {"problems": [] if run.planning else [str(error)], "warnings": []}
+
+
+def compare_local_networks(run: Run, variable: str) -> list[str]:
+    """Return only the problems."""
+    return list(judge_local_networks(run, variable)["problems"])
+
+
+def all_services(own: Variables) -> list[Json]:
+    """Return the services of the list and of the stacks."""
+    return present([*own.services_list, *own.stack_services])
+
+
+def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> list[str]:
+    """Return the services whose tasks would need an address that another task or network has. `replicas` replace those of the inventory."""
+    # a deploy of single services hides the other entries, and does not report their mistakes
+    whole = run.site.changed(lambda own: Variables(own.raw, own.template))
+    own = run.own if replicas is None else whole[run.host]
+    if not any(network.get("config_from") for network in own.networks_list):
+        return []
+    hosts = []
+    for name in whole.groups.hosts:
+        with suppress(SwarmError):
+            hosts.append(parse_host(name, requested_local(whole[name]), UNREAD, False))
+    shared, services = SharedAddresses(hosts, own.networks_list), all_services(own)
+    if replicas is None:
+        return [*shared.second_tasks(services), *shared.meeting_services(services)]
+    counts = {name: int(count) for name, count in replicas.items() if str(count).isdigit()}
+    return shared.second_tasks([{**service, "replicas": counts[service["name"]]} for service in services if service["name"] in counts])
 
 
 def listed_node(run: Run, host: str) -> Json:

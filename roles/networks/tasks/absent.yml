@@ -1,0 +1,9 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Remove networks that services no longer use
+  meshwork.swarm.networks:
+    _phase: absent_networks
+  run_once: true
+  delegate_to: "{{ networks_manager }}"
