@@ -4,7 +4,8 @@
 """Sends the requests of the table of changes. It runs on the nodes, and uses nothing of the collection.
 
 probe.py           reads questions as JSON, such as [["tcp", "10.97.0.11", 9000]], and prints their answers
-probe.py NAME=PID  answers UDP with NAME in the network namespace of each PID, since the image of the lab has no such server
+probe.py NAME=PID  answers UDP with NAME in the network namespace of each PID, since the image of the lab has no such server.
+                   The port is 8080, or follows the PID after a colon
 """
 
 from __future__ import annotations
@@ -76,11 +77,11 @@ def answer(question: list[Any]) -> str:
 def serve(tasks: list[str]) -> None:
     names = {}
     for task in tasks:
-        name, pid = task.split("=")
+        name, pid, port = (*task.replace(":", "=").split("="), 8080)[:3]
         with Path(f"/proc/{pid}/ns/net").open() as namespace:
             assert ctypes.CDLL(None).setns(namespace.fileno(), 0) == 0
         server = socket.socket(type=socket.SOCK_DGRAM)
-        server.bind(("", 8080))
+        server.bind(("", int(port)))
         names[server] = name.encode()
     print("ready", flush=True)
     while True:

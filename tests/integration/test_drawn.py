@@ -1,0 +1,150 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The drawn swarms: each entry works, or `validate` and the plan name it.
+
+The test has a lab of its own, LAB_NAME-drawn. DRAWN_LAB names a running one instead, with 3 nodes and 2 NICs.
+DRAWN_SEEDS has the seeds to draw, such as "7 8 9".
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from changes.draw import Draw, Entry, subject
+from changes.drawn_inventory import docker_command, write_inventory
+from changes.drawn_judge import DrawnJudge
+from changes.judge import FOLDER, read
+from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
+from stories.playing import LOGS, Ansible, Run
+
+FIXED_SEED = "1"
+STARTING = ("new", "pending", "assigned", "accepted", "preparing", "ready", "starting")
+OBJECTS = (
+    "docker network ls --format '{{.Name}}'; docker ps --all --format '{{.Names}}'; docker service ls --format '{{.Name}}' 2>/dev/null;"
+    "ls /sys/class/net | grep -v ^veth"
+)
+
+
+@pytest.fixture(scope="module")
+def machines() -> Iterator[Machines]:
+    name = os.environ.get("DRAWN_LAB") or f"{LAB_NAME}-drawn"
+    lab = [str(LAB), "--name", name]
+    is_own = "DRAWN_LAB" not in os.environ
+    if is_own:
+        run([*lab, "down"], timeout=300)
+        run([*lab, "up", "--nodes", "3", "--nics", "2"], timeout=1200)
+    started = Machines(name)
+    for node in started.nodes:
+        started.send(node, Path(__file__).with_name("changes"), FOLDER)
+    yield started
+    if is_own:
+        run([*lab, "down"], timeout=300)
+
+
+class Round:
+    """The entries of one seed. Those that the collection refuses move from `accepted` to `refused`."""
+
+    def __init__(self, machines: Machines, seed: str, folder: Path) -> None:
+        self._machines = machines
+        self._folder = folder
+        self.accepted = Draw(int(seed)).swarm(machines.nodes)
+        self.refused: dict[Entry, str] = {}
+        (folder / "nodes.py").symlink_to(CHECKOUT / "inventories/lab/nodes.py")
+        self._ansible = Ansible(machines.name, LOGS / f"drawn-{seed}", str(folder / "nodes.py"))
+
+    def play(self, playbook: str, entries: list[Entry], *arguments: str, state: str = "present") -> Run:
+        write_inventory(self._folder, entries, self._machines.nodes, state)
+        return self._ansible.playbook(playbook, *arguments)
+
+    def validate(self) -> list[str]:
+        """Leave out what `validate` refuses, and return its warnings."""
+        for _attempt in self.accepted.copy():
+            validated = self.play("validate.yml", self.accepted)
+            if not validated.returncode:
+                break
+            self._refuse(re.findall(r"^\S+\.yml:\d+: (.*)", validated.output, re.MULTILINE) or [validated.output])
+        return [" ".join(warning.split()) for warning in validated.output.split("[WARNING]:")[1:]]
+
+    def build(self) -> Run:
+        """Leave out what the plan refuses, and build the others."""
+        for _attempt in self.accepted.copy():
+            built = self.play("site.yml", self.accepted)
+            if not built.plan.get("problems"):
+                break
+            self._refuse(built.plan["problems"])
+        return built
+
+    def _refuse(self, problems: list[str]) -> None:
+        reasons = {subject(problem): problem for problem in problems}
+        assert reasons.keys() <= {entry.token for entry in self.accepted}, problems
+        self.refused |= {entry: reasons[entry.token] for entry in self.accepted if entry.token in reasons}
+        self.accepted = [entry for entry in self.accepted if entry not in self.refused]
+
+    def build_refused(self) -> list[Entry]:
+        """Return the refused entries that the docker CLI creates, once their tasks have started or failed."""
+        created = [entry for entry in self.refused if self._succeeds(entry, docker_command(entry))]
+
+        def starting() -> list[Entry]:
+            return [task["ID"] for task in read(self._machines, "tasks") if task["Status"]["State"] in STARTING]
+
+        eventually(starting, lambda tasks: not tasks, 300, "the tasks of the refused services")
+        return created
+
+    def remove_refused(self) -> None:
+        for entry in self.refused:
+            command = {"network": "network rm", "container": "rm --force"}.get(entry.kind, "service rm")
+            self._succeeds(entry, f"docker {command} '{entry.name}'")
+
+    def _succeeds(self, entry: Entry, command: str) -> bool:
+        return bool(self._machines.shell(entry.node or self._machines.manager, f"{command} >/dev/null && echo yes", check=False))
+
+
+def objects(machines: Machines) -> dict[str, list[str]]:
+    return {node: sorted(text.splitlines()) for node, text in machines.everywhere(OBJECTS).items()}
+
+
+def with_dead_ports(warnings: list[str]) -> set[str]:
+    return {subject(warning) for warning in warnings if "never answer" in warning}
+
+
+@pytest.mark.parametrize("seed", os.environ.get("DRAWN_SEEDS", FIXED_SEED).split())
+def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, figures: list[str]) -> None:
+    began = time.monotonic()
+    drawn = Round(machines, seed, tmp_path)
+    if set(machines.membership().values()) != {"active"}:
+        drawn.play("site.yml", []).succeeded()
+    before = objects(machines)
+    validated = drawn.validate()
+    built = drawn.build()
+    warnings = built.plan["warnings"]
+    faults = [f"the run failed: {failure.message}" for failure in built.failures]
+    if with_dead_ports(validated) != with_dead_ports(warnings):
+        faults.append(f"validate names dead ports of {with_dead_ports(validated)}, and the plan of {with_dead_ports(warnings)}")
+    if seed == FIXED_SEED:
+        diagnosis = drawn.play("doctor.yml", drawn.accepted).output
+        found = {subject(line) for line in re.findall("^F129 .*", diagnosis, re.MULTILINE)}
+        if found != with_dead_ports(warnings):
+            faults.append(f"doctor names dead ports of {found}, and the plan of {with_dead_ports(warnings)}")
+
+    by_cli = drawn.build_refused()
+    judge = DrawnJudge(machines, [*drawn.accepted, *by_cli], warnings)
+    wrong = judge.faults_by_entry(tmp_path)
+    faults += [f"{json.dumps(entry.options)}: {wrong[entry.token]}" for entry in drawn.accepted if entry.token in wrong]
+    faults += [f"it works with the docker CLI: {drawn.refused[entry]}" for entry in by_cli if entry.token not in wrong]
+    print(*drawn.refused.values(), *warnings, "faults:", *faults, sep="\n", flush=True)
+
+    drawn.remove_refused()
+    drawn.play("site.yml", drawn.accepted, state="absent").succeeded()
+    eventually(lambda: objects(machines), before.__eq__, 120, f"only {before} are left")
+    faults += judge.open_ports()
+    counts = f"{len(drawn.accepted)} entries built, {len(with_dead_ports(warnings))} of them with a warning, {len(drawn.refused)} refused"
+    figures.append(f"seed {seed}: {counts}, {len(faults)} faults, {time.monotonic() - began:.0f} s")
+    print(figures[-1], flush=True)
+    assert faults == []
