@@ -5,3 +5,9 @@ minor_changes:
 bugfixes:
   - networks - ``validate`` and the plan refuse a name that the swarm does not accept, such as ``shop.backend``. The run failed after its
     first changes.
+  - networks - ``validate`` and the plan warn about a macvlan or ipvlan network of the swarm without a parent interface, with an invalid
+    mode, or with the parent or the config-only network of another one. They also warn about aliases of services on a bridge network.
+  - validate - it refuses a service on the network ``none``, as the plan does.
+  - containers - the plan says that a new network is not attachable. It said that the network does not exist.
+  - doctor - it no longer reports F107 for a container whose default route belongs to a macvlan, ipvlan or bridge network. Its repair
+    replaced that route.

@@ -6,9 +6,17 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
+
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.dead_ports import dead_ports
 
+from .test_data_rule import swarm
+
+__all__ = ["swarm"]
+
+GUIDE = Path(__file__).resolve().parents[3] / "docs/networks/guide.md"
 NETWORKS = [
     {"Id": f"id-{name}", "Name": name, "Driver": driver, "Internal": internal}
     for name, driver, internal in (
@@ -54,3 +62,39 @@ def test_a_port_in_host_mode_needs_a_bridge_as_its_gateway_and_its_own_target(ne
     found = dead_ports(spec, NETWORKS)
     assert [each.port.published for each in found] == dead
     assert all(reason in each.reason for each in found)
+
+
+def rows_of_the_guide():
+    section = GUIDE.read_text().partition("## Which ports work on which networks")[2].partition("\n## ")[0]
+    rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in re.findall(r"^\|.*", section, re.MULTILINE)[2:]]
+    assert len(rows) > 5
+    return rows
+
+
+@pytest.mark.parametrize(("kinds", "mesh", "host_mode", "standalone"), rows_of_the_guide())
+def test_the_table_of_the_guide_is_what_the_planner_says(swarm, kinds, mesh, host_mode, standalone):
+    names = kinds.split(" and ")
+    options = {"overlay": {}, "internal": {"internal": True}, "macvlan": {"driver": "macvlan"}, "ipvlan": {"driver": "ipvlan"}}
+    entries = [{"name": name, "attachable": True, **options[name]} for name in names if name in options]
+    entry = {"image": "app:1", "networks": [{"name": name} for name in names]}
+
+    def verdict(module, **more):
+        swarm.engine = type(swarm.engine).with_three_nodes()
+        assert swarm.run("networks", networks=entries) == "silent"
+        planned = swarm.run_module(module, swarm.engine, {module: [{"name": "web", **entry, **more}]}, check=True)
+        return "no" if planned["failed"] or "never answer" in str(swarm.run_module.warnings) else "yes"
+
+    def of_service(mode, endpoint_mode):
+        ports = ({"published_port": number, "target_port": 8080, "mode": mode} for number in (80, 8080))
+        other, same = (verdict("services", publish=[port], endpoint_mode=endpoint_mode) for port in ports)
+        return other if other == same else "as the target port"
+
+    assert (of_service("ingress", "vip"), of_service("ingress", "dnsrr")) == (mesh, "no")
+    assert (of_service("host", "vip"), of_service("host", "dnsrr")) == (host_mode, host_mode)
+    assert verdict("containers", publish=[{"published_port": 80, "target_port": 8080}]) == standalone
+
+
+def test_a_planned_network_that_is_not_attachable_is_called_so(swarm):
+    entry = {"name": "box", "image": "app:1", "networks": [{"name": "back"}]}
+    result = swarm.run_module("containers", swarm.engine, {"containers": [entry], "_network_traits": {"back": {}}}, check=True)
+    assert "network back is not attachable" in result["msg"]

@@ -71,3 +71,51 @@ def test_a_stack_cannot_have_such_a_network():
 
 def test_local_and_absent_networks_can_have_such_a_name():
     assert project("swarm_networks: [{name: a.b, state: absent}]", "swarm_local_networks: [{name: c.d}]").problems == []
+
+
+def test_a_service_cannot_use_the_network_none():
+    report = project("swarm_services: [{name: web, image: app, networks: [none]}]")
+    assert_messages(report.problems, ("swarm.yml:1", "cannot use the network none"))
+
+
+def test_an_alias_needs_a_network_with_service_discovery():
+    report = project(
+        "swarm_networks: [{name: nat, driver: bridge}, {name: front}]",
+        "swarm_services:",
+        "  - {name: a, image: app, networks: [{name: nat, aliases: [db]}]}",
+        "  - {name: b, image: app, networks: [{name: nat, aliases: [www]}, {name: front, aliases: [www]}]}",
+        "  - {name: c, image: app, networks: [nat]}",
+    )
+    assert_messages(report.warnings, ("swarm.yml:3", "db will never resolve"))
+
+
+@pytest.mark.parametrize(
+    ("drivers", "options", "second_config", "warning"),
+    [
+        (("macvlan", "macvlan"), "parent: eth1", "two", ""),
+        (("ipvlan", "ipvlan"), "parent: eth1.10, ipvlan_mode: l3", "two", ""),
+        (("macvlan", "ipvlan"), "parent: eth1", "two", "also needs the parent interface eth1"),
+        (("ipvlan", "ipvlan"), "parent: eth1", "two", "also needs the parent interface eth1"),
+        (("macvlan", "macvlan"), "parent: eth1, macvlan_mode: passthru", "two", "also needs the parent interface eth1"),
+        (("macvlan", "macvlan"), "parent: eth2", "one", "also needs the subnet of one"),
+        (
+            ("macvlan", "macvlan"),
+            "parent: eth2, macvlan_mode: l2",
+            "two",
+            "because macvlan_mode is l2. Use bridge, private, vepa or passthru",
+        ),
+        (("macvlan", "ipvlan"), "", "two", "it has no parent interface"),
+        (("macvlan", "macvlan"), "", "''", "it has no parent interface"),
+    ],
+)
+def test_networks_on_a_parent_interface(drivers, options, second_config, warning):
+    report = project(
+        "swarm_networks:",
+        f"  - {{name: a, driver: {drivers[0]}, config_from: one}}",
+        f"  - {{name: b, driver: {drivers[1]}, config_from: {second_config}}}",
+        "swarm_local_networks:",
+        "  - {name: one, config_only: true, driver_opts: {parent: eth1}}",
+        f"  - {{name: two, config_only: true, driver_opts: {{{options}}}}}",
+    )
+    assert report.problems == []
+    assert_messages(report.warnings, *([("swarm.yml:3", warning)] if warning else []))

@@ -43,6 +43,8 @@ class NetworkReader:
                 subnets = tuple(defined["subnets"]) or networks[name].subnets
                 networks[name] = replace(networks[name], attachable=True, subnets=subnets, node_local=defined["driver"] in NODE_LOCAL)
         traits = with_planned({name: info.traits for name, info in found.items() if info.traits}, self._traits)
+        # an earlier task creates these, and has not named them as attachable
+        networks.update({name: NetworkInfo(False, swarm=True) for name in self._traits if complete and name not in networks})
         return {name: replace(info, traits=traits.get(name)) for name, info in networks.items()}, complete
 
     def _existing(self) -> tuple[dict[str, NetworkInfo], bool]:

@@ -17,6 +17,8 @@ class Traits(NamedTuple):
     internal: bool = False
 
 
+ON_PARENT = ("macvlan", "ipvlan")
+"""These drivers put a container on a parent interface. They are its gateway, and bind no port."""
 PREDEFINED_TRAITS = {"bridge": Traits("bridge"), "host": Traits("host"), "none": Traits("null")}
 
 

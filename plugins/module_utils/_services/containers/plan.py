@@ -283,7 +283,7 @@ def _dead_ports(item: Item, found: Containers) -> Iterator[str]:
     known = {name: info.traits for name, info in found.networks.networks.items() if info.traits}
     cause = why_unbound(list(_endpoints(item)), known)
     if cause and item.values["publish"]:
-        yield str(Problem(f"{item.where}.publish", f"its ports will never answer: {cause.reason}", cause.fix))
+        yield str(Problem(item.where, f"its ports will never answer: {cause.reason}", cause.fix))
 
 
 def _availability_problems(availability: str, steps: Sequence[Step], after: Mapping[str, Item], found: Containers) -> Iterator[Problem]:

@@ -27,7 +27,7 @@ from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
 from ..secrets.model import sops_problems
-from ..spec.dead_ports import dead_port_warnings
+from ..spec.dead_ports import dead_alias_warnings, dead_port_warnings
 from ..spec.host_network import check_host_network
 from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
@@ -127,8 +127,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
         if item.state == "absent":
             draft.problems += stack_problems(item, by_name.get(item.name), requested.stacks.get(item.name, ""), ())
     for item in present:
-        if not assumed:
-            draft.problems += missing_objects(item, found.names, requested.planned)
+        draft.problems += missing_objects(item, None if assumed else found.names, requested.planned)
         if item.name in by_name:
             _plan_existing(draft, item, by_name[item.name], requested, found)
         elif item.name in requested.former:
@@ -167,7 +166,8 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     bodies = {step.name: step.call.body for step in steps}
     for item in present:
         draft.warnings += label_warnings(item)
-        draft.warnings += dead_port_warnings(item, bodies.get(item.name) or draft.after[item.name].document["Spec"], traits)
+        spec = bodies.get(item.name) or draft.after[item.name].document["Spec"]
+        draft.warnings += [*dead_port_warnings(item, spec, traits), *dead_alias_warnings(item, spec, traits)]
     entries = {item.name: item for item in present}
     waits = requested.wait_timeout is not None
     for step in steps:

@@ -24,13 +24,17 @@ from .descriptions import tasks_text
 SHOWN_NAMES = 10
 
 
-def missing_objects(item: Item, existing: Mapping[str, Collection[str]], planned: Mapping[str, frozenset[str]]) -> list[Problem]:
-    """Networks, secrets and configs of the entry that do not exist in the swarm. `existing` has the names of each kind."""
+def missing_objects(item: Item, existing: Mapping[str, Collection[str]] | None, planned: Mapping[str, frozenset[str]]) -> list[Problem]:
+    """Networks, secrets and configs of the entry that the swarm lacks. `existing` has the names of each kind, if they are known."""
     references = {
         "network": [entry["name"] for entry in item.values.get("networks") or ()],
         "secret": sorted(secret_names(item.values)),
         "config": sorted(config_names(item.values)),
     }
+    if "none" in references["network"]:
+        return [Problem(item.where, "a service cannot use the network none", "use host, bridge or a network of the swarm")]
+    if existing is None:
+        return []
     return [
         _missing_object(item, kind, name, sorted(existing[kind]))
         for kind, names in references.items()
@@ -40,8 +44,6 @@ def missing_objects(item: Item, existing: Mapping[str, Collection[str]], planned
 
 
 def _missing_object(item: Item, kind: str, name: str, existing: Sequence[str]) -> Problem:
-    if (kind, name) == ("network", "none"):
-        return Problem(item.where, "a service cannot use the network none", "use host, bridge or a network of the swarm")
     similar = difflib.get_close_matches(name, existing, 1)
     fix = "create it first"
     if similar:

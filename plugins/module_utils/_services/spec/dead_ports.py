@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The published ports that Docker accepts, and on which no client can ever reach the container."""
+"""The published ports and the aliases that Docker accepts, and by which no client can ever reach the container."""
 
 from __future__ import annotations
 
@@ -14,11 +14,9 @@ from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
 from ..._networks.definitions.model import networks_of
-from ..._networks.definitions.traits import PREDEFINED_TRAITS, Traits, traits_of
+from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, traits_of
+from .names import aliases_of
 from .ports import Port, port_text, read_port
-
-WITHOUT_PORTS = ("macvlan", "ipvlan")
-"""These drivers give a container its gateway, and bind no port."""
 
 
 class Cause(NamedTuple):
@@ -48,9 +46,18 @@ def dead_ports(spec: Document, networks: Iterable[Document]) -> list[DeadPort]:
 def dead_port_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
     """Return one warning for each cause. The spec has the names of its networks."""
     dead = dead_service_ports(_ports(spec), [network["Target"] for network in networks_of(spec)], known)
-    return [
-        str(Problem(f"{entry.where}.publish", f"{ports} will never answer: {cause.reason}", cause.fix)) for cause, ports in by_cause(dead)
-    ]
+    return [str(Problem(entry.where, f"{ports} will never answer: {cause.reason}", cause.fix)) for cause, ports in by_cause(dead)]
+
+
+def dead_alias_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
+    """Return a warning for the aliases that a service has only on bridge networks, which lack service discovery."""
+    drivers = {name: traits.driver for name, traits in {**known, **PREDEFINED_TRAITS}.items()}
+    aliases = aliases_of(spec, {})
+    bridges = [name for name in aliases if drivers.get(name) == "bridge"]
+    working = {alias for name in aliases if name not in bridges for alias in aliases[name]}
+    dead = sorted({alias for name in bridges for alias in aliases[name]} - working)
+    reason = f"{list_names(dead)} will never resolve: Docker has no names of services on a bridge network ({list_names(bridges)})"
+    return [str(Problem(entry.where, reason, "Use an overlay network"))] if dead else []
 
 
 def by_cause(dead: Sequence[DeadPort]) -> list[tuple[Cause, str]]:
@@ -94,14 +101,14 @@ def why_unbound(used: Sequence[str], known: Mapping[str, Traits], in_mesh: bool 
     by name is used. Without one, an overlay network brings docker_gwbridge (moby libnetwork: getGatewayEndpoint, needDefaultGW).
     """
     traits = {**known, **PREDEFINED_TRAITS}
-    if not all(name in traits and traits[name].driver in ("overlay", "bridge", *WITHOUT_PORTS) for name in used):
+    if not all(name in traits and traits[name].driver in ("overlay", "bridge", *ON_PARENT) for name in used):
         return None
     external = sorted(name for name in used if not traits[name].internal)
     if used and not external and not in_mesh:
         reason = f"Docker binds no port of the host for a container that has only internal networks ({list_names(sorted(used))})"
         return Cause(reason, "Add a network that is not internal")
     gateway = next((name for name in external if traits[name].driver != "overlay"), None)
-    if gateway and traits[gateway].driver in WITHOUT_PORTS:
+    if gateway and traits[gateway].driver in ON_PARENT:
         reason = f"Docker binds no port of the host for a container whose gateway is on the {traits[gateway].driver} network {gateway}"
         return Cause(reason, f"Remove the port and connect to the container's own address on {gateway}")
     return None

@@ -14,6 +14,7 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.evidence.resolvers import EMBEDDED_DNS
+from ....module_utils._networks.definitions.model import NODE_LOCAL
 from ..findings.cases import BALANCER, INTERFACE, NAMES, PATH, PORT, SIZE, TASKS, Case
 from ..findings.model import Arguments, Finding, Repair, observed, run_on
 from ..findings.repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, text
@@ -99,6 +100,10 @@ def _way_out(host: HostState, container: Document, namespace: str, state: Docume
         yield _case(host, container, "F105", f"its interface {name} to {GWBRIDGE} is down", "it is up", impact, change)
         return
     yield from _connection(host, container, leg)
+    used = [host.networks[network] for network in container["networks"] if network in host.networks]
+    if any(network["driver"] in NODE_LOCAL and not network.get("internal") for network in used):
+        # Docker prefers the gateway of such a network, also if it has none
+        return
     if default is None:
         seen = "it has no default route"
     elif default not in gateway and any(overlap(f"{default}/32", str(ip_interface(own).network)) for own in _addresses_v4(state)):

@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_swarm import read_swarm
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
 from fakes.engine import FakeEngine
-from fakes.evidence import recorded
+from fakes.evidence import container, recorded
 
 from .findings import diagnose
 
@@ -47,3 +47,13 @@ def test_a_standalone_container_on_an_internal_network(internal, found):
     run = SimpleNamespace(site={name: SimpleNamespace(containers_list=[]) for name in hosts})
     run.site["node1"].containers_list = [{"name": "box", "publish": [{"target_port": 80}]}]
     assert [case.finding.id for case in check_standalone(read_cluster(hosts), run)] == found
+
+
+@pytest.mark.parametrize(("driver", "internal", "found"), [("macvlan", False, []), ("bridge", False, []), ("macvlan", True, ["F107"])])
+def test_a_network_with_its_own_gateway_has_the_default_route(driver, internal, found):
+    hosts = recorded()
+    hosts["node1"]["networks"]["lan"] = {**hosts["node1"]["networks"]["bridge"], "driver": driver, "internal": internal, "subnets": []}
+    for each in hosts["node1"]["containers"]:
+        each["networks"]["lan"] = ""
+    del container(hosts, "node1", "web")["routes"]["0.0.0.0/0"]
+    assert [finding.id for finding in diagnose(hosts)] == found
