@@ -48,7 +48,9 @@ def _containers(params: Json) -> Plan[Containers]:
     """Plan the containers as on a worker, which does not know all networks."""
     requested = RequestedContainers(parse_containers(params["containers"]))
     networks, _complete = NetworkReader(params[OPEN_ENGINE], params, checking=True).read()
-    return plan_containers(requested, Containers(networks=Attachments(networks=networks, complete=False)))
+    # a network can exist as an attachable one, although its entry does not say so
+    attachable = {name: info for name, info in networks.items() if info.attachable}
+    return plan_containers(requested, Containers(networks=Attachments(networks=attachable, complete=False)))
 
 
 def _cluster(params: Json) -> None:
