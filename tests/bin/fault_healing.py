@@ -6,7 +6,8 @@
     inject --> a client fails --> doctor --> run each printed command --> ask --> replace a task --> ask --> undo --> ask
 
 The clients are beside the nodes, behind their router, and in each task (tests/faults/mixed.sh). A fault is ``healed`` if all of them get
-their answers, and a limited port stays limited. A fix that has ``no command`` can heal ``by hand``, with the commands that the fault has
+their answers, a limited port stays limited, and the program that has caused the fault still serves its own clients.
+A fix that has ``no command`` can heal ``by hand``, with the commands that the fault has
 for its sentence. The output for each fault is in .build/faults/LAB_NAME/FAULT.txt.
 """
 
@@ -73,6 +74,8 @@ def follow(swarm: Swarm, fault: Fault, output: str) -> str:
     for command in printed or [fault.by_hand]:
         if swarm.shell(command, "-e"):
             return _follow_second(swarm, fault) if fault.uncovers else "fix failed"
+    if fault.keeps and swarm.shell(fault.keeps):
+        return "harms other"
     # before the new task, which alone would heal some faults
     if swarm.shell("clients_succeed"):
         return "not healed"
@@ -105,9 +108,13 @@ def examine(swarm: Swarm, fault: Fault) -> Outcome:
         return Outcome(fault.name, "-", "-", (), "not injected")
     if not is_healthy and swarm.shell("a_client_fails"):
         return Outcome(fault.name, "-", "-", (), "no client fails")
+    if fault.keeps and swarm.shell(fault.keeps):
+        return Outcome(fault.name, "-", "-", (), "the other program does not work")
     named, false = judge(fault, swarm.diagnose(fault.name)[0])
     output = swarm.log.read_text(encoding="utf-8", errors="replace")
     problem = max((_trace(swarm, part, is_healthy) for part in fault.parts or [fault] if part.trace), default="")
+    if fault.never_says and fault.never_says in " ".join(output.split()):
+        problem = "wrong hint"
     return Outcome(fault.name, named, "-" if is_healthy else follow(swarm, fault, output), false, problem)
 
 

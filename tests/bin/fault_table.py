@@ -17,6 +17,7 @@ HEALTHY = "healthy"
 """The first word in the names of events that are no fault."""
 FIRST_LINES = 10
 """The lines of the evidence in which the words of a fault count."""
+OF_HEALING = ("area", "mixed", "trace", "by_hand", "uncovers", "replaces", "keeps", "never_says")
 Finding = Mapping[str, Any]
 
 
@@ -35,6 +36,8 @@ class Fault:
     by_hand: str = ""
     uncovers: str = ""
     replaces: str = "everywhere"
+    keeps: str = ""
+    never_says: str = ""
     parts: tuple[Fault, ...] = ()
 
 
@@ -62,7 +65,7 @@ def read_faults(text: str) -> dict[str, Fault]:
     faults = {}
     for name, each in yaml.safe_load(text).items():
         ids = (each.get("finding", name.partition("-")[0]), *each.get("also", ()))
-        of_healing = {key: each[key] for key in ("area", "mixed", "trace", "by_hand", "uncovers", "replaces") if key in each}
+        of_healing = {key: each[key] for key in OF_HEALING if key in each}
         faults[name] = Fault(name, ids, each["inject"], each["undo"], tuple(each.get("says", ())), **of_healing)
     return faults
 
@@ -86,6 +89,7 @@ def together(faults: Sequence[Fault]) -> Fault:
         "\n".join(each.inject for each in faults),
         "\n".join(each.undo for each in reversed(faults)),
         tuple(words for each in faults for words in each.says),
+        keeps=" && ".join(f"{{ {each.keeps.strip()}; }}" for each in faults if each.keeps),
         parts=tuple(faults),
     )
 

@@ -11,6 +11,7 @@
 # `--heal` runs those with an `area`: faults on a node that a client notices. One that is `mixed` needs its swarm and the functions of mixed.sh.
 # `trace` has the arguments for this playbook, `by_hand` the commands for a fix in words, and `replaces` the service that gets a new task.
 # `uncovers` are the words of a second finding, for damage that some Engines show only after the first fix.
+# `keeps` is a client of the program that causes the fault: it must succeed before and after the fix. The report must not have `never_says`.
 
 # --- events that are no fault: `doctor` must find nothing ---
 
@@ -1440,3 +1441,82 @@ F102-raft-log-damaged:
     on node1 'cd /var/lib/docker; [ -d swarm.saved ] || exit
       docker node ls || { systemctl stop docker.socket docker; rm -rf swarm; mv swarm.saved swarm; systemctl start docker; }
       rm -rf swarm.saved'
+
+# --- other programs on a node ---
+
+F63-kubernetes-takes-a-port:
+  area: firewall
+  mixed: true
+  trace: -e to=node2:8080
+  says: [Kubernetes, both claim the port]
+  inject: |
+    on node2 'start_pod; iptables -t nat -N KUBE-SERVICES; iptables -t nat -N KUBE-SEP-POD; iptables -N KUBE-FORWARD
+      iptables -t nat -A KUBE-SEP-POD -p tcp -j DNAT --to-destination 10.42.0.8:8000
+      iptables -t nat -A KUBE-SERVICES -d 10.97.0.12 -p tcp --dport 8080 -j KUBE-SEP-POD
+      iptables -t nat -A KUBE-SERVICES -d 10.43.0.80 -p tcp --dport 80 -j KUBE-SEP-POD
+      iptables -t nat -I PREROUTING -j KUBE-SERVICES; iptables -t nat -I OUTPUT -j KUBE-SERVICES
+      iptables -A KUBE-FORWARD -d 10.42.0.0/16 -j ACCEPT; iptables -A KUBE-FORWARD -s 10.42.0.0/16 -j ACCEPT
+      iptables -I FORWARD -j KUBE-FORWARD'
+  keeps: on node2 curl --silent --max-time 8 --output /dev/null http://10.43.0.80/
+  undo: |
+    on node2 'iptables -t nat -D PREROUTING -j KUBE-SERVICES; iptables -t nat -D OUTPUT -j KUBE-SERVICES; iptables -D FORWARD -j KUBE-FORWARD
+      for chain in KUBE-SERVICES KUBE-SEP-POD; do iptables -t nat -F $chain; iptables -t nat -X $chain; done
+      iptables -F KUBE-FORWARD; iptables -X KUBE-FORWARD; systemctl stop fault-pod; ip link delete cni0; ip netns delete pod'
+
+F63-blocklist-with-private-ranges:
+  area: firewall
+  mixed: true
+  says: [172.16.0.0/12, nomatch]
+  inject: |
+    on node2 'ipset create blocklist hash:net; for net in 10.99.0.54 198.51.100.0/24 172.16.0.0/12; do ipset add blocklist $net; done
+      iptables -I DOCKER-USER -m set --match-set blocklist src -j DROP'
+  keeps: "! request 10.99.0.54 http://10.97.0.12:8080/"
+  undo: on node2 'iptables -F DOCKER-USER; ipset destroy blocklist'
+
+F13-default-route-on-a-veth:
+  area: routes
+  mixed: true
+  trace: -e to=node2:8080
+  says: [default dev veth]
+  inject: |
+    on node2 'port docker_gwbridge >$saved/veth; ip address add 169.254.23.7/16 dev $(<$saved/veth)
+      ip route prepend default dev $(<$saved/veth) scope link'
+  undo: on node2 'ip route delete default dev $(<$saved/veth); ip address delete 169.254.23.7/16 dev $(<$saved/veth)'
+
+F13-ipv6-default-route-lost:
+  # Docker turns forwarding on for a network with IPv6, and the kernel then drops the route
+  area: routes
+  mixed: true
+  trace: -e 'to=[fd97::d]:9100'
+  says: [accept_ra]
+  replaces: agent
+  inject: |
+    ipv6_client on
+    on node3 docker network create --ipv6 --subnet fd00:6::/64 six
+  undo: |
+    on node3 'docker network rm six; ip6tables -P FORWARD ACCEPT
+      sysctl -w net.ipv6.conf.all.forwarding=0 net.ipv6.conf.default.forwarding=0 net.ipv6.conf.eth0.accept_ra=1'
+    ipv6_client off
+
+F105-networkd-takes-the-interfaces:
+  area: routes
+  mixed: true
+  says: [systemd-networkd, 20-wired.network]
+  inject: |
+    on node3 'printf "%s\n" "[Match]" Type=ether "Name=!eth* dummy*" "[Network]" LinkLocalAddressing=ipv6 >/etc/systemd/network/20-wired.network
+      systemctl start systemd-networkd'
+  keeps: on node3 'systemctl is-active systemd-networkd && test -s /etc/systemd/network/20-wired.network'
+  undo: |
+    on node3 'systemctl stop systemd-networkd.socket systemd-networkd
+      rm -f /etc/systemd/network/{20-wired,00-meshwork-swarm}.network
+      for veth in /sys/class/net/veth*; do ip link set ${veth##*/} master docker_gwbridge; done'
+
+healthy-after-a-repaired-rule:
+  area: firewall
+  mixed: true
+  never_says: get no answer
+  inject: |
+    on node2 'iptables -I DOCKER-USER -d 10.99.0.80 -j DROP
+      for try in 1 2 3; do ! task timeout 2 curl --silent http://10.99.0.80:8000/; done
+      iptables -D DOCKER-USER -d 10.99.0.80 -j DROP; task curl --silent --max-time 8 http://10.99.0.80:8000/'
+  undo: on node2 iptables -F DOCKER-USER

@@ -50,9 +50,33 @@ request() {
     router curl --noproxy '*' --interface "$1" --fail --fail-early --silent --max-time 4 --header 'Connection: close' "$2" >/dev/null
 }
 
+# ipv6_client on|off: a client behind the router that asks node3, which learns its default route from advertisements
+ipv6_client() {
+    if [ "$1" = on ]; then
+        router ip address replace fd99::7/128 dev lo
+        advertise 1800
+    else
+        router ip address delete fd99::7/128 dev lo
+        advertise 0
+    fi
+}
+
+# advertise SECONDS: send one router advertisement with a default route of this lifetime
+advertise() {
+    router python3 -c '
+import socket, struct, sys
+sender = socket.socket(socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_ICMPV6)
+sender.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)
+sender.sendto(struct.pack("!BBHBBHII", 134, 0, 0, 64, 0, int(sys.argv[1]), 0, 0), ("ff02::1", 0, 0, socket.if_nametoindex("br0")))' "$1"
+}
+
 # failures: print a line for each client that does not get what the inventory promises
 failures() {
     local number source port
+    if [ -n "$(router ip -6 address show to fd99::7)" ]; then
+        advertise 1800
+        request fd99::7 'http://[fd97::d]:9100/' || echo "fd99::7 does not reach node3:9100" &
+    fi
     for number in 1 2 3; do
         for source in 10.97.0.1 10.99.0.7; do
             for port in 8080 8081 9100; do

@@ -98,6 +98,21 @@ start_proxy() {
     wait_for replicas victim 1/1
 }
 
+# start_pod: a web server at 10.42.0.8:8000 in a namespace of its own, which answers 404
+start_pod() {
+    ip netns add pod
+    ip link add cni0 up type veth peer name eth0 netns pod
+    ip address add 10.42.0.1/24 dev cni0
+    ip -n pod -batch - <<<$'address add 10.42.0.8/24 dev eth0\nlink set eth0 up\nroute add default via 10.42.0.1'
+    systemd-run --unit fault-pod -p NetworkNamespacePath=/run/netns/pod python3 -c '
+import http.server, socket
+socket.getfqdn = str
+class Page(http.server.BaseHTTPRequestHandler):
+    def do_GET(self): self.send_error(404)
+http.server.ThreadingHTTPServer(("", 8000), Page).serve_forever()'
+    wait_for curl --silent --max-time 4 --output /dev/null http://10.42.0.8:8000/
+}
+
 # leave: leave the swarm. The Engine can need longer than it allows itself, and the second try then succeeds
 leave() {
     docker swarm leave --force || docker swarm leave --force

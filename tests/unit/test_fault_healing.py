@@ -70,6 +70,24 @@ def test_a_packet_that_arrives_despite_the_fault_is_a_wrong_trace(tmp_path, monk
     assert attempt(Scripted(tmp_path, WITH_COMMANDS, ()), replace(FAULT, trace="-e to=8080")).problem == "wrong trace"
 
 
+def test_a_fix_must_keep_the_clients_of_the_other_program(tmp_path, monkeypatch):
+    class Harmed(Scripted):
+        def shell(self, commands, *options):
+            is_fixed = any(line.startswith("paste_on") for line in self.done)
+            return super().shell(commands, *options) or int(is_fixed and commands == "ask the pod")
+
+    monkeypatch.setattr(fault_healing, "RESULTS", tmp_path)
+    fault = replace(FAULT, keeps="ask the pod")
+    assert attempt(Scripted(tmp_path, WITH_COMMANDS, ()), fault).mended == "healed"
+    assert attempt(Harmed(tmp_path, WITH_COMMANDS, ()), fault).mended == "harms other"
+    assert attempt(Scripted(tmp_path, WITH_COMMANDS, "ask the pod"), fault).problem == "the other program does not work"
+
+
+def test_words_that_the_report_must_not_have_are_a_problem(tmp_path, monkeypatch):
+    monkeypatch.setattr(fault_healing, "RESULTS", tmp_path)
+    assert attempt(Scripted(tmp_path, WITH_COMMANDS, ()), replace(FAULT, never_says="no answers")).problem == "wrong hint"
+
+
 def test_faults_are_selected_by_their_area():
     assert select({"F63-drop": FAULT, "F13-route": replace(FAULT, area="routes")}, ["firewall"]) == [FAULT]
 

@@ -19,7 +19,7 @@ from fault_table import FAULTS, Fault, Finding, Outcome, judge, read_faults, sel
 ALL = read_faults((FAULTS / "faults.yml").read_text(encoding="utf-8"))
 PRINTED = """
 lab() { :; }; switch() { :; }; forget() { :; }; join() { :; }; promote() { :; }; demote() { :; }
-ansible-playbook() { :; }; stop_serving() { :; }; behind_the_router() { :; }
+ansible-playbook() { :; }; stop_serving() { :; }; behind_the_router() { :; }; ipv6_client() { :; }
 on() { printf 'on_%s() {\\n%s\\n}\\n' "$1" "${*:2}" >&2; }
 """
 """The functions of controller.sh, without a lab: `on` prints the commands for the node as a function."""

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
+from ipaddress import ip_address
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document
-from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
 from .._doctor.networks.checks_overlay import short_name
 
 CLIENT = "client"
@@ -67,7 +68,7 @@ class Source:
 class Destination:
     """Where the packet goes: a service, a container, an address, or a port that hosts publish. `task` is one that does not run.
 
-    `tasks` says that the name is tasks.SERVICE, which resolves to the addresses of the tasks.
+    `tasks` says that the name is tasks.SERVICE, which resolves to the addresses of the tasks. With `hosts`, `address` is one of theirs.
     """
 
     label: str
@@ -120,10 +121,18 @@ def find_sources(cluster: Cluster, word: str) -> tuple[Source, ...]:
 
 
 def find_host(cluster: Cluster, word: str) -> HostState | None:
-    """Return a host by its name in the inventory, its hostname or its address."""
-    return next(
-        (host for host in cluster.hosts if word in {host.name, host.address, host.vtep, host.membership.get("hostname")} - {""}), None
-    )
+    """Return a host by its name in the inventory, its hostname, or an address that only it has."""
+    named = [host for host in cluster.hosts if word in {host.name, host.address, host.vtep, host.membership.get("hostname")} - {""}]
+    owners = [host for host in cluster.hosts if any(_as_address(word) in addresses_of(link) for link in host.links.values())]
+    return next(iter(named), owners[0] if len(owners) == 1 else None)
+
+
+def _as_address(word: str) -> str:
+    """Return an address as the kernel writes it, "" for a name."""
+    try:
+        return str(ip_address(word))
+    except ValueError:
+        return ""
 
 
 def find_destination(cluster: Cluster, text: str) -> Destination:
@@ -145,9 +154,9 @@ def find_destination(cluster: Cluster, text: str) -> Destination:
         return replace(port, container=found)
     host = find_host(cluster, name)
     if host and port.port:
-        return replace(port, hosts=(host,))
+        return replace(port, hosts=(host,), address=_as_address(name))
     if host:
-        raise SwarmError(f"to: {name} is a host. Add a published port, for example {name}:8080.")
+        raise SwarmError(f"to: {name} is a host. Add a published port, for example {f'[{name}]' if ':' in name else name}:8080.")
     if _has_address(cluster, name):
         return replace(port, address=name)
     task = find_task(cluster, name)

@@ -39,6 +39,7 @@ def paths_outside(cluster: Cluster, source: Source, to: Destination) -> Iterator
         yield Path(source.label, to.label, (end,))
         return
     dead = {failure.host.name: failure for failure in failed_ports(cluster) if failure.name == name and failure.is_dead}
+    port = {**port, "address": to.address}
     for host in to.hosts or cluster.hosts:
         # in host mode, only hosts with a task have the port
         if port["mode"] == "ingress" or host.name in with_task or len(to.hosts) == 1:
@@ -116,6 +117,8 @@ def _request(cluster: Cluster, source: Source, host: HostState, port: Document) 
     own = [host.address, *addresses_of(host.links.get(host.interface, {}))]
     # the routing mesh only forwards IPv4
     address = next((candidate for candidate in own if port["mode"] == "host" or ":" not in candidate), "")
+    if port["address"] not in ("", host.address):
+        address = port["address"]
     if port["protocol"] != "tcp" or sender is None or not address:
         return None
     found = sender.container_namespace(source.container.document) if source.container else None

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, HostState
 from ...module_utils._diagnosis.flows import model as flows
@@ -82,8 +83,18 @@ def _passage(host: HostState, name: str, sender: HostState | None) -> Passage | 
         # a host follows only some nodes, and a fault applies to all
         return next(iter(own or [passage for passage in of_nodes if faults(host, passage)]), None)
     waiting = [passage for passage in host.passages_to(name, flows.WAITING) if faults(host, passage)]
-    passages = host.passages_to(name, flows.LISTED, flows.OUTSIDE) + waiting
+    passages = [passage for passage in host.passages_to(name, flows.LISTED, flows.OUTSIDE) if not passage.flow.is_ipv6] + waiting
     return min(passages or of_nodes, key=lambda passage: not passage.end, default=None)
+
+
+def _at_address(host: HostState, name: str, address: str) -> Passage | None:
+    """Return the passage of a client to one address of a host. Raises SwarmError if the host has not followed one."""
+    own = [passage for passage in host.passages if (passage.flow.named_port, passage.flow.destination) == (name, address)]
+    expected = [passage for passage in own if passage.flow.kind in (flows.LISTED, flows.OUTSIDE) or faults(host, passage)]
+    traced = [passage for passage in own if passage.flow.kind == flows.TRACED]
+    if not (expected or traced) and address not in (host.address, host.vtep) and host.passages_to(name, flows.OUTSIDE, flows.LISTED):
+        raise SwarmError(f"to: {host.name} has not followed port {name} at {address}. Use another address, or its name.")
+    return min(expected or traced, key=lambda passage: not passage.end, default=None)
 
 
 def _end(host: HostState, passage: Passage, obstacle: Obstacle) -> Hop:
@@ -92,6 +103,8 @@ def _end(host: HostState, passage: Passage, obstacle: Obstacle) -> Hop:
         lookup = "reply"
     if obstacle.kind == flows.LIMITED:
         return ends(host.name, lookup, str(obstacle), fix=LIMIT_FIX)
+    if obstacle.kind == flows.UNSERVED:
+        return ends(host.name, "port", str(obstacle), fix="Connect with IPv4, or publish the port in host mode")
     if obstacle.kind == flows.LOST:
         return ends(host.name, lookup, str(obstacle), PORT, RESTART_FIX)
     case = case_of(host, hits_of(passage))
@@ -109,7 +122,8 @@ def _through_host(host: HostState, port: Document, sender: HostState | None) -> 
         if sender and is_excluded(sender, host, port):
             yield ends(host.name, "firewall", seen, fix=LIMIT_FIX)
         yield Hop(host.name, "firewall", seen)
-    passage = _passage(host, name, sender)
+    is_elsewhere = port["address"] and (not sender or port["address"] != host.address)
+    passage = (_at_address(host, name, port["address"]) if is_elsewhere else None) or _passage(host, name, sender)
     if passage:
         flow = passage.flow
         yield Hop(host.name, "client", f"a packet from {flow.source} to {flow.destination}:{flow.port} arrives on {flow.incoming}")

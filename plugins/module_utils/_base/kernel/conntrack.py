@@ -19,7 +19,7 @@ from .netlink import ACKNOWLEDGE, BUFFER, ERROR, HEADER, NESTED, NETFILTER, REQU
 GET_CONNECTION, DELETE_CONNECTION = 0x101, 0x102
 SEEN_REPLY, ASSURED, DESTINATION_NAT = 0x2, 0x4, 0x20
 MAX_FLOWS = 20000
-SYN_SENT, SYN_RECEIVED = 1, 2
+SYN_SENT, SYN_RECEIVED, TIME_WAIT = 1, 2, 7
 OPEN_STATES = range(1, 6)
 """TCP_CONNTRACK_SYN_SENT to TCP_CONNTRACK_CLOSE_WAIT."""
 
@@ -87,6 +87,11 @@ class Flow(NamedTuple):
 def unanswered_flows(protocol: int) -> list[Flow]:
     """Return the IPv4 flows of TCP or UDP whose first packet got no answer. Raises OSError."""
     return _flows(protocol, 0, SEEN_REPLY, (None, SYN_SENT))
+
+
+def finished_flows() -> list[Flow]:
+    """Return the TCP connections that both sides have closed. Raises OSError."""
+    return _flows(socket.IPPROTO_TCP, ASSURED, ASSURED, (TIME_WAIT,))
 
 
 def half_open_flows() -> list[Flow]:

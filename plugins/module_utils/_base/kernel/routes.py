@@ -116,20 +116,21 @@ def route_to(address: str) -> Route | None:
 
 
 def route_of(protocol: int, sender: tuple[str, int], receiver: tuple[str, int], incoming: int, mark: int) -> Route | None:
-    """Return the route of an IPv4 packet that arrives on an interface, or that the host sends (0). Sends nothing.
+    """Return the route of a packet that arrives on an interface, or that the host sends (0). Sends nothing.
 
     None if the kernel would drop the packet, also because of rp_filter. Raises OSError.
     """
+    family, flags = (socket.AF_INET6, 0) if ":" in receiver[0] else (socket.AF_INET, LOOKUP_TABLE)
     values = {
-        SENDER: socket.inet_aton(sender[0]),
+        SENDER: socket.inet_pton(family, sender[0]),
         SOURCE_PORT: sender[1].to_bytes(2, "big"),
-        DESTINATION: socket.inet_aton(receiver[0]),
+        DESTINATION: socket.inet_pton(family, receiver[0]),
         PORT: receiver[1].to_bytes(2, "big"),
         PROTOCOL: bytes([protocol]),
         INCOMING: struct.pack("=I", incoming),
         MARK: struct.pack("=I", mark),
     }
-    header = MESSAGE.pack(socket.AF_INET, 32, 0, 0, 0, LOOKUP_TABLE | FIB_MATCH)
+    header = MESSAGE.pack(family, 8 * len(values[DESTINATION]), 0, 0, 0, flags | FIB_MATCH)
     return _ask(header + b"".join(_attribute(kind, value) for kind, value in values.items()))
 
 

@@ -78,10 +78,10 @@ def described(route: Route, names: Mapping[int, str]) -> str:
     return " ".join((KINDS.get(route.kind, ""), subnet, *words)).strip()
 
 
-def rules() -> list[Rule]:
-    """Return the IPv4 rules in order."""
+def rules(family: int = socket.AF_INET) -> list[Rule]:
+    """Return the rules in order."""
     with _kernel() as kernel:
-        return _rules(kernel, socket.AF_INET)
+        return _rules(kernel, family)
 
 
 def _rules(kernel: Any, family: int) -> list[Rule]:

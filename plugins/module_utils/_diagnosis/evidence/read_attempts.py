@@ -10,6 +10,7 @@ that does not exist leave no trace, so two raw sockets get a copy of just these 
 
 from __future__ import annotations
 
+import math
 import socket
 import struct
 from collections import Counter
@@ -113,7 +114,7 @@ def _question(response: bytes) -> tuple[str, int]:
 
 
 def read_unanswered() -> list[FailedConnection]:
-    """Return the TCP connections from the namespace of this thread that got no answer. Raises OSError."""
+    """Return the TCP connections from the namespace of this thread that got no answer, unless a later one did. Raises OSError."""
     ages: dict[tuple[str, int], list[int]] = {}
     lifetime = _lifetime("tcp_timeout_syn_sent")
     local = _local_addresses()
@@ -122,6 +123,12 @@ def read_unanswered() -> list[FailedConnection]:
         if flow.source in local and flow.source_port not in CONTAINED_PORTS:
             ages.setdefault((flow.address, flow.port), []).append(lifetime - flow.seconds_left)
     failed = [FailedConnection(*target, len(times), min(times), max(times) - min(times)) for target, times in ages.items()]
+    if failed:
+        # an open connection does not count: it can be older than the fault
+        kept = _lifetime("tcp_timeout_time_wait")
+        finished = sorted(conntrack.finished_flows(), key=lambda flow: flow.seconds_left)
+        successes = {(flow.address, flow.port): kept - flow.seconds_left for flow in finished if flow.source in local}
+        failed = [each for each in failed if each.age < successes.get((each.address, each.port), math.inf)]
     return sorted(failed, key=lambda connection: connection.age)[:MAX_SHOWN]
 
 

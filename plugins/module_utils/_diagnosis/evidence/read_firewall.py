@@ -18,12 +18,23 @@ from ..._firewall.encryption.docker_encryption import MARKING
 from ..._firewall.encryption.encryption_order import Table, Tunnel, better_position, sent_packets, worst_marking
 from ..._firewall.ruleset.docker_rules import has_jumps, marks_unknown_network, port_chains
 from ..._firewall.ruleset.iptables import from_iptables
-from ..._firewall.ruleset.model import DENIED, Chain, Place, Rule, Ruleset
+from ..._firewall.ruleset.model import DENIED, NFT, Chain, Place, Rule, Ruleset
 from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ..._firewall.ruleset.walk import Outcome, translate, walk
 from ..flows.clients import SOMEWHERE
 from ..flows.model import Fix
-from ..flows.owners import FIREWALLD, IPTABLES_FILES, NFTABLES_FILES, PROGRAMS, UFW, Installed, is_ours, named, owner_of_rule
+from ..flows.owners import (
+    FIREWALLD,
+    IP6TABLES_FILES,
+    IPTABLES_FILES,
+    NFTABLES_FILES,
+    PROGRAMS,
+    UFW,
+    Installed,
+    is_ours,
+    named,
+    owner_of_rule,
+)
 from ..flows.rule_fixes import peer_fix, source_fix
 from .cluster import GWBRIDGE
 from .read_host import text_of
@@ -31,7 +42,8 @@ from .read_nftables import read_nftables
 
 Shown = dict[str, Any]
 LEGACY_TABLES = Path("/proc/net/ip_tables_names")
-BACKENDS = {True: "iptables-legacy-save", False: "iptables-nft-save"}
+LEGACY_IPV6_TABLES = Path("/proc/net/ip6_tables_names")
+BACKENDS = {True: "legacy", False: "nft"}
 IPTABLES = "rules of iptables"
 
 
@@ -92,7 +104,7 @@ def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequenc
 
 def read_installed(host: Host) -> Installed:
     """Return the programs and files with which a fix can last."""
-    files = {file: text_of(file) for file in (*IPTABLES_FILES, *NFTABLES_FILES)}
+    files = {file: text_of(file) for file in (*IPTABLES_FILES, *IP6TABLES_FILES, *NFTABLES_FILES)}
     return Installed(list(filter(host.has, PROGRAMS)), files)
 
 
@@ -112,11 +124,18 @@ def read_host_rules(host: Host, uses_iptables: bool, chains: Sequence[Mapping[st
     return HostRules(ruleset, saved, unread)
 
 
+def read_ipv6_rules(host: Host, rules: HostRules, unread: dict[str, str]) -> Ruleset:
+    """Return the rules that an IPv6 packet passes. Those of nftables are among the `rules`."""
+    saved, sets = _iptables(host, unread, "ip6tables") if host.has("ip6tables-save") else ({}, "")
+    of_nftables = replace(rules.ruleset, chains=tuple(chain for chain in rules.ruleset.chains if chain.program == NFT))
+    return sum((from_iptables(text, sets, name) for name, text in saved.items()), of_nftables)
+
+
 def judge_firewall(rules: HostRules, swarm: Swarm) -> Shown:
     """Return the closed ports between the nodes. If Docker uses iptables, also which of its own rules apply."""
     ruleset, saved, unread = rules.ruleset, rules.saved, dict(rules.unread)
     if ":" in swarm.address:
-        unread["firewall rules for IPv6"] = "only those for IPv4 are checked"
+        unread["firewall rules for IPv6"] = "between the nodes, only those for IPv4 are checked"
     denied = [*_denied(rules, swarm)] if ruleset.chains else []
     if not saved:
         return {"denied": denied, "unread": unread}
@@ -137,38 +156,31 @@ def judge_firewall(rules: HostRules, swarm: Swarm) -> Shown:
     }
 
 
-def _iptables(host: Host, unread: dict[str, str]) -> tuple[dict[str, str], str]:
+def _iptables(host: Host, unread: dict[str, str], program: str = "iptables") -> tuple[dict[str, str], str]:
     """Return the saved rules by program, and the saved sets. Packets must also pass the other backend of iptables."""
     try:
-        saved = host.output(Command(("iptables-save",)))
+        saved = host.output(Command((f"{program}-save",)))
         sets = host.output(Command(("ipset", "save"))) if "--match-set" in saved and host.has("ipset") else ""
     except CommandFailed as error:
-        unread[IPTABLES] = str(error)
+        unread[f"rules of {program}"] = str(error)
         return {}, ""
     if "--match-set" in saved and not host.has("ipset"):
         unread["sets of iptables"] = "the program ipset is missing"
-    found = {"iptables": saved}
+    found = {program: saved}
     nftables = "(nf_tables)" in saved.partition("\n")[0]
-    other = BACKENDS[nftables]
-    if (nftables and not _has_legacy_tables()) or (not nftables and not host.has(other)):
+    other = f"{program}-{BACKENDS[nftables]}-save"
+    if (nftables and not text_of(LEGACY_TABLES if program == "iptables" else LEGACY_IPV6_TABLES)) or (not nftables and not host.has(other)):
         return found, sets
     try:
         text = host.output(Command((other,)))
     except CommandFailed as error:
         # iptables-nft-save also fails if the kernel does not support nftables
         if nftables:
-            unread["rules of iptables-legacy"] = str(error)
+            unread[f"rules of {program}-legacy"] = str(error)
         return found, sets
     if "\n-A " in text or " DROP " in text:
         found[other.removesuffix("-save")] = text
     return found, sets
-
-
-def _has_legacy_tables() -> bool:
-    try:
-        return bool(LEGACY_TABLES.read_text(encoding="ascii").strip())
-    except OSError:
-        return False
 
 
 def _denial(ruleset: Ruleset, packet: Packet, hooks: Sequence[str]) -> tuple[Denial, Packet] | None:

@@ -11,28 +11,35 @@ import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
+from itertools import islice
 from typing import Any
 
+from ..._base.core.engine_changes import BINDS_MESH_PORTS
 from ..._base.core.table import Document
 from ..._base.kernel import conntrack, routes
+from ..._base.kernel.ports import listening
+from ..._base.system.host import Host
 from ..._firewall.limits import limit_of
 from ..._firewall.rules.model import Published, parse_published
 from ..._firewall.ruleset.matches import inside
+from ..._firewall.ruleset.model import Ruleset
 from ..._firewall.ruleset.packet import Packet
+from ..flows.addresses import Addresses
 from ..flows.clients import SOMEWHERE, Clients
-from ..flows.model import EGRESS, FAILED, LIMITED, NODE, POSSIBLE, QUERY, WAITING, Flow, Obstacle, Passage
+from ..flows.model import EGRESS, FAILED, LIMITED, NODE, POSSIBLE, QUERY, TRACED, UNSERVED, WAITING, Flow, Obstacle, Passage
 from ..flows.passage import passage_of
 from ..flows.read_routes import NUMBERS, read_routing
 from ..flows.routes import Routing
 from .cluster import GWBRIDGE, HostState, addresses_of
-from .read_firewall import HostRules
+from .read_firewall import HostRules, read_ipv6_rules
 from .send_requests import CLIENTS, ring
 
 SUBJECT = "rules and routes of connections"
 SECONDS = 20.0
-MAX_WAITING, MAX_COMPLETED = 5, 200
+MAX_WAITING, MAX_COMPLETED, MAX_TRACED = 5, 200, 200
 HTTPS, DNS = 443, 53
 EXCLUDED = Obstacle(LIMITED, "", "the limit of this port in swarm_published does not list the client")
+NO_IPV6 = Obstacle(UNSERVED, "", "Docker does not serve this port for IPv6. The routing mesh needs Engine 29.8, and docker-proxy")
 
 
 def read_flows(evidence: dict[str, Any], rules: HostRules) -> list[dict[str, Any]]:
@@ -45,16 +52,23 @@ def read_flows(evidence: dict[str, Any], rules: HostRules) -> list[dict[str, Any
     deadline = time.monotonic() + SECONDS
     found: list[dict[str, Any]] = []
     try:
-        routing = read_routing(networks, _of_containers(host))
-        for flows in filter(None, _flows(host, routing, rules, limits)):
+        ipv4, ipv6 = read_routing(networks, _of_containers(host)), read_routing(networks, is_ipv6=True)
+        served = _served_for_ipv6(host) if Addresses(ipv6, ()).all else set()
+        of_ipv6 = read_ipv6_rules(Host(timeout=30.0), rules, evidence["unread"]) if served else Ruleset()
+        for flows in filter(None, _flows(host, ipv4, ipv6, rules, limits, served)):
+            routing, ruleset = (ipv6, of_ipv6) if flows[0].is_ipv6 else (ipv4, rules.ruleset)
             if time.monotonic() > deadline:
-                evidence["unread"][SUBJECT] = f"only the first {len(found)} were followed in {SECONDS:.0f} s"
+                if flows[0].kind != TRACED:
+                    evidence["unread"][SUBJECT] = f"only the first {len(found)} were followed in {SECONDS:.0f} s"
                 break
             if _is_excluded(flows[0], limits, routing):
                 # a fix for an earlier rule could lead this client past the limit
                 found.append(asdict(Passage(flows[0], (), [EXCLUDED])))
                 continue
-            passage = _most_favorable(passage_of(flow, rules.ruleset, routing, rules.installed) for flow in flows)
+            if flows[0].is_ipv6 and flows[0].named_port not in served:
+                found.append(asdict(Passage(flows[0], (), [NO_IPV6])))
+                continue
+            passage = _most_favorable(passage_of(flow, ruleset, routing, rules.installed) for flow in flows)
             if passage.obstacles or passage.flow.kind not in (POSSIBLE, WAITING):
                 found.append(asdict(passage))
     except OSError as error:
@@ -62,11 +76,17 @@ def read_flows(evidence: dict[str, Any], rules: HostRules) -> list[dict[str, Any
     return found
 
 
+def _served_for_ipv6(host: HostState) -> set[str]:
+    """Return the ports on which Docker can answer IPv6 clients. Earlier Engines only reserve those of the routing mesh."""
+    reserved = (host.sandbox or {}).get("ports") or () if host.version < BINDS_MESH_PORTS else ()
+    return {port for port, addresses in listening().items() if "::" in addresses and port not in reserved}
+
+
 def _is_excluded(flow: Flow, limits: Sequence[Published], routing: Routing) -> bool:
     limit = limit_of(limits, flow.port, flow.protocol)
     if not limit or flow.destination not in routing.addresses or (limit.peers and flow.kind == NODE):
         return False
-    return not any(inside(flow.source, source) for source in limit.sources[4])
+    return not any(inside(flow.source, source) for source in limit.sources[6 if flow.is_ipv6 else 4])
 
 
 def _most_favorable(passages: Iterable[Passage]) -> Passage:
@@ -78,26 +98,33 @@ def _most_favorable(passages: Iterable[Passage]) -> Passage:
     return min(failed, key=lambda passage: len(passage.obstacles))
 
 
-def _flows(host: HostState, routing: Routing, rules: HostRules, limits: Sequence[Published]) -> Iterator[Sequence[Flow]]:
+def _flows(
+    host: HostState, routing: Routing, ipv6: Routing, rules: HostRules, limits: Sequence[Published], served: set[str]
+) -> Iterator[Sequence[Flow]]:
     # a node with an IPv6 address still publishes its ports for IPv4
     own = next((address for address in (host.address, *addresses_of(host.links.get(host.interface, {}))) if ":" not in address), "")
     nodes = [node for node in ring(host.networks, host.address)[-CLIENTS:] if ":" not in node and node != own]
     clients = Clients(routing, rules.ruleset, own, nodes)
     senders = _on_bridges(routing, _addresses(host.sandbox))
-    if senders and clients.uplinks:
+    if senders and (clients.uplinks or any(routing.is_dead_end(route.interface) for route in routing.covering(SOMEWHERE[0]))):
         yield [_outbound(routing, EGRESS, senders[0], address, HTTPS) for address in SOMEWHERE]
     yield from ([flow] for flow in dict.fromkeys([*_failed(host, routing), *_queries(host, routing)]))
     if own not in routing.addresses:
         return
     ports = {(port.port, port.protocol): port for port in _ports(host, routing) if port.protocol in NUMBERS}
+    followed = []
     for (number, protocol), port in ports.items():
         limit = limit_of(limits, number, protocol)
         # the ends of a long range stand for it
         if not all((number + step, protocol) in ports for step in range(-8, 9)) or (limit and limit.count == 1):
+            followed.append((port, limit))
             yield from clients.of(port, limit)
     # without conntrack, there is no NAT either
     with suppress(OSError):
         yield from ([flow] for flow in _waiting(ports, routing, clients) if flow.source not in nodes)
+    of_ipv4, of_ipv6 = Addresses(routing, ()), Addresses(ipv6, clients.uplinks)
+    yield from (flows for port, limit in followed if port.named_port in served for flows in of_ipv6.expected(port, limit))
+    yield from islice((flows for each in followed for family in (of_ipv4, of_ipv6) for flows in family.traced(*each)), MAX_TRACED)
 
 
 def _ports(host: HostState, routing: Routing) -> Iterator[Flow]:

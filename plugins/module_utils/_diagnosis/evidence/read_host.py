@@ -18,6 +18,7 @@ from ..._base.kernel import host_network, netlink, routing
 from ..._base.system.host import Host
 from ..._hosts.daemon.config_file import DEFAULT_FILE
 from ..._hosts.daemon.config_file import read_settings as daemon_settings
+from ..._hosts.settings.files import NETWORKD, NETWORKMANAGER
 from ..._hosts.settings.read import read_parameter
 from .journal import classify, failed_lookups
 from .read_failures import read_failure, read_refusal
@@ -48,6 +49,8 @@ PARAMETERS = (
     "net/netfilter/nf_conntrack_count",
     "net/netfilter/nf_conntrack_max",
 )
+NETWORKD_LINKS, NETWORKMANAGER_DEVICES = "/run/systemd/netif/links", "/run/NetworkManager/devices"
+RUNNING_UNITS = "/run/systemd/units"
 OF_INTERFACE = ("rp_filter", "forwarding")
 DEFAULT_RULES = ("from all lookup local", "from all lookup main", "from all lookup default")
 JOURNAL = ("journalctl", "--quiet", "--no-pager", "--output=short-unix", "--lines=20000")
@@ -172,11 +175,25 @@ def read_kernel(addresses: Iterable[str]) -> Shown:
     return {
         "links": links,
         "shaped": read_shaped(links),
+        "managed": _managed(links),
         "routes": host_network.gateways(),
         "parameters": _parameters(links),
         "neighbors": {address: mac for address, mac in netlink.neighbors(permanent=False).items() if address in known},
         "ipsec": _ipsec(),
     }
+
+
+def _managed(links: Mapping[str, Any]) -> dict[str, Shown]:
+    """Return the unit of the network manager of each veth interface that has one, and the file that selects it."""
+    found = {}
+    for name, index in ((name, link["index"]) for name, link in links.items() if link["kind"] == "veth"):
+        state = dict(line.partition("=")[::2] for line in text_of(f"{NETWORKD_LINKS}/{index}").splitlines())
+        if state.get("NETWORK_FILE") and state.get("ADMIN_STATE") != "unmanaged":
+            found[name] = {"unit": NETWORKD, "file": state["NETWORK_FILE"].strip('"')}
+        elif "managed=true" in text_of(f"{NETWORKMANAGER_DEVICES}/{index}"):
+            found[name] = {"unit": NETWORKMANAGER, "file": ""}
+    # a unit that has stopped leaves its files
+    return {name: manager for name, manager in found.items() if os.path.lexists(f"{RUNNING_UNITS}/invocation:{manager['unit']}")}
 
 
 def reverse_path_drops() -> int:

@@ -75,10 +75,16 @@ def _reply(flow: Flow, packet: Packet) -> list[Term]:
     return [_source(packet.source), _port(packet)]
 
 
-def _inbound(flow: Flow, packet: Packet) -> list[Term]:
+def for_port(flow: Flow, packet: Packet, at_one_address: bool) -> list[Term]:
+    """Return the matches for a published port before its DNAT."""
     clients = [_source(flow.sources)] if flow.sources else []
+    return [*clients, _port(packet), _destination(flow.destination) if at_one_address else FOR_HOST]
+
+
+def _inbound(flow: Flow, packet: Packet) -> list[Term]:
     if not packet.original:
-        return [*clients, _port(packet), FOR_HOST]
+        return for_port(flow, packet, at_one_address=False)
+    clients = [_source(flow.sources)] if flow.sources else []
     published = _term("-m conntrack --ctstate DNAT --ctorigdstport", "ct status dnat ct original proto-dst", flow.port)
     return [*clients, _protocol(flow.protocol), published]
 
@@ -88,16 +94,18 @@ def _outbound(flow: Flow, packet: Packet, hook: str) -> list[Term]:
     if flow.incoming:
         terms.append(_source(flow.sources) if hook == "POSTROUTING" else _term("-i", "iifname", flow.incoming))
     if flow.kind != EGRESS:
-        return [*terms, _destination(flow.destination), _port(packet)]
+        if packet.destination:
+            return [*terms, _destination(flow.destination), _port(packet)]
+        terms.append(_port(packet))
     return [*terms, FOR_OTHERS if hook == "PREROUTING" else _term("-o", "oifname", packet.outgoing)]
 
 
 def _source(address: str) -> Term:
-    return _term("-s", "ip saddr", address)
+    return _term("-s", "ip6 saddr" if ":" in address else "ip saddr", address)
 
 
 def _destination(address: str) -> Term:
-    return _term("-d", "ip daddr", address)
+    return _term("-d", "ip6 daddr" if ":" in address else "ip daddr", address)
 
 
 def _protocol(name: str) -> Term:

@@ -18,9 +18,11 @@ from ..._firewall.ruleset.changes import NoTrack
 from ..._firewall.ruleset.docker_rules import is_default_denial, port_chains
 from ..._firewall.ruleset.exemption import exemption
 from ..._firewall.ruleset.matches import all_hold
+from ..._firewall.ruleset.model import DENIED as DENYING
 from ..._firewall.ruleset.model import DESTINATION_NAT, Place, Ruleset
 from ..._firewall.ruleset.packet import Packet
 from ..._firewall.ruleset.walk import walk
+from .lists import Entry, entry_of
 from .model import DENIED, DETOUR, EGRESS, LIMITED, LOST, MISDIRECTED, NOT_FORWARDED, REVERSE_PATH, UNROUTABLE, UNTRANSLATED, Flow
 from .owners import is_ours
 from .routes import MAIN, Choice, Routing
@@ -39,6 +41,7 @@ class Stop(NamedTuple):
     choice: Choice = Choice()
     expected: str = ""
     """The interface through which the packet must leave."""
+    entry: Entry = Entry()
 
 
 class _Ended(Exception):
@@ -73,7 +76,9 @@ class Journey:
             return self._send(first)
         way = self._pass(first, "PREROUTING")
         expected = ""
-        if self._flow.is_inbound:
+        if self._flow.is_ipv6 and not way.translated_by:
+            self._step("firewall", f"port {self._flow.named_port} is for docker-proxy, which continues with IPv4")
+        elif self._flow.is_inbound:
             self._check_receiver(first, way)
             self._step("firewall", f"port {self._flow.named_port} is forwarded to {_target(way.packet)}")
             expected = self._routing.bridge_of(way.packet.destination)[0]
@@ -140,10 +145,20 @@ class Journey:
         if is_default_denial(place):
             raise self._end(Stop(LOST, packet, f"no rule of Docker accepts {_noun(packet)}", place, hook))
         effect = f"a rule drops {_noun(packet)}" if place.rule else f"no rule accepts {_noun(packet)}"
-        is_selective = self._is_selective(rules, packet, hook, place)
-        raise self._end(Stop(DENIED, way.packet, effect, place, hook, way.left_at, is_selective))
+        entry = entry_of(place.rule, way.packet, rules.sets, self._routing)
+        is_selective = self._is_selective(rules, packet, hook, place, entry)
+        denied = way.packet if is_selective else self._widened(rules, way.packet, hook, place)
+        effect += f", because {entry}" if entry.text else ""
+        raise self._end(Stop(DENIED, denied, effect, place, hook, way.left_at, is_selective, entry=entry))
 
-    def _is_selective(self, rules: Ruleset, packet: Packet, hook: str, place: Place) -> bool:
+    def _widened(self, rules: Ruleset, packet: Packet, hook: str, place: Place) -> Packet:
+        """Return a packet of a container without the server and the port, as far as the denial holds for all of them."""
+        if self._flow.is_inbound or packet.is_reply or packet.to_host or packet.from_host or _denies_servers_later(place):
+            return packet
+        classes = (replace(packet, destination="", port=None), replace(packet, destination=""))
+        return next((wide for wide in classes if walk(rules, wide, [hook]).denied_by == place), packet)
+
+    def _is_selective(self, rules: Ruleset, packet: Packet, hook: str, place: Place, entry: Entry) -> bool:
         """Return whether a denial is meant for some clients or servers."""
         rule = place.rule
         if packet.is_reply:
@@ -156,7 +171,9 @@ class Journey:
         matches = rule.on("destination", "port", "source", "incoming", "outgoing") if rule else []
         named = {match.field for match in matches if not match.negated}
         if self._flow.kind == EGRESS:
-            is_for_containers = bool(named & {"source", "incoming"})
+            # a list that covers the containers by accident is meant for others
+            is_accident = entry.covered and (entry.ipset or not _denies_servers_later(place))
+            is_for_containers = "incoming" in named or ("source" in named and not is_accident)
             return is_for_containers or not walk(rules, replace(packet, destination="", port=None), [hook]).denied
         # a rule with only a port is usually meant for the other direction
         return "destination" in named or named > {"port"}
@@ -167,6 +184,8 @@ class Journey:
             return False
         if flow.receivers:
             return packet.destination in flow.receivers
+        if flow.is_ipv6:
+            return bool(self._routing.bridge_of(packet.destination)[0])
         # a receiver that is not known can have any address but those of the host
         return not packet.to_host
 
@@ -199,13 +218,15 @@ class Journey:
         if self._flow.receivers:
             port = f":{self._flow.target_port}" if self._flow.target_port else ""
             effect += f", and not to {self._flow.receivers[0]}{port}"
-        return self._end(Stop(MISDIRECTED, way.packet, effect, way.translated_by, "PREROUTING", is_selective=is_selective))
+        packet = replace(before_dnat(way.packet), to_host=self._flow.destination in self._routing.addresses)
+        return self._end(Stop(MISDIRECTED, packet, effect, way.translated_by, "PREROUTING", is_selective=is_selective))
 
     def _untranslated(self, arrived: Packet, packet: Packet, hook: str, is_selective: bool = False) -> _Ended:
         rules = self._rulesets[packet.is_reply]
         place = exemption(rules, packet, hook) if packet.is_tracked else next(_untracking(rules, arrived), None)
         if place:
             effect = f"a rule keeps {_noun(packet)} from the NAT of Docker"
+            hook = hook if packet.is_tracked else "PREROUTING"
             return self._end(Stop(UNTRANSLATED, packet, effect, place, hook, is_selective=is_selective))
         action = f"forwards port {self._flow.named_port}" if self._flow.is_inbound else "translates the addresses of containers"
         return self._end(Stop(LOST, packet, f"no rule {action}"))
@@ -260,6 +281,18 @@ class Journey:
     def _end(self, stop: Stop) -> _Ended:
         self.stops.append(stop)
         return _Ended()
+
+
+def before_dnat(packet: Packet) -> Packet:
+    """Return a packet with the address and the port to which its client has sent it."""
+    address, port = packet.original or (packet.destination, packet.port)
+    return replace(packet, destination=address, port=port, original=None)
+
+
+def _denies_servers_later(place: Place) -> bool:
+    """Return whether an exception for all servers would also lead past a later rule that forbids some."""
+    later = place.chain.rules[place.position :] if place.rule else ()
+    return any(rule.calls or (rule.target in DENYING and rule.on("destination", "port")) for rule in later)
 
 
 def _noun(packet: Packet) -> str:

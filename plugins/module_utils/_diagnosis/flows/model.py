@@ -15,11 +15,15 @@ from ..._base.core.table import Document
 LISTED, OUTSIDE, NODE, POSSIBLE, WAITING = "listed", "outside", "node", "possible", "waiting"
 """The clients of a published port: a source of its limit, an address behind the default route, another node,
 one that only a rule or a route suggests, and one whose handshake conntrack shows as incomplete."""
+TRACED = "traced"
+"""A client of another address of the host. No client is known to use it, so only `trace` shows it."""
 EGRESS, FAILED, QUERY = "egress", "failed", "query"
 """Connections out: one to any server, one that a task has tried in vain, and an unanswered query to a nameserver."""
 
 LIMITED, LOST, DENIED, MISDIRECTED, UNTRANSLATED = "limited", "lost", "denied", "misdirected", "untranslated"
 """What the rules do: a limit of the collection applies, a rule of Docker is missing, or another rule interferes."""
+UNSERVED = "unserved"
+"""Docker does not publish the port for IPv6."""
 UNROUTABLE, DETOUR, REVERSE_PATH, NOT_FORWARDED = "unroutable", "detour", "reverse path", "not forwarded"
 OF_ROUTES = (UNROUTABLE, DETOUR, REVERSE_PATH, NOT_FORWARDED)
 
@@ -46,12 +50,16 @@ class Flow:
         return self.kind not in (EGRESS, FAILED, QUERY)
 
     @property
+    def is_ipv6(self) -> bool:
+        return ":" in self.destination
+
+    @property
     def named_port(self) -> str:
         return f"{self.port}/{self.protocol}"
 
     @property
     def client(self) -> str:
-        return self.sources or f"outside clients on {self.incoming}"
+        return self.sources or f"outside {'IPv6 ' if self.is_ipv6 else ''}clients on {self.incoming}"
 
 
 class Fix(NamedTuple):

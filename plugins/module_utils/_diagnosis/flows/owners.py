@@ -40,6 +40,7 @@ ROUTE_PROTOCOLS = {12: "BIRD", 16: "the DHCP client", 18: "keepalived", 186: "a 
 LINK_KINDS = {"wireguard": "WireGuard", "tun": "a VPN such as OpenVPN", "ovpn": "OpenVPN", "ovpn-dco": "OpenVPN"}
 PROGRAMS = ("ufw", "fail2ban-client", "cscli", "conntrack")
 IPTABLES_FILES = ("/etc/iptables/rules.v4", "/etc/sysconfig/iptables", "/etc/ufw/before.rules", "/etc/ufw/after.rules")
+IP6TABLES_FILES = ("/etc/iptables/rules.v6", "/etc/sysconfig/ip6tables", "/etc/ufw/before6.rules", "/etc/ufw/after6.rules")
 NFTABLES_FILES = ("/etc/nftables.conf", "/etc/sysconfig/nftables.conf", "/etc/nftables/main.nft")
 
 

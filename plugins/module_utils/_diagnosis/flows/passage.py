@@ -10,7 +10,7 @@ from ..._firewall.ruleset.model import Ruleset
 from .follow import Journey, Stop
 from .model import DETOUR, LIMITED, LOST, OF_ROUTES, REVERSE_PATH, UNROUTABLE, Fix, Flow, Obstacle, Passage
 from .owners import Installed, named, owner_of_route, owner_of_rule
-from .route_fixes import parameter_of, route_fix
+from .route_fixes import ignored_advertisements, parameter_of, route_fix
 from .routes import Routing
 from .rule_fixes import rule_fix
 
@@ -48,7 +48,7 @@ def passage_of(flow: Flow, ruleset: Ruleset, routing: Routing, installed: Instal
 
 
 def _of_route(stop: Stop, routing: Routing) -> Obstacle:
-    place = parameter_of(stop) or str(stop.choice)
+    place = parameter_of(stop) or ignored_advertisements(stop, routing) or str(stop.choice)
     return _obstacle(stop, place, owner_of_route(stop.choice, routing), route_fix(stop, routing))
 
 

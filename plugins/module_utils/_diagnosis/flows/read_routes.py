@@ -22,9 +22,10 @@ NUMBERS = {"tcp": socket.IPPROTO_TCP, "udp": socket.IPPROTO_UDP}
 ANY_SOURCE = "0.0.0.0"
 
 
-def read_routing(networks: Mapping[str, str], containers: Sequence[str] = ()) -> Routing:
+def read_routing(networks: Mapping[str, str], containers: Sequence[str] = (), is_ipv6: bool = False) -> Routing:
     """`networks` are those of Docker by their bridge. Raises OSError."""
     links = netlink.links()
+    family, folder = (socket.AF_INET6, "ipv6") if is_ipv6 else (socket.AF_INET, "ipv4")
     indexes = {name: link["index"] for name, link in links.items()}
     names = {index: name for name, index in indexes.items()}
 
@@ -35,12 +36,15 @@ def read_routing(networks: Mapping[str, str], containers: Sequence[str] = ()) ->
         found = routes.route_of(NUMBERS[packet.protocol], sender, receiver, incoming, packet.mark or 0)
         return _route(found, names) if found else None
 
+    def setting(interface: str, name: str) -> int:
+        return int(read_parameter(f"net/{folder}/conf/{interface}/{name}") or 0)
+
     rules = []
     # the kernel still applies the rules, and only their names are missing
     with suppress(MissingLibrary):
-        rules = [RoutingRule(*rule) for rule in routing.rules()]
-    entries = [_route(route, names) for route in routes.all_routes(socket.AF_INET)]
-    return Routing(links, entries, rules, networks, ask, _setting, containers)
+        rules = [RoutingRule(*rule) for rule in routing.rules(family)]
+    entries = [_route(route, names) for route in routes.all_routes(family)]
+    return Routing(links, entries, rules, networks, ask, setting, containers, is_ipv6)
 
 
 def read_routes_to(addresses: Iterable[str], protocol: str, port: int) -> dict[str, Document]:
@@ -61,10 +65,6 @@ def _is_ipv4(text: str) -> bool:
     except ValueError:
         return False
     return True
-
-
-def _setting(interface: str, name: str) -> int:
-    return int(read_parameter(f"net/ipv4/conf/{interface}/{name}") or 0)
 
 
 def _route(route: routes.Route, names: Mapping[int, str]) -> Route:

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 import shlex
 from collections.abc import Iterator
 
@@ -25,16 +26,37 @@ AT_BOOT = "To keep the change, also make it in the network configuration of the 
 def parameter_of(stop: Stop) -> str:
     """Return the kernel parameter at which a packet ends, "" for a route."""
     name = {NOT_FORWARDED: "forwarding", REVERSE_PATH: "rp_filter"}.get(stop.kind)
-    return _parameter(stop.packet.incoming or "", name) if name else ""
+    return _parameter(stop.packet.incoming or "", name, stop.packet.family) if name else ""
 
 
 def route_fix(stop: Stop, routing: Routing) -> Fix:
     """Return how to give a packet its right route."""
+    fix = _fix(stop, routing)
+    if not routing.is_ipv6:
+        return fix
+    return Fix(fix.advice, [re.sub("^iptables", "ip6tables", re.sub("^ip ", "ip -6 ", line)) for line in fix.commands])
+
+
+def ignored_advertisements(stop: Stop, routing: Routing) -> str:
+    """Return why a host has no route at all for a reply, if the kernel has dropped that of its router."""
+    if any(stop.choice) or not routing.ignores_routers(stop.expected):
+        return ""
+    return f"{stop.expected} has no IPv6 default route. With forwarding and accept_ra=1, the kernel ignores router advertisements"
+
+
+def _fix(stop: Stop, routing: Routing) -> Fix:
     route, rule = stop.choice
+    if ignored_advertisements(stop, routing):
+        advice = f"Docker turns forwarding on for IPv6 networks, so accept them also then. The next one brings the route. {AT_BOOT}"
+        return Fix(advice, [_line(f"sysctl -w {_parameter(stop.expected, 'accept_ra', 6)}=2")])
     if stop.kind == REVERSE_PATH:
         return Fix("Make the filter loose. Set `host_rp_filter: 2` to keep it", [_line(f"sysctl -w {parameter_of(stop)}=2")])
     if stop.kind == NOT_FORWARDED:
         return Fix(f"Turn forwarding on. {AT_BOOT}", [_line(f"sysctl -w {parameter_of(stop)}=1")])
+    if route and _is_taken(route, routing):
+        advice = "Delete the route. A DHCP client or a network manager takes interfaces of Docker for network cards"
+        taken = [other for other in routing.covering(stop.packet.destination) if _is_taken(other, routing)]
+        return Fix(f"{advice}, so make it ignore veth*, docker* and br-*", list(map(_deletion, taken)))
     if stop.expected in routing.networks:
         return _to_bridge(stop, routing)
     if route and routing.is_dead_end(route.interface):
@@ -47,6 +69,13 @@ def route_fix(stop: Stop, routing: Routing) -> Fix:
         return Fix("Add a route to this address in the network configuration of the host")
     advice = f"Let the replies of published ports leave where their requests arrive. {_to_keep(route, routing)}"
     return Fix(advice, list(_way_back(stop, routing)))
+
+
+def _is_taken(route: Route, routing: Routing) -> bool:
+    """Return whether Docker cannot have added a route to one of its interfaces: it has none to a port, and no default route."""
+    if not routing.is_dead_end(route.interface):
+        return False
+    return routing.links[route.interface]["kind"] == "veth" or (route.interface in routing.networks and not route.length)
 
 
 def _to_bridge(stop: Stop, routing: Routing) -> Fix:
@@ -108,6 +137,10 @@ def _way_back(stop: Stop, routing: Routing) -> Iterator[str]:
         own = [route for route in routing.routes if route.interface == interface and not route.kind]
         for route in sorted(own, key=lambda route: -route.length):
             yield _line(f"ip route replace {route.subnet} {_next_hop(route)} table {table}")
+    if not bridge:
+        # docker-proxy answers from the address of the host
+        yield f"ip rule add pref {_priority(routing)} from {stop.packet.source} lookup {table}"
+        return
     yield f"ip rule add pref {_priority(routing)} fwmark {mark} lookup {table}"
     yield _line(f"iptables -t mangle -A FORWARD -i {interface} -m conntrack --ctstate DNAT --ctdir ORIGINAL -j CONNMARK --set-mark {mark}")
     yield _line(f"iptables -t mangle -A PREROUTING -i {bridge} -m connmark --mark {mark} -j MARK --set-mark {mark}")
@@ -132,8 +165,8 @@ def _priority(routing: Routing) -> int:
     return min((rule.priority for rule in routing.rules if rule.priority), default=2) - 1
 
 
-def _parameter(interface: str, name: str) -> str:
-    return f"net.ipv4.conf.{interface.replace('.', '/')}.{name}"
+def _parameter(interface: str, name: str, family: int = 4) -> str:
+    return f"net.ipv{family}.conf.{interface.replace('.', '/')}.{name}"
 
 
 def _next_hop(route: Route) -> str:

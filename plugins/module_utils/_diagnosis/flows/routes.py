@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The IPv4 routes of a host. The kernel chooses each route, but does not say which entry has made it drop a packet."""
+"""The routes of a host for IPv4 or for IPv6. The kernel chooses each route, but does not say which entry has made it drop a packet."""
 
 from __future__ import annotations
 
@@ -103,22 +103,29 @@ class Routing:
     setting: Callable[[str, str], int]
     containers: Sequence[str] = ()
     """The addresses of the containers of the host."""
+    is_ipv6: bool = False
 
     @cached_property
     def addresses(self) -> dict[str, str]:
-        """The interface of each IPv4 address of the host."""
+        """The interface of each address of the host in this family."""
         found = {own.partition("/")[0]: name for name, link in self.links.items() for own in link["addresses"]}
-        return {address: name for address, name in found.items() if ":" not in address}
+        return {address: name for address, name in found.items() if (":" in address) == self.is_ipv6}
 
     def rp_filter(self, interface: str) -> int:
         return max(self.setting(name, "rp_filter") for name in ("all", interface))
+
+    def ignores_routers(self, interface: str) -> bool:
+        """Return whether only forwarding keeps an interface from the default route of a router advertisement."""
+        return self.is_ipv6 and self.setting(interface, "accept_ra") == self.setting(interface, "forwarding") == 1
 
     def is_tunnel(self, interface: str) -> bool:
         return self.links.get(interface, {}).get("kind") in TUNNELS
 
     def is_dead_end(self, interface: str) -> bool:
-        """Return whether an interface is a bridge of Docker or an empty one, which leads to no other host."""
+        """Return whether an interface leads to no other host: a bridge of Docker, one of its ports, or an empty bridge."""
         link = self.links.get(interface)
+        if link and link["kind"] == "veth":
+            return any(link["master"] == self.links[bridge]["index"] for bridge in self.networks if bridge in self.links)
         if not link or link["kind"] != "bridge":
             return False
         kinds = {port["kind"] for port in self.links.values() if port["master"] == link["index"]}

@@ -14,8 +14,9 @@ from ..._firewall.ruleset.docker_rules import USER_CHAIN
 from ..._firewall.ruleset.model import DENIED, NFT, Place, Rule
 from .exceptions import Term
 from .model import Fix
-from .owners import DOCKER, IPTABLES_FILES, NFTABLES_FILES, Installed, owner_of_rule
+from .owners import DOCKER, IP6TABLES_FILES, IPTABLES_FILES, NFTABLES_FILES, Installed, owner_of_rule
 
+ACCEPT = "Accept these packets first"
 NFT_PLACE = 5
 """The text of a rule of nftables begins with these words: its family, table, chain and handle."""
 _IMPLIED = re.compile(r"-m (?:tcp|udp)\b|/32\b|--reject-with \S+|\bcounter\b(?: packets \d+ bytes \d+)?|[\";]")
@@ -44,16 +45,16 @@ def deletion(place: Place, rule: Rule, installed: Installed) -> Fix:
     return Fix(_advice("Delete the rule", place, saved), [shlex.join(words), *saved])
 
 
-def insertion(place: Place, exceptions: Sequence[Sequence[Term]], installed: Installed) -> Fix:
-    """Accept packets directly before a rule or a policy, so that all earlier rules still apply to them."""
+def insertion(place: Place, exceptions: Sequence[Sequence[Term]], installed: Installed, target: str = "", action: str = ACCEPT) -> Fix:
+    """Accept packets directly before a rule or a policy, or give them another `target`. All earlier rules still apply to them."""
     insert = _in_nftables if place.chain.program == NFT else _in_iptables
     commands: list[str] = []
     saved: list[str] = []
     for terms in exceptions:
-        command, *in_files = insert(place, terms, installed)
+        command, *in_files = insert(place, terms, installed, target)
         commands.append(command)
         saved += in_files
-    return Fix(_advice("Accept these packets first", place, saved), [*commands, *saved])
+    return Fix(_advice(action, place, saved), [*commands, *saved])
 
 
 def _advice(action: str, place: Place, saved: Sequence[str]) -> str:
@@ -64,21 +65,22 @@ def _advice(action: str, place: Place, saved: Sequence[str]) -> str:
     return f"{action}. To keep the change, also make it in {origin}"
 
 
-def _in_iptables(place: Place, terms: Sequence[Term], installed: Installed) -> Iterator[str]:
+def _in_iptables(place: Place, terms: Sequence[Term], installed: Installed, target: str) -> Iterator[str]:
     chain = place.chain
-    words = [*(word for term in terms for word in term.iptables), "-j", exception_target(place)]
+    words = [*(word for term in terms for word in term.iptables), "-j", target or exception_target(place)]
     if not place.rule:
         yield shlex.join([*_program(place), "-A", chain.name, *words])
         return
-    # other fixes can delete earlier rules
-    position = place.position - sum(map(only_closes_port, chain.rules[: place.position - 1]))
+    # the fixes for the ports between the nodes can delete earlier rules
+    earlier = () if chain.name in (USER_CHAIN, "FORWARD") else chain.rules[: place.position - 1]
+    position = place.position - sum(map(only_closes_port, earlier))
     yield shlex.join([*_program(place), "-I", chain.name, str(position), *words])
     yield from _before_saved(place, ["-A", chain.name, *words], installed)
 
 
-def _in_nftables(place: Place, terms: Sequence[Term], installed: Installed) -> Iterator[str]:
+def _in_nftables(place: Place, terms: Sequence[Term], installed: Installed, target: str) -> Iterator[str]:
     chain = place.chain
-    words = [*(word for term in terms for word in term.nft), "accept"]
+    words = [*(word for term in terms for word in term.nft), target.lower() or "accept"]
     if place.rule:
         yield shlex.join([NFT, "insert", "rule", *place.rule.text.split()[:NFT_PLACE], *words])
         yield from _before_saved(place, words, installed)
@@ -109,7 +111,8 @@ def _saved_lines(place: Place, installed: Installed) -> Iterator[tuple[str, str]
     text = place.rule.text.split(None, NFT_PLACE)[-1] if is_nft else place.rule.text
     table = f"table {place.chain.table}" if is_nft else f"*{place.chain.table}"
     wanted = _essence(text)
-    for file in NFTABLES_FILES if is_nft else IPTABLES_FILES:
+    of_iptables = IP6TABLES_FILES if place.chain.program.startswith("ip6") else IPTABLES_FILES
+    for file in NFTABLES_FILES if is_nft else of_iptables:
         saved = installed.files.get(file, "")
         lines = [line for line in saved.splitlines() if _essence(line) == wanted]
         if len(lines) == 1 and table in saved:

@@ -46,7 +46,7 @@ def flow_hints(cluster: Cluster) -> Iterator[Note]:
         fixed = {line for passage in host.passages for hit in faults(host, passage) for line in hit.obstacle.commands}
         for passage in host.passages:
             hits = [hit for hit in hits_of(passage) if not fixed.issuperset(hit.obstacle.commands)]
-            if hits and passage.flow.kind not in (flows.NODE, flows.WAITING, flows.QUERY):
+            if hits and passage.flow.kind not in (flows.NODE, flows.WAITING, flows.QUERY, flows.TRACED):
                 by_cause.setdefault((_cause(hits[0].obstacle), passage.flow.is_inbound), []).extend(hits)
         for hits in by_cause.values():
             finding = case_of(host, hits).finding
@@ -64,13 +64,13 @@ def _cause(obstacle: Obstacle) -> str:
 
 
 def hits_of(passage: Passage) -> list[Hit]:
-    """Return the obstacles, except the limits of the inventory and the missing rules of Docker."""
-    return [Hit(passage.flow, obstacle) for obstacle in passage.obstacles if obstacle.kind not in (flows.LIMITED, flows.LOST)]
+    """Return the obstacles, except the limits of the inventory and what Docker lacks."""
+    return [Hit(passage.flow, each) for each in passage.obstacles if each.kind not in (flows.LIMITED, flows.LOST, flows.UNSERVED)]
 
 
 def faults(host: HostState, passage: Passage) -> list[Hit]:
     """Return the obstacles up to the first one that can be intended."""
-    if any(obstacle.kind == flows.LIMITED for obstacle in passage.obstacles):
+    if passage.flow.kind == flows.TRACED or any(obstacle.kind == flows.LIMITED for obstacle in passage.obstacles):
         return []
     return list(takewhile(lambda hit: _is_fault(host, *hit), hits_of(passage)))
 
@@ -94,9 +94,10 @@ def _is_fault(host: HostState, flow: Flow, obstacle: Obstacle) -> bool:
     if obstacle.is_route or obstacle.is_reply:
         # real connections test the way back to a node
         return flow.kind == flows.OUTSIDE or not obstacle.is_reply
-    if obstacle.kind == flows.DENIED and _is_standalone(host, flow):
+    # Docker opens no port in the firewall for IPv6, and many hosts serve only IPv4 on purpose
+    if obstacle.kind == flows.DENIED and (flow.is_ipv6 or _is_standalone(host, flow)):
         return False
-    return flow.kind == flows.NODE or all(passage.end for passage in host.passages_to(flow.named_port, flows.NODE))
+    return flow.kind == flows.NODE or flow.is_ipv6 or all(passage.end for passage in host.passages_to(flow.named_port, flows.NODE))
 
 
 def _stops_others(host: HostState, obstacle: Obstacle) -> bool:
@@ -121,7 +122,8 @@ def case_of(host: HostState, hits: Sequence[Hit]) -> Case:
     subjects, impacts, causes = [], [], set()
     if inbound:
         subjects.append(f"port {_distinct([flow.named_port for flow in inbound])}")
-        impacts.append("these clients get no answer from this node")
+        is_claimed = first.kind == flows.MISDIRECTED and first.owner != DOCKER
+        impacts.append(f"these clients {'reach another program, or none, on' if is_claimed else 'get no answer from'} this node")
         causes.add(PORT)
     if outbound:
         subjects.append("connections of containers to other networks")

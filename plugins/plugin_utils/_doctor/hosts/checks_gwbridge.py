@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -14,9 +15,11 @@ from ipaddress import ip_network
 from ....module_utils._base.core.bridge_subnets import SMALLEST_SUMMARY
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
+from ....module_utils._firewall.ruleset.matches import inside
+from ....module_utils._hosts.settings import files
 from ..._hosts.uplink import DEFAULT_ROUTES, uplink
 from ..findings.cases import BALANCER, INTERFACE, NAMES, PORT, SIZE, TASKS, Case
-from ..findings.model import HINT, Finding, Note, Repair, listed, observed, run_playbook, variables
+from ..findings.model import HINT, Command, Finding, Note, Repair, listed, observed, run_on, run_playbook, variables
 from ..findings.repairs import RESTART, link_up, repair, text
 
 MAX_PORTS = 1000
@@ -39,10 +42,48 @@ def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, 
 def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
     """Check the state, the address, the MTU and the subnet of docker_gwbridge."""
     for host in cluster.active:
+        yield from _taken_ports(host)
         yield from bridge_faults(host)
         if GWBRIDGE in host.links:
             subnets = host.networks.get(GWBRIDGE, {}).get("subnets", ())
             yield from _surroundings(cluster, host, host.links[GWBRIDGE]["mtu"], subnets)
+
+
+def _managed_ports(host: HostState) -> list[str]:
+    """Return the interfaces that belong in docker_gwbridge, and that a network manager has taken."""
+    subnets = host.networks.get(GWBRIDGE, {}).get("subnets", ())
+    legs = (leg for state in host.namespaces.values() for leg in state["links"].values())
+    ends = {(leg["peer"], leg["index"]) for leg in legs if any(inside(own, subnet) for own in addresses_of(leg) for subnet in subnets)}
+    return [name for name in sorted(host.kernel.get("managed") or ()) if (host.links[name]["index"], host.links[name]["peer"]) in ends]
+
+
+def _taken_ports(host: HostState) -> Iterator[Case]:
+    """Report the network manager that removes interfaces from the bridge. It would also remove that of each new task."""
+    managed = _managed_ports(host)
+    removed = [name for name in managed if not host.links[name]["master"]]
+    if not removed or GWBRIDGE not in host.links:
+        return
+    cause, fix, commands = _exclusion(host, removed[0], managed)
+    returns = [("ip", "link", "set", "dev", name, "master", GWBRIDGE) for name in removed]
+    impact = "containers do not reach other networks, and published ports do not answer"
+    seen = f"the interfaces {listed(removed)} of containers are not in the bridge"
+    case = _case(host, "F105", seen, "", cause, impact, repair(*returns))
+    yield replace(case, finding=replace(case.finding, fix=fix, commands=commands + run_on(host.name, *returns), outside_docker=True))
+
+
+def _exclusion(host: HostState, name: str, managed: Sequence[str]) -> tuple[str, str, tuple[Command, ...]]:
+    """Return the manager of an interface as a cause, and the fix with the file that the role host writes."""
+    manager = host.kernel["managed"][name]
+    program = manager["unit"].removesuffix(".service")
+    cause = f"{program} manages the interfaces of containers" + (f", because {manager['file']} matches them" if manager["file"] else "")
+    fix = f"Make {program} ignore the interfaces of Docker, and keep `host_interfaces_unmanaged: true`"
+    path, content = files.NETWORKMANAGER_FILE, files.networkmanager_text()
+    reload = [("systemctl", "reload", program), *(("nmcli", "device", "set", each, "managed", "no") for each in managed)]
+    if manager["unit"] == files.NETWORKD:
+        path, content, reload = files.NETWORKD_FILE, files.networkd_text(), [("networkctl", "reload")]
+        fix += ". The reload also applies other changed files, which can remove the addresses of keepalived"
+    write = Command((host.name,), f"printf '%s\\n' {shlex.join(content.splitlines())} > {path}")
+    return cause, fix, (write, *run_on(host.name, *reload))
 
 
 def bridge_faults(host: HostState) -> Iterator[Case]:
@@ -101,9 +142,13 @@ def _overlapping_routes(host: HostState) -> Iterator[tuple[str, bool]]:
 
 
 def bridge_hints(cluster: Cluster) -> Iterator[Note]:
-    """Name the bridges inside of a wide route, most of whose addresses are not in use."""
+    """Name the bridges inside of a wide route, most of whose addresses are not in use, and those whose ports another program manages."""
     hosts: dict[str, list[str]] = {}
     for host in cluster.active:
+        managed = _managed_ports(host)
+        if managed and all(host.links[name]["master"] for name in managed):
+            cause, fix, commands = _exclusion(host, managed[0], managed)
+            yield Note(HINT, host.name, GWBRIDGE, f"{cause}, and can remove new ones from the bridge. {fix}", commands=commands)
         for route in (route for route, is_wide in _overlapping_routes(host) if is_wide):
             hosts.setdefault(route, []).append(host.name)
     for route, names in hosts.items():

@@ -184,6 +184,7 @@ def _connections(directory: Directory, client: Peer, task: Activity, host: HostS
 def _outside_address(host: HostState, failed: FailedConnection, seen: str) -> Observation:
     """Say where a connection to a server outside of the swarm is lost. checks_flows.py names an obstacle on the host."""
     weight = Weight.SUSPECT if failed.count > 1 else Weight.LIKELY
+    seen += "" if failed.refused else f" (the last one {duration(failed.age)} ago)"
     cause = f"{failed.address} is on no overlay network"
     fix = "Check the address, its server, and the firewalls on the way"
     for passage in host.passages_to(f"{failed.port}/tcp", FAILED):

@@ -15,7 +15,7 @@ import os
 import socket
 import subprocess
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -84,6 +84,7 @@ class Node:
         stack.callback(self._enter, self._current())
         self._outside, self._inside, self._own = (self._create() for _each in range(3))
         self.installed = Installed()
+        self.limit = LIMIT
         self.failed: list[FailedConnection] = []
         self.more: dict[str, Any] = {}
         rules, start, sets = (RECORDED / "engine-29.7" / "node3.iptables").read_text().partition("create ")
@@ -102,7 +103,7 @@ class Node:
         own = hosts["node3"]
         web = own["containers"][0]
         activity = Activity(web["task"].rpartition(".")[2], "web", web["id"], 600.0, failed_connections=self.failed)
-        own.update(unread={}, own_rules={"published": [LIMIT]}, activities=[asdict(activity)], **self.more)
+        own.update(unread={}, own_rules={"published": [self.limit]}, activities=[asdict(activity)], **self.more)
         rules = read_host_rules(Host(timeout=120.0), True, netlink.nftables_chains())._replace(installed=self.installed)
         swarm = read._swarm(own, own["kernel"], own["namespaces"], ADDRESS, own["esp"]["to"])
         own["firewall"] = {**judge_firewall(rules, swarm), "encryption": own["firewall"]["encryption"]}
@@ -117,11 +118,17 @@ class Node:
         return list(flow_hints(read_cluster(self.evidence())))
 
     def connects(self, source: str, address: str, port: int, seconds: float) -> bool:
-        with self._within(self._inside if source == WEB else self._outside):
-            client = self._stack.enter_context(socket.socket())
+        with self._within({WEB: self._inside, ADDRESS: self._own}.get(source, self._outside)):
+            client = self._stack.enter_context(socket.socket(socket.AF_INET6 if ":" in source else socket.AF_INET))
         client.settimeout(seconds)
         client.bind((source, 0))
         return client.connect_ex((address, port)) == 0
+
+    def outside(self) -> AbstractContextManager[None]:
+        return self._within(self._outside)
+
+    def inside(self) -> AbstractContextManager[None]:
+        return self._within(self._inside)
 
     def _current(self) -> int:
         descriptor = os.open("/proc/thread-self/ns/net", os.O_RDONLY)
