@@ -11,14 +11,10 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from ...module_utils._base.core.constraint import ARCHITECTURE, ENGINE_LABELS, Constraint
-from ...module_utils._base.core.item import Item
-from ...module_utils._services.spec.placement import meets
 from ...module_utils._services.spec.ports import merge_ports, parse_ports, show_ports
+from .._hosts.listed_placement import may_run
 
 Shown = Mapping[str, Any]
-UNREPORTED = (ENGINE_LABELS, ARCHITECTURE)
-"""`cluster_info` does not return these properties of a node."""
 
 
 @dataclass(frozen=True)
@@ -38,8 +34,8 @@ class Swarm:
         return {(task["service"], task["node_id"]) for task in self.tasks}
 
     @cached_property
-    def _nodes(self) -> dict[str, Item]:
-        return {node["id"]: _item(node) for node in self.nodes}
+    def _nodes(self) -> dict[str, Shown]:
+        return {node["id"]: node for node in self.nodes}
 
     @cached_property
     def _modes(self) -> dict[int, dict[str, str]]:
@@ -56,9 +52,7 @@ class Swarm:
 
     def can_run(self, service: str, node_id: str) -> bool:
         """Return whether no constraint is known to keep a service from a node."""
-        constraints = (self.by_name[service].get("placement") or {}).get("constraints") or ()
-        known = [constraint for constraint in constraints if Constraint.parse(constraint).key not in UNREPORTED]
-        return node_id in self._nodes and all(meets(constraint, self._nodes[node_id]) for constraint in known)
+        return node_id in self._nodes and may_run(self.by_name[service], self._nodes[node_id])
 
     def answering(self, node_id: str, port: int) -> list[str]:
         """Return the service that has a port of a node now, if there is one."""
@@ -96,12 +90,3 @@ class Swarm:
         later = replace(self, services=list(services.values()))
         staying = [task for task in self.tasks if task["service"] in services and later.can_run(task["service"], task["node_id"])]
         return replace(later, tasks=staying)
-
-
-def _item(node: Shown) -> Item:
-    document = {
-        "Spec": {"Labels": node.get("labels")},
-        "Description": {"Hostname": node["hostname"], "Platform": {"OS": node.get("os", "linux")}},
-        "Status": {"Addr": node["address"]},
-    }
-    return Item(name=node["id"], values={"role": node.get("role", "")}, id=node["id"], document=document)

@@ -18,8 +18,7 @@ from ...module_utils._firewall.limits import is_enforced
 from ...module_utils._firewall.rules.model import Published, parse_published
 from ...module_utils._services.spec.ports import Port
 from .._runtime.ansible_internals import COLLECTION
-from .._site.options.networks.absent_nodes import down_problems
-from .._site.options.networks.limits import WAY_AROUND, cut_to, requested_limits
+from .._site.options.networks.limits import WAY_AROUND, cut_to, down_problems, requested_limits
 from .._site.options.networks.ports import container_ports, listening_ports, ports_of
 from .task import current_run
 
@@ -27,19 +26,19 @@ GUARD_SECONDS = 10.0
 """The guard reports the limits of an earlier task only after its next check."""
 
 
-def _of_new_ports(limits: Sequence[Published], ports: Mapping[str, Port], report: Document, role: str) -> list[Published]:
-    """Return the limits of the ports that are not published yet."""
+def _new_ports(ports: Mapping[str, Port], report: Document, role: str) -> list[Port]:
+    """Return the ports that are not published yet."""
     # without a live manager, the module has the better message
     published = report.get("_published", ports)
     if role == "containers":
         published = listening_ports(report)
-    return cut_to(limits, [port for name, port in ports.items() if name not in published])
+    return [port for name, port in ports.items() if name not in published]
 
 
 def _lacking(limits: Sequence[Published], ports: Mapping[str, Port], report: Document, role: str) -> list[str]:
     """Return the limits of new ports that the report of a host does not show."""
     current = parse_published(report.get("_limits") or ())
-    return [limit.subject for limit in _of_new_ports(limits, ports, report, role) if not is_enforced(limit, current)]
+    return [limit.subject for limit in cut_to(limits, _new_ports(ports, report, role)) if not is_enforced(limit, current)]
 
 
 def _valid_ports(entries: Sequence[Json], role: str) -> dict[str, Port]:
@@ -70,8 +69,7 @@ def limit_problems(action: Any, variables: Mapping[str, Any], entries: Sequence[
         return report.get("_limits") is not None and not run.check_mode
 
     report = look_until(read, lambda found: not (is_certain(found) and _lacking(limits, ports, found, role)), GUARD_SECONDS)
-    opened = [limit.subject for limit in _of_new_ports(limits, ports, report, role)]
-    if role != "containers" and (problems := down_problems(run, report, opened)):
+    if role != "containers" and (problems := down_problems(run, report, limits, _new_ports(ports, report, role), entries)):
         return problems
     lacking = _lacking(limits, ports, report, role)
     if not lacking:

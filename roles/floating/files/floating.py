@@ -34,6 +34,8 @@ FAILURES, ATTEMPTS = 2, 4
 """After a node has failed, the routing mesh still sends some connections to its tasks. That is no reason to move an address."""
 DRAIN_SECONDS = 1.5
 """How long current connections get to end. A client repeats its SYN after 1 and 3 s, and the next host must answer the latter."""
+GOSSIP_SECONDS = 35.0
+"""A node that joins the gossip late has its peers up to 30 s before their endpoints."""
 LOOPBACK_SEGMENT = 16000
 UNCHECKED = "the first check has not ended"
 TASK_STOPS = "its task stops"
@@ -108,6 +110,7 @@ class Check:
         self._ports: list[int] = []
         self._stopping: dict[str, float] = {}
         self._listed, self._unlisted, self._task = -LIST_SECONDS, "", "Docker does not answer"
+        self._joined: float | None = None
 
     def repeat(self) -> None:
         """Check once more, and update `reason`."""
@@ -157,6 +160,7 @@ class Check:
 
     def _list_ports(self) -> str:
         """Web servers come first, since some databases block a client that only connects."""
+        joined, self._joined = self._joined, None
         try:
             ingress = next((each["Id"] for each in docker("/networks", driver=["overlay"]) if each.get("Ingress")), "")
             network = docker(f"/networks/{ingress}?verbose=true") if ingress else {}
@@ -169,7 +173,21 @@ class Check:
         self._ports = sorted(
             {int(port) for port in re.findall(r"Publish: (\d+)", published)}, key=lambda port: (port not in (80, 443), port)
         )
-        return "" if len(network.get("Peers") or ()) > 1 else "the node knows no other node of the ingress network"
+        if len(network.get("Peers") or ()) < 2:
+            return "the node knows no other node of the ingress network"
+        self._joined = time.monotonic() if joined is None else joined
+        is_early = not self._ports and time.monotonic() - self._joined < GOSSIP_SECONDS
+        return "the node knows no task of the published ports yet" if is_early and publishes_port() else ""
+
+
+def publishes_port() -> bool:
+    """Whether a service with tasks has a TCP port in the routing mesh. Only a manager knows that."""
+    with suppress(*UNANSWERED):
+        for service in docker("/services"):
+            ports = [(port["Protocol"], port.get("PublishMode")) for port in service.get("Endpoint", {}).get("Ports", ())]
+            if ("tcp", "ingress") in ports and service["Spec"].get("Mode", {}).get("Replicated", {}).get("Replicas") != 0:
+                return True
+    return False
 
 
 def held(addresses: Iterable[str]) -> list[str]:

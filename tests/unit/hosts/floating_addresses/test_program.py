@@ -33,7 +33,7 @@ def mesh(program, network, open_ports):
     def docker(url, **_filters):
         if not network:
             raise TimeoutError
-        return [{"Id": "i", "Ingress": True}] if url == "/networks" else network
+        return {"/networks": [{"Id": "i", "Ingress": True}], "/services": []}.get(url, network)
 
     program.docker, program.LIST_SECONDS = docker, 0
     program.answering = lambda _address, ports, _forwarded: next((port for port in ports if port in open_ports), 0)

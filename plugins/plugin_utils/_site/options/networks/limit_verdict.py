@@ -106,11 +106,15 @@ def _judge_unlisted(found: _Findings, run: Run, nodes: Nodes, lacked: Collection
     is_new = any(subject in lacked for subject in subjects)
     if reported is not None and _lacking(limits, reported):
         is_new = True
-    refused = [name for name in nodes.unlisted if is_new or name in nodes.down]
+    reached = [name for name in nodes.unlisted if new_limits(run, run.hosts.manager, name, nodes.reported[name])]
+    refused = [name for name in reached if is_new or name in nodes.down]
+    reason = UNLISTED
+    if nodes.surplus < sum(len(nodes.reported[name]) for name in nodes.unlisted):
+        reason = f"the inventory has no host for {nodes.surplus} of the nodes {list_names(sorted(nodes.unlisted))}"
     if subjects and refused:
-        found.of_absent_nodes.append(absent_problem(refused, subjects, UNLISTED, "Add its host to the inventory and run site"))
+        found.of_absent_nodes.append(absent_problem(refused, subjects, reason, "Add its host to the inventory and run site"))
     elif subjects:
-        found.warnings[_cannot_set(subjects, UNLISTED)] = list(nodes.unlisted)
+        found.warnings[_cannot_set(subjects, reason)] = list(nodes.unlisted)
 
 
 def failed_node_problems(run: Run) -> list[str]:
@@ -125,7 +129,8 @@ def failed_node_problems(run: Run) -> list[str]:
         has_rules = "rules" in applied and not applied.get("failed") and not applied.get("left")
         if host in judged or has_rules:
             continue
-        lacking = _lacking(new_limits(run, host), report.get("_limits") or ())
+        nodes = nodes_of(run, run.info_of(run.hosts.manager)).reported[host]
+        lacking = _lacking(new_limits(run, host, nodes=nodes), report.get("_limits") or ())
         if lacking:
             problems.append(absent_problem([host], lacking, "the host has failed in this run"))
     return problems

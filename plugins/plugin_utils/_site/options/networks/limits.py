@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, TypedDict
 
 from .....module_utils._base.core.errors import InvalidOption
-from .....module_utils._base.core.table import Json
+from .....module_utils._base.core.table import Document, Json
 from .....module_utils._firewall.limits import is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import Published, parse_published
 from .....module_utils._services.spec.ports import Port
@@ -22,8 +22,8 @@ from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
 from ...model.without_effect import unapplied_limits
-from .absent_nodes import lost_hosts, nodes_of
-from .ports import container_ports, listening_ports, requested_ports, swarm_ports
+from .absent_nodes import DOWN, absent_problem, is_down, lost_hosts, nodes_by_name, nodes_of, opening_on
+from .ports import container_ports, listening_ports, ports_of, requested_ports, requested_services, swarm_ports
 
 CHECKED = "__firewall_limits"
 """The result of the task that asks the nodes."""
@@ -118,17 +118,19 @@ def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:
     hosts = _hosts_without_role(run, manager)
     if published is None or not hosts:
         return {}
-    requested = requested_ports(run.site[manager])
+    services = requested_services(run.site[manager])
+    requested = ports_of(services)
     ports = list(requested.values())
     new = [port for name, port in requested.items() if name not in published]
     is_outdated = bool(ports) and _is_outdated(run, manager, ports)
     if not new and not is_outdated:
         return {}
+    nodes = nodes_of(run, run.info_of(manager))
     needs = {}
     for host in hosts:
         own = run.site[host]
         if is_outdated or _mistakes(own) or limits_for(requested_limits(own), new):
-            needs[host] = Need(ports, new)
+            needs[host] = Need(ports, opening_on(run, host, nodes.reported.get(host, ()), services, new))
     return needs
 
 
@@ -188,14 +190,25 @@ def _absent_members(run: Run, manager: str) -> set[str]:
     return {*nodes.down, *(host for host in lost_hosts(run) if host in nodes.members)}
 
 
-def new_limits(run: Run, host: str) -> list[Published]:
-    """Return the limits of a host for the ports that the swarm does not publish yet."""
+def new_limits(run: Run, host: str, name: str = "", nodes: Sequence[Document] = ()) -> list[Published]:
+    """Return the limits of a host for the ports that the swarm does not publish yet. With `nodes`, only for those that open on them."""
     limits = requested_limits(run.site[host])
     published = run.info_of(run.hosts.manager).get("_published")
     if not limits or published is None:
         return []
-    requested = requested_ports(run.site[run.hosts.manager])
-    return cut_to(limits, [port for name, port in requested.items() if name not in published])
+    services = requested_services(run.site[run.hosts.manager])
+    new = [port for subject, port in ports_of(services).items() if subject not in published]
+    return cut_to(limits, opening_on(run, name or host, nodes, services, new))
+
+
+def down_problems(run: Run, report: Document, limits: Sequence[Published], ports: Sequence[Port], services: Sequence[Json]) -> list[str]:
+    """Return the refusal of a run that asks only one manager, and opens these new `ports` of the `services`."""
+    if not limits_for(limits, ports):
+        return []
+    down = {name: list(filter(is_down, nodes)) for name, nodes in nodes_by_name(run, report).items()}
+    opened = {name: cut_to(limits, opening_on(run, name, nodes, services, ports)) for name, nodes in down.items() if nodes}
+    subjects = sorted({limit.subject for own in opened.values() for limit in own})
+    return [absent_problem([name for name, own in opened.items() if own], subjects, DOWN)] if subjects else []
 
 
 def inventory_problems(run: Run) -> list[str]:

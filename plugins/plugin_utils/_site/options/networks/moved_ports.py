@@ -22,10 +22,9 @@ from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.without_effect import unread_limits
 from ..hosts.hosts import firewall
-from .absent_nodes import down_problems
 from .closed_ports import closed_port_warnings
 from .limit_verdict import verdict
-from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits
+from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, limits_for, requested_limits
 from .ports import HOST_PLAN_RESULT
 
 REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
@@ -37,6 +36,7 @@ class Move(NamedTuple):
     service: str
     closed: list[Port]
     opened: list[Port]
+    after: Json
 
 
 def _ports(service: Document) -> dict[tuple[int, str], Port]:
@@ -45,13 +45,14 @@ def _ports(service: Document) -> dict[tuple[int, str], Port]:
 
 def _moves(plans: Mapping[str, Json]) -> Iterator[Move]:
     effects = effects_of(plan for plan in plans.values() if plan.get("phase") in ("services", "stacks"))
-    later = {service["name"]: _ports(service) for service in effects.after.services}
+    later = {service["name"]: dict(service) for service in effects.after.services}
     for service in effects.before.services:
         before = _ports(service)
-        after = later.get(service["name"], {})
+        entry = later.get(service["name"], {})
+        after = _ports(entry)
         closed = [port for key, port in before.items() if key not in after]
         opened = [port for key, port in after.items() if key not in before]
-        yield Move(service["name"], closed, opened)
+        yield Move(service["name"], closed, opened, entry)
 
 
 def _unlimited(run: Run, move: Move, is_rollback: bool) -> Iterator[str]:
@@ -76,7 +77,7 @@ def _open_on_return(run: Run, move: Move) -> list[str]:
     """Return a problem if a node that is down can lack the limit of a new port."""
     report = run.info_of(run.hosts.manager)
     limits = [*requested_limits(run.site[run.hosts.manager]), *parse_published(report.get("_limits") or ())]
-    return down_problems(run, report, sorted({limit.subject for limit in cut_to(limits, move.opened)}))
+    return down_problems(run, report, limits, move.opened, [move.after])
 
 
 def _unlisted(run: Run, move: Move) -> Iterator[str]:

@@ -26,7 +26,11 @@ PUBLISHING = ("services", "stacks", "containers", "stack_containers")
 
 def requested_ports(own: Variables) -> dict[str, Port]:
     """Return the fixed ports of all services and stacks, by names such as "80/tcp"."""
-    return ports_of([*own.services_list, *own.stack_services])
+    return ports_of(requested_services(own))
+
+
+def requested_services(own: Variables) -> list[Json]:
+    return [*own.services_list, *own.stack_services]
 
 
 def ports_of(services: Sequence[Json]) -> dict[str, Port]:
