@@ -19,7 +19,8 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
 from .._compose.plan import planned_networks
-from .._hosts.local_networks import overlapping_ranges, parse_host
+from .._hosts.local_networks import UNREAD, overlapping_ranges, parse_host
+from .._hosts.shared_addresses import SharedAddresses
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
 from .._runtime.loaded_inventory import inventory_of_task
@@ -150,16 +151,16 @@ def _check_variables(run: Run, report: Report) -> None:
 
 
 def _compare_local_networks(run: Run, report: Report) -> None:
-    unread: Json = {"local_networks": (), "interfaces": {}}
     hosts = []
     for name in run.active:
         # its phase has reported an option that is not valid
         with suppress(SwarmError):
-            hosts.append(parse_host(name, requested_local(run.site[name]), unread, False))
+            hosts.append(parse_host(name, requested_local(run.site[name]), UNREAD, False))
     for one, other in combinations(hosts, 2):
         for message in overlapping_ranges(one, other):
             place = variable_place(run.site[other.name], LISTS["local_networks"], message)
             report.refuse([located(place, message)])
+    report.warn(SharedAddresses(hosts, run.own.networks_list).warnings())
 
 
 class _PhaseCheck:

@@ -90,7 +90,7 @@ class Draw(random.Random):
 
     def _network(self, number: int, driver: str) -> Entry:
         options = {"name": self._name(f"qn{number:02}"), "driver": driver}
-        options |= self._sometimes(internal=(0.3, True), attachable=(0.85, True))
+        options |= self._sometimes(internal=(0.3, True), attachable=(0.93, True))
         if driver == "overlay":
             options |= self._sometimes(encrypted=(0.3, True), mtu=(0.2, 1300), subnets=(0.7, self._subnets(number)))
             return Entry("network", options)
