@@ -16,7 +16,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES, TASKS, selected
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES, TASKS
 from fakes.engine import FakeEngine, Json
 from fakes.module import INTERFACES, Runner, simulate_host
 from fakes.scheduling import SchedulingEngine
@@ -45,11 +46,10 @@ class Manager:
 
     def plan(self, tags: str = "networks,services", **variables: Any) -> dict[str, Json]:
         run = self._run(tags, variables, planning=True, check_mode=True)
-        phases = [phase for phase in PHASES if phase.module in ("networks", "services", "_config_users") and selected(run, phase)]
-        entries = [{"name": phase.name, "module": phase.module, "options": TASKS[phase.name].options(run)} for phase in phases]
+        entries = [entry for entry in requested_plans(run).entries if entry["module"] in ("networks", "services", "_config_users")]
         self.monkeypatch.setattr(client, "Engine", lambda _host, _timeout: self.engine)
         self.monkeypatch.setattr(f"{APPLY.rsplit('.', 3)[0]}._site.read_plans.reading_engine", lambda _options: self.engine)
-        return plan_modules([entry for entry in entries if entry["options"]])
+        return plan_modules(entries)
 
     def problems(self, tags: str = "networks,services", **variables: Any) -> list[str]:
         return [problem for plan in self.plan(tags, **variables).values() for problem in plan["problems"]]
@@ -100,6 +100,23 @@ def test_one_run_removes_the_service_its_network_and_the_config_only_network(man
     steps = manager.site(swarm_local_networks=CONFIG_GONE, swarm_networks=GONE, swarm_services=GONE)
     assert steps == ["remove service b", "remove macvlan network b", "remove config-only network b-config"]
     assert manager.names() == set()
+
+
+def test_a_network_waits_for_the_stack_that_the_run_removes(empty: Manager) -> None:
+    empty.site(swarm_local_networks=[CONFIG], swarm_networks=[NETWORK])
+    template = {"ContainerSpec": {"Image": "app:1"}, "Networks": [{"Target": "b"}]}
+    spec = {"Name": "shop_b", "Labels": {"com.docker.stack.namespace": "shop"}, "TaskTemplate": template, "Mode": {"Global": {}}}
+    empty.engine.do(Call("POST", "/services/create", body=spec))
+    gone = {"swarm_local_networks": CONFIG_GONE, "swarm_networks": GONE}
+    assert "in use by service shop_b" in empty.problems("networks,stacks", **gone)[0]
+    plans = empty.plan("networks,stacks", swarm_stacks=[{"name": "shop", "state": "absent"}], **gone).values()
+    assert [problem for plan in plans for problem in plan["problems"]] == []
+    assert [step["item"] for plan in plans for step in plan["steps"]] == ["service shop_b", "network b", "network b-config"]
+
+
+def test_no_service_stops_for_subnets_that_the_engine_hides(manager: Manager) -> None:
+    manager.engine.version = "29.7.2"
+    assert manager.site(swarm_local_networks=[{**CONFIG, "replace": "rolling"}], swarm_networks=[NETWORK]) == []
 
 
 def test_exclusive_removes_the_network_of_an_absent_config_only_network(manager: Manager) -> None:

@@ -18,7 +18,7 @@ from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Document
 from ..._cluster.nodes.model import held_by_paused, node_name, paused
 from ..._networks.definitions.model import SHORT_ID, networks_of
-from ..._services.endpoints.stopped import IS_STOPPED, stopped, without_stops
+from ..._services.endpoints.stopped import IS_STOPPED, replicas_of, stopped, without_stops
 from ..._services.jobs.running import ACTIVE_STATES
 from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import judge, with_order
@@ -84,7 +84,7 @@ def plan_stop(configs: Sequence[Config], removals: Removals, current: ConfigUser
             item, reason = f"service {name}", f"before config-only network {config.name} is replaced"
             if is_job(service):
                 steps[name] = Step("remove", item, f"remove job {name} {reason}", Call("DELETE", f"/services/{service['ID']}"), name=name)
-            elif not _is_stopped(service):
+            elif not _is_stopped(service) and replicas_of(spec) != 0:
                 steps[name] = Step("update", item, f"stop {item} {reason}", write_service(service, stopped(spec)), DOWNTIME, name=name)
                 if not removals.includes(service):
                     changes[name] = Change(spec, with_order(spec, "stop-first"), current.nodes, pins_database=True)

@@ -11,8 +11,8 @@ from contextlib import suppress
 
 from .....module_utils._base.core.errors import SwarmError
 from .....module_utils._base.core.item import Item, parse_items
-from .....module_utils._base.core.table import Json
-from .....module_utils._networks.definitions.model import NETWORK, POLICY, changes_of
+from .....module_utils._base.core.table import Json, differences
+from .....module_utils._networks.definitions.model import NETWORK, POLICY
 from ...model.run import Run
 from .networks import absent, can_run, local_report, names, present, requested_local, users_follow
 
@@ -27,12 +27,18 @@ def _replaceable(run: Run, host: str) -> Iterator[tuple[Item, Item]]:
         yield from ((item, existing[item.name]) for item in parse_items((*NETWORK, *POLICY), entries, host) if item.name in existing)
 
 
+def _differs(requested: Item, existing: Item) -> bool:
+    """Return whether a host replaces a network. It does not if its Engine hides the subnets, so no service stops for these."""
+    known = {name: value for name, value in requested.values.items() if name != "subnets" or existing.values.get("subnets")}
+    return bool(differences(NETWORK, known, existing.values))
+
+
 def _configs(run: Run) -> list[Json]:
     nodes: dict[tuple[str, str], list[str]] = {}
     for host in run.active:
         for requested, existing in _replaceable(run, host):
             replacing = nodes.setdefault((requested.name, requested.values["replace"]), [])
-            if changes_of(requested, existing):
+            if _differs(requested, existing):
                 replacing.append(local_report(run, host)["membership"]["node_id"])
     return [{"name": name, "replace": policy, "nodes": ids} for (name, policy), ids in nodes.items()]
 
