@@ -9,6 +9,7 @@ A separate task would be too late: it starts after the slowest host, and the fir
 
 from __future__ import annotations
 
+import uuid
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
@@ -24,6 +25,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 MODULE = "meshwork.swarm.firewall"
 NEW_CONNECTION = "-o ControlMaster=no -o ControlPath=none"
 """Arguments for ssh to open a connection of its own. ssh uses the first value of each option."""
+OWN_PROCESS = {"mitogen_task_isolation": "fork"}
+"""The time for the confirmation begins when the process of the module ends. Otherwise, Mitogen keeps it for the whole run."""
 
 
 class ActionModule(ActionBase):
@@ -39,8 +42,9 @@ class ActionModule(ActionBase):
         end_with_ansible()
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         options = {**self._task.args, **this_run(self, task_vars)}
+        variables = task_vars if self._is_openssh() else {**(task_vars or {}), **OWN_PROCESS}
         try:
-            result: dict[str, Any] = self._execute_module(MODULE, options, task_vars=task_vars, wrap_async=in_background)
+            result: dict[str, Any] = self._execute_module(MODULE, options, task_vars=variables, wrap_async=in_background)
         except AnsibleError as error:
             if not options.get("_only_limits"):
                 raise
@@ -68,6 +72,10 @@ class ActionModule(ActionBase):
         )
         return confirmation
 
+    def _is_openssh(self) -> bool:
+        """Return whether each command starts ssh. Mitogen has the same options and transport, but stays connected, as libssh does."""
+        return isinstance(self._connection, OpenSSH)
+
     @contextmanager
     def _new_connection(self) -> Iterator[None]:
         """Use a new connection inside the block. An established one can still work although the rules block new ones."""
@@ -77,11 +85,11 @@ class ActionModule(ActionBase):
             self._connection.reset()
             yield
             return
-        self._connection.set_option("ssh_args", f"{NEW_CONNECTION} {arguments}".strip())
+        # Mitogen keeps a connection for each set of arguments, and its reset closes none for root with become. ssh ignores a second path.
+        own = NEW_CONNECTION if self._is_openssh() else f"{NEW_CONNECTION} -o ControlPath={uuid.uuid4().hex}"
+        self._connection.set_option("ssh_args", f"{own} {arguments}".strip())
         try:
-            # Mitogen, libssh and paramiko have this option, too, but keep their connection open. Mitogen even has the transport "ssh".
-            # It keeps one connection for each set of arguments, so the reset comes after their change.
-            if not isinstance(self._connection, OpenSSH):
+            if not self._is_openssh():
                 self._connection.reset()
             yield
         finally:

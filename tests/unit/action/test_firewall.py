@@ -66,6 +66,7 @@ class Runs:
 
     def _run(self, name: str, arguments: Mapping[str, Any], task_vars: Any, wrap_async: bool) -> dict[str, Any]:
         assert name == "meshwork.swarm.firewall"
+        self.variables = task_vars
         self.calls.append((arguments.get("state", "present"), self.connection.options.get("ssh_args")))
         result = self._results.pop(0)
         if isinstance(result, Exception):
@@ -97,7 +98,16 @@ def test_a_connection_that_only_has_the_options_of_ssh_is_reset_with_the_new_arg
     runs = Runs(monkeypatch, [CHANGED], options={"ssh_args": "-C"})
     monkeypatch.setattr(runs.connection, "reset", lambda: runs.commands.append(("reset", runs.connection.options["ssh_args"])))
     assert not runs()["confirmation_pending"]
-    assert runs.commands == [("reset", f"{NEW_CONNECTION} -C"), (CONFIRM_COMMAND, f"{NEW_CONNECTION} -C")]
+    (first, at_reset), (second, at_confirmation) = runs.commands
+    assert (first, second, at_reset) == ("reset", CONFIRM_COMMAND, at_confirmation)
+    assert at_reset.startswith(NEW_CONNECTION) and at_reset.endswith(" -C")
+
+
+def test_mitogen_can_reuse_neither_the_connection_of_an_earlier_confirmation_nor_the_process(monkeypatch: pytest.MonkeyPatch) -> None:
+    first, second = (Runs(monkeypatch, [CHANGED], options={"ssh_args": "-C"}) for _change in range(2))
+    assert first() == second()
+    assert first.commands != second.commands
+    assert first.variables == {"mitogen_task_isolation": "fork"}
 
 
 def test_a_reset_that_cannot_connect_confirms_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
