@@ -152,9 +152,6 @@ class HostState:
         return {container["name"]: container["created"] - self.skew for container in self.evidence.get("containers") or ()}
 
 
-engine_version = EngineVersion.parse
-
-
 def addresses_of(link: Document) -> list[str]:
     """Return the addresses of an interface without their prefix lengths."""
     return [address.partition("/")[0] for address in link.get("addresses") or ()]
