@@ -27,7 +27,7 @@ from .._operations import (
 )
 from .._site.deploy import one_manager
 from .._site.model.run import Run
-from .._site.options.hosts import cluster, engine, floating, hosts
+from .._site.options.hosts import cluster, engine, floating, hosts, paths
 from .._site.options.networks import limit_verdict, network_test, networks
 from .._site.options.services import role_timers, services
 from .._site.plan import compare
@@ -72,6 +72,8 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "timer_managers": role_timers.choose_managers,
     "images_source": services.images_source,
     "missing_images": services.missing_images,
+    "paths": paths.requests,
+    "closed_paths": paths.verdict,
     "cluster_prepare": cluster.prepare,
     "cluster_states": cluster.states,
     "cluster_repairs": cluster.repairs,
@@ -111,5 +113,5 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "verify_plan": verify.plan,
     "verify_report": verify.combine,
 }
-BEFORE_PLAN = ("skipping_hosts", "view", "role", "needed_hosts", "images_source", "verify_plan", "verify_report")
+BEFORE_PLAN = ("skipping_hosts", "view", "role", "needed_hosts", "paths", "images_source", "verify_plan", "verify_report")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

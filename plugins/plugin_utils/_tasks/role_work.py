@@ -38,7 +38,7 @@ def _firewall(run: Run) -> Json:
 
 
 def _cluster(run: Run) -> Json:
-    if _must_read(run) or run.hosts.limits:
+    if _must_read(run) or run.hosts.limits or cluster.joining_hosts(run):
         return {"prepares": True}
     states = cluster.prepare(run)
     if states["tasks"] != ["swarm.yml"] or states["problems"] or run.site.problems:

@@ -7,6 +7,15 @@
     name: meshwork.swarm.live_manager
     tasks_from: unread
 
+- name: Test the ports that a join needs
+  ansible.builtin.include_tasks:
+    file: paths.yml
+    apply:
+      tags: [always]
+  vars:
+    __cluster_paths_of: [join]
+  when: live_manager_view.new_hosts | length > 0
+
 - name: Limit the clients on new nodes
   ansible.builtin.include_role:
     name: meshwork.swarm.firewall

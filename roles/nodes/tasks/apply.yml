@@ -8,6 +8,17 @@
   register: nodes_choice
   run_once: true
 
+# Behind a closed port, Docker stops the swarm mode of a promoted node. site tests it here, too, since its firewall has changed by now.
+- name: Test the port that a promotion needs
+  ansible.builtin.include_role:
+    name: meshwork.swarm.cluster
+    tasks_from: paths
+    apply:
+      tags: [always]
+  vars:
+    __cluster_paths_of: [promotion]
+  when: nodes_choice.promoted | length > 0
+
 - name: Set the role, availability and labels of the nodes
   meshwork.swarm.nodes:
     _phase: nodes

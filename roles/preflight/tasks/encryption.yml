@@ -11,3 +11,11 @@
   meshwork.swarm._decide:
     what: preflight_messages
   run_once: true
+
+- name: Read whether the nodes outside of this run accept ESP
+  ansible.builtin.include_role:
+    name: meshwork.swarm.cluster
+    tasks_from: paths
+  vars:
+    __cluster_paths_of: [encryption]
+  when: live_manager_view.hidden | length > 0

@@ -383,8 +383,8 @@ def test_the_module_services_keeps_the_networks_of_moving_services(calls: int, r
     assert after["TaskTemplate"]["ContainerSpec"]["Image"] == "api:2"
     assert (after["TaskTemplate"]["Networks"], after["UpdateConfig"]) == (between["TaskTemplate"]["Networks"], between["UpdateConfig"])
     assert [each for each in warnings if "interrupted" in each] == [
-        "services[0] (shop_api): networks and update_config stay unchanged, because a replacement of network back was interrupted. "
-        "Run the playbook site with `--tags networks` to complete it, then run this again."
+        "services[0] (shop_api): networks and update_config are not compared until the interrupted replacement of network back is "
+        "complete. The playbook site completes it, unless its tags leave out networks."
     ]
     assert not run_module("networks", engine, {"networks": [REQUESTED]})["failed"]
     assert services(engine)["shop_api"]["TaskTemplate"]["Networks"] == before["shop_api"]["TaskTemplate"]["Networks"]

@@ -27,6 +27,7 @@ READING = (
     "_drain_impact",
     "_maintenance_host",
     "_maintenance_swarm",
+    "_paths",
     "_status",
     "cluster_info",
     "host_plan",
@@ -64,10 +65,13 @@ def run(name, options):
     if name == "host_plan" and "failed" not in answer:
         empty = {{"steps": [], "problems": [], "warnings": [], "pending": [], "results": {{}}, "diff": []}}
         answer = {{"plans": {{entry["name"]: {{**empty, **answer.get(entry["name"], answer["*"])}} for entry in options["plans"]}}}}
+    if "_swarm" in answers:
+        import simulated_swarm
+        return simulated_swarm.answer(answers["_swarm"], {host!r}, name, options, answer)
     return {{"changed": False, **answer}}
 
+sys.path[:0] = {paths!r}
 if name == "_deploy":
-    sys.path[:0] = {paths!r}
     from simulated_deploy import serve
     print(json.dumps(serve(options, run)))
 else:
@@ -106,7 +110,7 @@ class Node:
     """The state of a published port before and after the changes of a run."""
     variables: Mapping[str, Any] = field(default_factory=dict)
     results: Mapping[str, Any] = field(default_factory=dict)
-    """The results of further modules."""
+    """The results of further modules. `_swarm` is the file of a swarm that remembers its state: see simulated_swarm.py."""
 
 
 @dataclass(frozen=True)

@@ -9,18 +9,20 @@ A row has a judge. Each way must pass it, unless the row has the message of this
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
 from fakes.engine import Json
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine
 
 from . import conftest
 from .conftest import CHANGED, Play, Played
-from .ways import PASSWORD, PGDATA, PLACED, WAYS, Trip
+from .simulated_swarm import ESP, MANAGEMENT, Swarm
+from .ways import ALONE, PARTS, PASSWORD, PGDATA, PLACED, WAYS, Change, Trip, Way
 
 SAME = "as in site"
 
@@ -165,7 +167,7 @@ TABLE = {
 }
 
 
-@pytest.fixture(autouse=True)
+@pytest.fixture
 def changing_modules(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let the modules of the simulated hosts report changes, as their plans do."""
     monkeypatch.setitem(CHANGED, "steps", [*CHANGED["steps"], {"action": "remove", "description": "remove service old"}])
@@ -177,6 +179,7 @@ def changing_modules(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), **results})
 
 
+@pytest.mark.usefixtures("changing_modules")
 @pytest.mark.parametrize("way", WAYS)
 def test_a_way_keeps_each_row(way: str, play: Play, run_module: Runner, tmp_path: Path) -> None:
     trip = Trip(WAYS[way], play, run_module, tmp_path)
@@ -192,3 +195,183 @@ def test_a_way_keeps_each_row(way: str, play: Play, run_module: Runner, tmp_path
 
 def test_site_and_the_roles_have_no_exception() -> None:
     assert {way for _judge, other_cells in TABLE.values() for way in other_cells} == set(WAYS) - {"site", "roles", "roles on a worker"}
+
+
+# --- each tag and each role alone
+
+OF_AREAS = {
+    "containers": ("a container",),
+    "ingress": ("the ingress network",),
+    "networks": ("encrypted stays encrypted", "nothing is replaced by accident"),
+    "services": (
+        "a job with a schedule",
+        "closed stays closed",
+        "secrets stay secret",
+        "a ciphertext is no secret",
+        "a removal is printed",
+    ),
+    "stacks": ("a job with a schedule", "closed stays closed", "secrets stay secret", "a removal is printed"),
+    "volumes": ("a volume",),
+}
+"""The rows of TABLE for a tag or a role alone. The others need the entries of another area, or are the same code for each area."""
+
+
+@pytest.mark.usefixtures("changing_modules")
+@pytest.mark.parametrize("way", [name for name, way in ALONE.items() if way.area in OF_AREAS])
+def test_a_tag_or_role_keeps_the_rows_of_its_entries(way: str, play: Play, run_module: Runner, tmp_path: Path) -> None:
+    trip = Trip(ALONE[way], play, run_module, tmp_path)
+    assert [row for row in OF_AREAS[trip.way.area] if not TABLE[row][0](trip)] == []
+
+
+Judge = Callable[[Swarm], bool]
+
+
+@dataclass(frozen=True)
+class Row:
+    """A change, and how each way ends: it passes a judge, or stops before its first change and `Says` why.
+
+    A cell under the name of an area is that of its tag and its role. A text is the reason why the row does not apply.
+    """
+
+    change: Change
+    cells: Mapping[str, Judge | Says | str]
+
+    def cell(self, name: str, way: Way) -> Judge | Says | str:
+        return self.cells.get(name) or self.cells.get(way.area) or NOT_ITS_WORK
+
+
+def is_a(role: str) -> Judge:
+    return lambda swarm: swarm.hosts["w2"]["role"] == role
+
+
+def opens(port: str, *hosts: str) -> Judge:
+    return lambda swarm: [name for name, host in swarm.hosts.items() if port in host["ports"]] == list(hosts)
+
+
+def admit(*addresses: str) -> Judge:
+    return lambda swarm: all(set(addresses) <= set(host["peers"]) for host in swarm.hosts.values())
+
+
+def limits(*ports: int) -> Judge:
+    return lambda swarm: all(host["limits"] == list(ports) for host in swarm.hosts.values())
+
+
+def both(first: Judge, second: Judge) -> Judge:
+    return lambda swarm: first(swarm) and second(swarm)
+
+
+def unchanged(swarm: Swarm) -> bool:
+    return not swarm.state["steps"]
+
+
+def is_encrypted(swarm: Swarm) -> bool:
+    return bool(swarm.state["encrypted"])
+
+
+def has_moved(swarm: Swarm) -> bool:
+    return swarm.state["published"] == [8081]
+
+
+NOT_ITS_WORK = "None of its modules changes a member, a rule, a network or a port for this row."
+W2, NEW_ADDRESS = "10.97.0.13", "10.97.1.13"
+OPENS_ESP = Says("drops ESP (IP protocol 50), which encrypted networks need. Run the role firewall with `firewall_encrypted: true`")
+READDRESS = Says("readdress")
+PROMOTION = Change(becomes="manager")
+ENCRYPTION = Change(variables={"swarm_networks": [{"name": "back", "encrypted": True}]})
+CHANGES = {
+    "a join": Row(
+        Change(was=""),
+        {
+            "site": is_a("worker"),
+            "tag cluster": Says("w2: the join needs 2377/tcp on m1 and 7946/tcp on m1, w1, w2, which a firewall blocks. Add firewall to"),
+            "role cluster": Says("Run the role firewall on m1, w1 before the role cluster"),
+            "without firewall": Says("Remove firewall from --skip-tags"),
+            "firewall": both(admit(W2), is_a("")),
+            "nodes": unchanged,
+            "only m1": is_a(""),
+            "only w2": Says("Add to --limit: m1, w1."),
+        },
+    ),
+    "a promotion": Row(
+        PROMOTION,
+        {
+            "site": is_a("manager"),
+            "tag nodes": Says("w2: the promotion needs 2377/tcp on w2, which a firewall blocks. Add firewall to --tags"),
+            "role nodes": Says("Run the role firewall on w2 before the role nodes"),
+            "without firewall": Says("Remove firewall from --skip-tags"),
+            "firewall": both(opens(MANAGEMENT, "m1", "w2"), is_a("worker")),
+            "cluster": unchanged,
+            "only m1": unchanged,
+            "only w2": is_a("manager"),
+        },
+    ),
+    "a demotion": Row(
+        Change(was="manager"),
+        {
+            **dict.fromkeys(("site", "tag nodes"), both(is_a("worker"), opens(MANAGEMENT, "m1"))),
+            "only w2": Says("w2: after its demotion, this run would have no manager. Add m1 to --limit."),
+            # the port stays open for the peers, and has no listener
+            **dict.fromkeys(("role nodes", "without firewall"), is_a("worker")),
+            **dict.fromkeys(("firewall", "cluster", "only m1"), unchanged),
+        },
+    ),
+    # only the playbook remove_node removes a node
+    "a removal": Row(
+        Change(becomes=""),
+        {
+            **dict.fromkeys(("site", "without firewall", "only m1", "firewall", "cluster", "nodes"), unchanged),
+            "only w2": "The inventory no longer has this host.",
+        },
+    ),
+    "a new address": Row(
+        Change(of_w2={"swarm_address": NEW_ADDRESS}),
+        {
+            **dict.fromkeys(("site", "without firewall", "only w2", "cluster"), READDRESS),
+            "firewall": admit(W2, NEW_ADDRESS),
+            "nodes": unchanged,
+            "only m1": admit(W2),
+        },
+    ),
+    "the first encrypted network": Row(
+        ENCRYPTION,
+        {
+            "site": is_encrypted,
+            **dict.fromkeys(("networks", "stacks", "without firewall"), OPENS_ESP),
+            "firewall": opens(ESP, "m1", "w1", "w2"),
+            "only m1": Says("The encryption of back needs ESP on w1, w2, which a firewall blocks. Add w1, w2 to --limit"),
+            "only w2": opens(ESP, "w2"),
+        },
+    ),
+    "an encrypted ingress network": Row(Change(variables={"swarm_ingress": {"encrypted": True}}), {"ingress": OPENS_ESP}),
+    "a changed port": Row(
+        Change(port=8081),
+        {
+            "site": both(has_moved, limits(8081)),
+            **dict.fromkeys(("services", "stacks"), both(has_moved, limits(8080, 8081))),
+            "firewall": limits(8080, 8081),
+            "without firewall": "The option is the way to publish a port without its limit.",
+            "only m1": Says("--limit excludes the host"),
+            "only w2": lambda swarm: swarm.hosts["w2"]["limits"] == [8080, 8081],
+        },
+    ),
+}
+COLUMNS = {**PARTS, **ALONE}
+CELLS = [(row, name) for row in CHANGES for name, way in COLUMNS.items() if not isinstance(CHANGES[row].cell(name, way), str)]
+
+
+@pytest.mark.parametrize(("row", "way"), CELLS)
+def test_a_part_of_site_does_the_work_or_stops_before_it(row: str, way: str, play: Play, tmp_path: Path) -> None:
+    done, swarm = CHANGES[row].change.run(COLUMNS[way], play, tmp_path)
+    cell = CHANGES[row].cell(way, COLUMNS[way])
+    assert swarm.state["harm"] == [], done.output
+    if isinstance(cell, Says):
+        assert done.returncode == 2 and cell.text in done.text and unchanged(swarm), done.output
+    else:
+        assert done.returncode == 0 and cell(swarm), f"{swarm.state}\n{done.output}"
+
+
+def test_each_area_that_changes_members_or_ports_has_cells() -> None:
+    simulated = {name.removeprefix("change_") for name in vars(Swarm) if name.startswith("change_")}
+    areas = {phase.role for phase in PHASES if (phase.module or phase.name) in simulated}
+    assert {COLUMNS[way].area for _row, way in CELLS} == {"", *areas}
+    assert {name for row in CHANGES.values() for name in row.cells} <= {*COLUMNS, *areas}

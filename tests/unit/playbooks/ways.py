@@ -5,6 +5,7 @@
 
 Ansible takes a way on the simulated hosts, which record the options of each module.
 The real modules then get these options on a simulated Engine, once for each situation.
+For a change of the members or their ports, the hosts themselves remember the state of the swarm.
 """
 
 from __future__ import annotations
@@ -16,12 +17,14 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.scope import TAGS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes.engine import Json
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine
 
-from .conftest import CHANGED, Node, Play, Played
+from .conftest import CHANGED, Node, Play, Played, address
+from .simulated_swarm import GOSSIP, MANAGEMENT, Swarm
 
 PASSWORD = "planted-password"
 PGDATA = "/var/lib/postgresql/data"
@@ -76,6 +79,9 @@ class Way:
     own_play: Json = field(default_factory=dict)
     has_compose_file: bool = False
     tags: str = "all"
+    arguments: tuple[str, ...] = ()
+    area: str = ""
+    """The only tag or role of this way."""
 
 
 def _roles(*names: str) -> list[str]:
@@ -102,6 +108,79 @@ WAYS = {
     "modules": Way(own_play={"hosts": "m1", "tasks": MODULES}),
 }
 
+ALONE = {
+    **{f"tag {area}": Way("site", has_compose_file=area == "stacks", tags=area, area=area) for area in TAGS},
+    **{
+        f"role {area}": Way(own_play={"hosts": "swarm", "roles": _roles(area)}, has_compose_file=area == "stacks", area=area)
+        for area in TAGS
+    },
+}
+PARTS = {
+    "site": WAYS["site"],
+    "without firewall": Way("site", arguments=("--skip-tags", "firewall")),
+    "only m1": Way("site", arguments=("--limit", "m1")),
+    "only w2": Way("site", arguments=("--limit", "w2")),
+}
+"""Other ways to run a part of `site`, and the whole as their measure."""
+
+
+def write(path: Path, content: Any) -> str:
+    path.write_text(json.dumps(content))
+    return str(path)
+
+
+def playbook_of(way: Way, folder: Path) -> str:
+    return way.playbook or write(folder / "play.yml", [{"gather_facts": False, **way.own_play}])
+
+
+@dataclass(frozen=True)
+class Change:
+    """An inventory that differs from a working swarm of m1, w1 and w2, whose service web has the limited port 8080.
+
+    w2 `was` a worker, a manager or in no swarm, and is in the group of the role that it `becomes`. With "", the inventory lacks it.
+    """
+
+    was: str = "worker"
+    becomes: str = "worker"
+    variables: Json = field(default_factory=dict)
+    of_w2: Json = field(default_factory=dict)
+    port: int = 8080
+
+    def swarm(self) -> Swarm:
+        """Return the swarm before the change."""
+        roles = {"m1": "manager", "w1": "worker", "w2": self.was}
+        peers = [address(name, roles) for name, role in roles.items() if role]
+        hosts = {}
+        for name, role in roles.items():
+            ports = sorted([GOSSIP, *[MANAGEMENT] * (role == "manager")])
+            rules = {"peers": peers, "ports": ports, "limits": [8080]} if role else {"peers": [], "ports": [], "limits": []}
+            hosts[name] = {"address": address(name, roles), "role": role, "error": "", **rules}
+        return Swarm({"hosts": hosts, "encrypted": [], "published": [8080], "harm": [], "steps": []})
+
+    def run(self, way: Way, play: Play, folder: Path, before: Swarm | None = None) -> tuple[Played, Swarm]:
+        """Take a way, and return the swarm afterwards."""
+        swarm = before or self.swarm()
+        state = write(folder / "swarm.json", swarm.state)
+        inventory = {
+            "swarm_services": [{"name": "web", "image": "web:1", "publish": [f"{self.port}:80"]}],
+            "swarm_published": [{"port": self.port, "sources": ["192.0.2.0/24"]}],
+            **self.variables,
+        }
+        if way.has_compose_file:
+            networks = {network["name"]: {"driver_opts": {"encrypted": ""}} for network in inventory.pop("swarm_networks", ())}
+            compose = {"services": {"web": {"image": "web:1", "ports": [f"{self.port}:80"], "networks": list(networks)}}}
+            stack = {"name": "shop", "files": [write(folder / "compose.yml", {**compose, "networks": networks})]}
+            inventory.update(swarm_services=[], swarm_stacks=[stack])
+        nodes = {}
+        for name, host in swarm.hosts.items():
+            variables = {**inventory, **(self.of_w2 if name == "w2" else {})}
+            nodes[name] = Node(host["role"] or "worker", "swarm1" if host["role"] else "", variables=variables, results={"_swarm": state})
+        groups = {"swarm_managers": ["m1"], "swarm_workers": ["w1"]}
+        if self.becomes:
+            groups[f"swarm_{self.becomes}s"].append("w2")
+        done = play(playbook_of(way, folder), nodes, "--tags", way.tags, *way.arguments, groups=groups, listing=LISTING)
+        return done, Swarm(json.loads(Path(state).read_text()))
+
 
 @dataclass
 class Trip:
@@ -119,14 +198,12 @@ class Trip:
             entries = {"swarm_stacks": [{"name": "shop", "files": [self.write("compose.yml", COMPOSE)]}]}
         inventory = {**INVENTORY, **entries, **variables}
         hosts = {"m1": Node("manager", variables=inventory), "w1": Node(variables=inventory)}
-        playbook = self.way.playbook or self.write("play.yml", [{"gather_facts": False, **self.way.own_play}])
+        playbook = playbook_of(self.way, self.folder)
         plans = {"*": {**{phase: {} for phase in OF_HOSTS}, "job_timers": CHANGED}}
         return self.play(playbook, hosts, "--diff", "--tags", self.way.tags, *arguments, listing=LISTING, plans=plans, **self.way.extra)
 
     def write(self, name: str, content: Any) -> str:
-        path = self.folder / name
-        path.write_text(json.dumps(content))
-        return str(path)
+        return write(self.folder / name, content)
 
     @cached_property
     def done(self) -> Played:

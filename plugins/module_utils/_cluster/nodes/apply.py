@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.context import context_of
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Plan, Step
@@ -56,6 +57,7 @@ class NodesWork(ManagerWork[Nodes]):
             zone_label=module.params["zone_label"],
             removed_labels={entry["id"]: _null_labels(entry) for entry in entries},
             unmatched=frozenset(hostnames.intersection(entry["id"] for entry in entries)),
+            demoted_later=frozenset(context_of(module.params).site.get("demoted_later", ())),
         )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]
 

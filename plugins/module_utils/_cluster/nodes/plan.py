@@ -61,6 +61,8 @@ class RequestedNodes:
     """The names of the labels that each node must not have."""
     unmatched: frozenset[str] = frozenset()
     """The requested hostnames that no node had before the first step."""
+    demoted_later: frozenset[str] = frozenset()
+    """The IDs of the managers that a later task of the run demotes."""
 
 
 @dataclass(frozen=True)
@@ -142,11 +144,12 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     after = tuple(changed_nodes.get(node.id, node) for node in found if node.id not in removed_ids)
     # after a forced new cluster, the lost managers keep their role without a vote
     managers = [node for node in after if node.values["role"] == "manager" and (manager(node) or ready(node))]
+    managers = [node for node in managers if node.id not in requested.demoted_later]
     warnings = list(spread([str(node.values["labels"].get(requested.zone_label) or "") for node in managers]))
     if any(manager(node) and not reachable(node) for node in after):
         # these numbers hold only for managers that all work
         warnings.clear()
-    if demoting and len(managers) == 1 and len(after) > 1:
+    if (demoting or requested.demoted_later) and len(managers) == 1 and len(after) > 1:
         warnings.append(LAST_MANAGER)
     warnings += _lost_data(removed)
     warnings += _unknown_hostnames(requested, found)

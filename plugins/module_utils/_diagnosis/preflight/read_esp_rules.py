@@ -6,23 +6,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..._base.core.context import context_of
 from ..._base.kernel import netlink
 from ..._base.system.host import Host
+from ..._cluster.membership.ports import DATA_PATH_PORT
 from ..evidence.read_firewall import Swarm, read_firewall
 from .peers import read_peers
 
 
 def drops_esp(params: Mapping[str, Any], host: Host) -> bool:
-    """Return whether a rule certainly denies ESP between this host and one of the `_untested` addresses."""
+    """Ask for the `_untested` addresses of the module preflight_host."""
     own = next(peer for peer in read_peers(params["peers"]) if peer.name == params["own"])
+    return denies_esp(own.address, context_of(params).untested, host)
+
+
+def denies_esp(own_address: str, others: Sequence[str], host: Host) -> bool:
+    """Return whether a rule certainly denies ESP between this host and one of the `others`."""
     interface = ""
     for name, link in netlink.links().items():
-        if any(address.partition("/")[0] == own.address for address in link["addresses"]):
+        if any(address.partition("/")[0] == own_address for address in link["addresses"]):
             interface = name
-    swarm = Swarm(own.address, interface, context_of(params).untested, params["data_path_port"], manager=False)
+    swarm = Swarm(own_address, interface, others, DATA_PATH_PORT, manager=False)
     found = read_firewall(host, swarm, host.has("iptables-save"), netlink.nftables_chains())
     return any(denied["port"] == "esp" and not (denied["partial"] or denied["uncertain"]) for denied in found["denied"])

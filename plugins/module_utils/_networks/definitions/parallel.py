@@ -41,8 +41,8 @@ def without_moving_options(
             item = replace(item, values={option: value for option, value in item.values.items() if option not in protected})
             shown = " and ".join(dict.fromkeys(option.partition(".")[0] for option in protected))
             warnings.append(
-                f"{item.where}: {shown} stay unchanged, because a replacement of network {replaced} was interrupted. "
-                f"Run the playbook site with `--tags {INGRESS if replaced == INGRESS else 'networks'}` to complete it, then run this again."
+                f"{item.where}: {shown} are not compared until the interrupted replacement of network {replaced} is complete. "
+                f"The playbook site completes it, unless its tags leave out {INGRESS if replaced == INGRESS else 'networks'}."
             )
         result.append(item)
     return tuple(result), warnings

@@ -29,6 +29,7 @@ from ..options.data.waiting_data import waiting_services
 from ..options.hosts.floating import share
 from ..options.hosts.join_addresses import ADDRESSES, join_problems
 from ..options.hosts.joining_engines import joins_with_taken_port
+from ..options.hosts.paths import needed_paths
 from ..options.networks.encryption import newly_encrypted
 from ..options.networks.limits import limit_requests
 from ..options.networks.moved_ports import leaving_ports
@@ -186,6 +187,8 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
         includes.append({"role": "cluster", "tasks": "read_data"})
     if hosts.limits:
         includes.append({"role": "firewall", "tasks": "read_limits"})
+    if not run.own_play and needed_paths(run, hosts):
+        includes.append({"role": "cluster", "tasks": "read_paths"})
     if joins or encrypts:
         includes.append({"role": "preflight", "tasks": "hosts" if at_once else "background"})
     return includes

@@ -26,6 +26,7 @@ from ..._runtime.vault import plain_content
 from ..deploy.objects_alone import is_alone
 from ..model.run import Run
 from ..model.variables import role_variables
+from ..options.hosts import paths
 from ..options.hosts.floating import update_warnings
 from ..options.services.former_jobs import former_job_warnings
 from ..options.services.stack_templates import template_warnings
@@ -123,8 +124,11 @@ def reviewed_plan(run: Run) -> SitePlan:
         plan = replace(plan, unplanned=tuple(host for host in run.targeted if host not in run.active))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
     parts = [part for result in host_results(run).values() for part in result.get("plans", {}).values()]
+    closed = paths.verdict(run)
+    plan = replace(plan, problems=(*plan.problems, *closed["problems"]))
     warnings = (
         *plan.warnings,
+        *closed["warnings"],
         *update_warnings(run, parts),
         *former_job_warnings(run, parts),
         *template_warnings(run),

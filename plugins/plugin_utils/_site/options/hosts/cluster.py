@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import replace
 
 from .....module_utils._base.core.bridge_subnets import OPTION
@@ -67,9 +67,13 @@ def _compared_hosts(run: Run) -> list[Json]:
     managers, live = set(run.site.groups.managers), run.live_manager
     hosts = [{"name": name, "info": run.info_of(name), "manager": name in managers, **_usable_addresses(run, name)} for name in run.active]
     # with --limit, the live manager can be outside of this run
-    if live and live not in run.active:
-        hosts.append({"name": live, "info": run.info_of(live), "manager": True})
-    return hosts
+    outside = [name for name in dict.fromkeys((live, _staying_manager(run, managers))) if name and name not in run.active]
+    return [*hosts, *({"name": name, "info": run.info_of(name), "manager": True} for name in outside)]
+
+
+def _staying_manager(run: Run, group: Collection[str]) -> str:
+    """Return the first live manager of a group, else the first of all."""
+    return next((name for name in run.view.get("managers", ()) if name in group), run.live_manager)
 
 
 def demoted_nodes(run: Run) -> dict[str, str]:
@@ -96,8 +100,16 @@ def states(run: Run) -> Json:
     splits, mixes = engine_messages(run)
     # the hosts can have been read again since their comparison
     of_addresses = dict.fromkeys([*run.hosts.address_problems, *run.hosts.join_problems, *foreign])
-    problems = [*unseen, *of_addresses, *found["problems"], *losses, *splits]
+    problems = [*unseen, *of_addresses, *found["problems"], *losses, *splits, *_without_engine(run)]
     return {"unlock": found["unlock"], "warnings": [*ignored, *found["warnings"], *doubts, *mixes], "problems": problems}
+
+
+def _without_engine(run: Run) -> list[str]:
+    """Return a problem for the new hosts whose Docker does not answer, if the tags leave out the role that installs it."""
+    if not run.planning or run.selects("engine") or "engine" in run.skipped_tags:
+        return []
+    hosts = [name for name in run.view["new_hosts"] if not run.info_of(name)["membership"]["engine_version"]]
+    return [f"{list_names(hosts)}: a node needs Docker, which does not answer here. Add engine and host to --tags."] if hosts else []
 
 
 def prepare(run: Run) -> Json:
@@ -140,16 +152,16 @@ def swarm(run: Run) -> Json:
     return options
 
 
-def joins(run: Run, host: str) -> str:
+def joins(run: Run, host: str, manager: str = "") -> str:
     """Return the role with which a host joins the swarm, "" if it is a member or creates the swarm."""
-    if run.info_of(host)["membership"]["state"] != "inactive" or host == run.hosts.manager:
+    if run.info_of(host)["membership"]["state"] != "inactive" or host == (manager or run.hosts.manager):
         return ""
     return "manager" if host in run.site.groups.managers else "worker"
 
 
-def joining_hosts(run: Run) -> dict[str, str]:
-    """Return the hosts that join the swarm, each with its role."""
-    return {host: joins(run, host) for host in run.active if joins(run, host)}
+def joining_hosts(run: Run, manager: str = "") -> dict[str, str]:
+    """Return the hosts that join the swarm, each with its role. The comparison of the hosts names the `manager` itself."""
+    return {host: role for host in run.active if (role := joins(run, host, manager))}
 
 
 def after_swarm(run: Run, result: Json) -> Json:
@@ -240,10 +252,17 @@ def _role(run: Run, host: str, managers: set[str]) -> str:
     return run.site[host].nodes_role or ("manager" if host in managers else "worker")
 
 
+def promoted_hosts(run: Run) -> list[str]:
+    """Return the workers that become managers."""
+    managers = set(run.site.groups_of("nodes_managers_group").managers)
+    workers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "worker"]
+    return [name for name in workers if _role(run, name, managers) == "manager"]
+
+
 def nodes_manager(run: Run) -> Json:
     """Return the manager that changes the nodes, if possible one that stays a manager. Otherwise it is `demoted_last`, by another one."""
     staying, live = run.site.groups_of("nodes_managers_group").managers, run.view.get("managers", [])
-    chosen = run.own.nodes_manager or next((name for name in live if name in staying), run.live_manager) or next(iter(staying), "")
+    chosen = run.own.nodes_manager or _staying_manager(run, staying) or next(iter(staying), "")
     # hosts that could not be read or have failed since then are no longer in the run
     missing = [name for name in staying if name not in run.active and name not in live]
     managers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "manager"]
@@ -252,8 +271,11 @@ def nodes_manager(run: Run) -> Json:
         f"{list_names(leaving)}: not demoted, because these hosts of the managers' group did not answer as managers: "
         f"{list_names(missing)}. Make sure that Ansible reaches them, and run again. Remove them from the group only if they are lost."
     )
-    found = {"manager": chosen or run.host, "demoted_last": chosen in leaving, "leaving": leaving}
-    return {**found, "problems": [message] if missing and leaving else []}
+    found = {"manager": chosen or run.host, "demoted_last": chosen in leaving, "leaving": leaving, "promoted": promoted_hosts(run)}
+    problems = [message] if missing and leaving else []
+    if run.planning and run.live_manager in leaving and chosen not in run.targeted:
+        problems.append(f"{run.live_manager}: after its demotion, this run would have no manager. Add {chosen} to --limit.")
+    return {**found, "problems": problems}
 
 
 def nodes(run: Run) -> Json:
@@ -271,7 +293,9 @@ def nodes(run: Run) -> Json:
         if not demoted_last:
             entry["role"] = role
         entries.append(entry)
-    return {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
+    options = {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
+    demoted_later = [entry["id"] for entry in entries if "role" not in entry]
+    return {**options, "_site": {"demoted_later": demoted_later}} if demoted_later else options
 
 
 def last_demotion(run: Run) -> Json:

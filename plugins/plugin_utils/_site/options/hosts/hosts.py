@@ -100,7 +100,7 @@ def other_manager(run: Run, host: str) -> str:
 def firewall(run: Run) -> Json:
     """Return the options of the module firewall. A manager stays one for the firewall until it is demoted."""
     own, hosts, membership = run.own, run.hosts, run.info.get("membership", {})
-    manager = run.host in run.site.groups.managers or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
+    manager = _becomes_manager(run) or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
     encrypted = hosts.encrypted if own.firewall_encrypted is None else own.firewall_encrypted
     given = ("state", "backend", "role", "data_path_port", "block_others", "persistent", "published", "block_local_vxlan", "confirm_within")
     peers = hosts.peers if own.firewall_peers is None else own.firewall_peers
@@ -119,6 +119,12 @@ def firewall(run: Run) -> Json:
         options["vrrp"] = bool(hosts.floating["shared"])
     options.update(own.options("firewall", *given, "keep_rules"))
     return options
+
+
+def _becomes_manager(run: Run) -> bool:
+    """Return whether the role cluster or nodes makes a host a manager. The role nodes validates its variables."""
+    groups = (run.site.groups, run.site.groups_of("nodes_managers_group"))
+    return any(run.host in each.managers for each in groups) or run.own.text(run.own.source("nodes_role")) == "manager"
 
 
 def firewall_problems(run: Run) -> list[str]:
