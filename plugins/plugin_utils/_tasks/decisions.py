@@ -32,7 +32,7 @@ from .._site.options.networks import limit_verdict, network_test, networks
 from .._site.options.services import role_timers, services
 from .._site.plan import compare
 from .._verify import role as verify
-from . import own_play, role_work
+from . import role_work
 
 IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
     # each decision first checks that the inventory is complete
@@ -55,7 +55,6 @@ IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
 """These read only the variables and results of their role. So they work with `serial`, with any strategy, and with any inventory."""
 DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     **IN_ANY_PLAY,
-    "skipping_hosts": own_play.find_skipping,
     "view": compare.compare_reports,
     "role": compare.compare_for_role,
     "needed_hosts": one_manager.needed_hosts,
@@ -113,5 +112,5 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "verify_plan": verify.plan,
     "verify_report": verify.combine,
 }
-BEFORE_PLAN = ("skipping_hosts", "view", "role", "needed_hosts", "paths", "images_source", "verify_plan", "verify_report")
+BEFORE_PLAN = ("view", "role", "needed_hosts", "paths", "images_source", "verify_plan", "verify_report")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""
