@@ -66,7 +66,7 @@ def _opened_later(run: Run, host: str) -> bool:
     if host not in run.active or run.site[host].value("firewall_state") == "absent":
         return False
     if run.own_play:
-        return run.check_mode and bool(run.site[host].result("firewall_result").get("changed"))
+        return run.check_mode and bool(run.site[host].result("firewall_result"))
     return STEPS not in run.own.raw and run.selects("firewall") and not run.selection
 
 
