@@ -82,7 +82,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "successor": lambda run: {"manager": hosts.other_manager(run, run.result("nodes_choice")["manager"])},
     "demoted_restarts": cluster.demoted_restarts,
     "local_networks_used": lambda run: {"used": networks.uses_local_networks(run)},
-    "local_networks": lambda run: {"problems": networks.compare_local_networks(run, "networks_info")},
+    "local_networks": lambda run: networks.judge_local_networks(run, "networks_info"),
     "network_test_addresses": network_test.addresses,
     "network_test_verdict": network_test.verdict,
     "preflight_messages": hosts.preflight_messages,

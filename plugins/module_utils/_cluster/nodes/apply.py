@@ -30,7 +30,7 @@ from .plan import (
     plan_nodes,
     settled,
 )
-from .read import list_nodes, list_nodes_with_tasks, show_node
+from .read import list_nodes, list_nodes_with_tasks, name_tasks, show_node, tasks_on
 
 
 class NodesWork(ManagerWork[Nodes]):
@@ -87,7 +87,8 @@ class NodesWork(ManagerWork[Nodes]):
         node = next((candidate for candidate in found if candidate.id == node_id), None)
         if not node or f"{state}:" not in (EMPTY, RELEASED) or not running_tasks(node):
             return ""
-        return f"node {node_name(node)} still runs {running_tasks(node)} tasks. If they belong to jobs, wait for their end"
+        tasks = name_tasks(self.engine, tasks_on(self.engine, [node.id]))
+        return f"node {node_name(node)} still has these tasks: {tasks}. If they belong to jobs, wait for their end"
 
     def read(self) -> Nodes:
         listed, self._first_list = self._first_list, ()

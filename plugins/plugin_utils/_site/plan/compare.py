@@ -17,7 +17,7 @@ from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.addresses import is_address
 from ....module_utils._cluster.membership.ports import DATA_PATH_PORT
 from ....module_utils._diagnosis.preflight.peers import list_peers
-from ....module_utils._firewall.rules.peers import members, peers
+from ....module_utils._firewall.rules.peers import members, peers, uses
 from ....module_utils._networks.definitions.model import is_encrypted
 from ..._hosts.visibility import read_view, show_view
 from ..model.local_hosts import with_local_hosts
@@ -143,6 +143,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         join_problems=join_problems(run),
         network_problems=acting.problems_of(*NETWORKS),
         node_addresses=nodes.addresses,
+        uses=uses(documents, managers)._asdict(),
         unlisted=nodes.unlisted,
         complete=nodes.complete,
         encrypted=bool(nodes.encrypted) or any(map(is_encrypted, networks)),

@@ -114,6 +114,7 @@ def firewall(run: Run) -> Json:
         "block_local_vxlan": encrypted,
         "start_firewalld": _starts_firewalld(run),
         "_can_install": True,
+        "_site": {"uses": hosts.uses},
     }
     if hosts.floating and not hosts.floating["problems"]:
         options["vrrp"] = bool(hosts.floating["shared"])
