@@ -19,6 +19,8 @@ LAN = {"name": "lan", "driver": "macvlan", "config_from": "lan-config", "attacha
 SERVER = {"image": "meshwork-lab:1", "networks": ["lan"], "endpoint_mode": "dnsrr", "team": "lan", "env": {"DRAIN": "0"}}
 SENSORS = {"name": "sensors", "mode": "global", **SERVER}
 DNS = {"name": "dns", "replicas": 1, **SERVER}
+NETWORKS = ("lan", "house", "lan-config", "house-config")
+SERVICES = ("sensors", "dns", "crashing", "home_sensors", "home_lodger")
 
 
 def config(first: int = 64, **options: Any) -> dict[str, Any]:
@@ -67,8 +69,8 @@ def answering(cluster: Machines, service: str) -> dict[str, tuple[str, str]]:
     return found
 
 
-def assert_ranges(cluster: Machines, first: int, gateway: str) -> None:
-    found = eventually(lambda: answering(cluster, "sensors"), lambda seen: len(seen) == len(cluster.nodes), 60, "all tasks answer")
+def assert_ranges(cluster: Machines, first: int, gateway: str, service: str = "sensors") -> None:
+    found = eventually(lambda: answering(cluster, service), lambda seen: len(seen) == len(cluster.nodes), 60, "all tasks answer")
     for number, node in enumerate(cluster.nodes):
         address, via = found[node]
         assert (int(address.rpartition(".")[2]) - first) // 16 == number, found
@@ -79,16 +81,16 @@ def left(cluster: Machines) -> set[str]:
     """Our networks, services and containers that any node still has."""
     listed = cluster.everywhere("docker network ls --format '{{.Name}}'; docker ps -a --format '{{.Names}}'")
     services = cluster.shell(cluster.manager, "docker service ls --format '{{.Name}}'")
-    return {"lan", "lan-config", "sensors", "dns", "crashing", "probe"} & set(" ".join([services, *listed.values()]).split())
+    return {*NETWORKS, *SERVICES, "probe"} & set(" ".join([services, *listed.values()]).split())
 
 
 @pytest.fixture(autouse=True)
 def tidy(cluster: Machines) -> Iterator[None]:
     yield
-    cluster.shell(cluster.manager, "docker service rm sensors dns crashing", check=False)
+    cluster.shell(cluster.manager, f"docker service rm {' '.join(SERVICES)}", check=False)
 
     def remove() -> set[str]:
-        cluster.everywhere("docker rm -f probe; docker network rm lan; docker network rm lan-config", check=False)
+        cluster.everywhere(f"docker rm -f probe; docker network rm {' '.join(NETWORKS)}", check=False)
         return left(cluster)
 
     eventually(remove, lambda names: not names, 90, "the objects of the test are gone")
@@ -145,3 +147,31 @@ def test_one_address_follows_its_task_until_exclusive_removes_it(cluster: Machin
     exclusive = {"networks_exclusive": True, "services_exclusive": True, "services_exclusive_team": "lan"}
     site(ansible, absent("lan-config"), others, [kept], **exclusive).succeeded()
     assert left(cluster) == {"sensors"}
+
+
+def test_a_stack_on_ipvlan_and_on_a_bridge_is_corrected_and_removed(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
+    """Each service has one network, so that its default route shows the gateway."""
+
+    def service(network: str) -> dict[str, Any]:
+        return {"image": SERVER["image"], "networks": [network], "deploy": {"mode": "global", "endpoint_mode": "dnsrr"}}
+
+    def configs(first: int, gateway: str) -> list[dict[str, Any]]:
+        of_bridge = {"name": "house-config", "config_only": True, "subnet": "10.99.7.0/24", "gateway": gateway, "replace": "rolling"}
+        return [config(first, replace="rolling"), of_bridge]
+
+    compose = {
+        "services": {"sensors": service("lan"), "lodger": service("house")},
+        "networks": {"lan": {"external": True}, "house": {"external": True}},
+    }
+    (tmp_path / "compose.yml").write_text(json.dumps(compose))
+    networks = [{**LAN, "driver": "ipvlan"}, {"name": "house", "driver": "bridge", "config_from": "house-config"}]
+    stacks = [{"name": "home", "files": [str(tmp_path / "compose.yml")]}]
+    site(ansible, configs(64, "10.99.7.1"), networks, [], tags="networks,stacks", swarm_stacks=stacks).succeeded()
+    site(ansible, configs(128, "10.99.7.254"), networks, [], tags="networks,stacks", swarm_stacks=stacks).succeeded()
+    assert_ranges(cluster, 128, GATEWAY, "home_sensors")
+    for node in cluster.nodes:
+        (container,) = cluster.containers("home_lodger", node)
+        assert "default via 10.99.7.254 " in cluster.shell(node, f"docker exec {container} ip -4 route")
+    gone = absent("lan-config", "house-config"), absent("lan", "house"), []
+    site(ansible, *gone, tags="networks,stacks", swarm_stacks=absent("home")).succeeded()
+    assert left(cluster) == set()
