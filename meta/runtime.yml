@@ -164,6 +164,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.read
     _udp_flows:
       action_plugin: meshwork.swarm.read
+    _paths:
+      action_plugin: meshwork.swarm.read
     _drain_impact:
       action_plugin: meshwork.swarm.read
     _maintenance_swarm:

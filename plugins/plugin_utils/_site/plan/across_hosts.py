@@ -35,6 +35,7 @@ from ..options.hosts.hidden_clients import client_warnings
 from ..options.networks import networks
 from ..options.networks.missed_limits import missed_limits
 from ..options.networks.moved_ports import old_limits, plan_limits
+from ..options.networks.parents import parent_warnings
 from .combined import SitePlan, plan_site
 from .phases import PHASES, selected
 
@@ -80,7 +81,7 @@ def whole_plan(run: Run) -> SitePlan:
     if not problems and run.selects("networks"):
         compared = networks.judge_local_networks(run, "live_manager_info")
         problems = compared["problems"]
-        warnings += compared["warnings"]
+        warnings += [*compared["warnings"], *parent_warnings(run, manager or run.host)]
     preflight_problems, preflight_warnings = _preflight(run)
     problems += preflight_problems
     if not run.selection:
@@ -198,6 +199,8 @@ def _plan_members(run: Run, plans: Plans) -> Json:
             problems += bridge.problems
             steps += [(step.action, step.description) for step in bridge.steps]
             steps.append(("join", f"join the swarm as a {role}{address}"))
+        if name in states.get("stranded", ()):
+            steps.append(("repair", "restart Docker, whose swarm mode has stopped since its promotion"))
         if name in states["unlock"]:
             steps.append(("unlock", "unlock this manager"))
         if info["membership"]["restart_needed"]:
