@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.checks_networks import check_node_local_networks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.commands import scale
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.networks import judge_local_networks
@@ -76,6 +78,14 @@ def test_scale_gives_the_address_no_second_task() -> None:
     assert scale(site(FIXED, service("dns"), scale_services={"dns": 0}))["services"] == [{"name": "dns", "replicas": 0}]
 
 
+@pytest.mark.parametrize(("ip_range", "replicas", "found"), [("/32", 1, []), ("/32", 2, ["F81"]), ("/31", 1, ["F81"])])
+def test_the_doctor_accepts_one_address_for_one_task(ip_range: str, replicas: int, found: list[str]) -> None:
+    hosts = [SimpleNamespace(name=name, networks={"dns-config": {"ranges": [f"10.96.50.52{ip_range}"]}}) for name in ("m1", "w1")]
+    dns = {"networks": ["dns"], "mode": "replicated", "replicas": replicas, "order": "stop-first"}
+    cluster = SimpleNamespace(networks=[{"name": "dns", "config_from": "dns-config"}], active=hosts, services=[dns])
+    assert [case.finding.id for case in check_node_local_networks(cluster)] == found
+
+
 def test_a_shared_range_is_one_problem_for_all_hosts() -> None:
     (problem,) = judged(site([config("dns", "10.96.50.48/28")], service("dns")))["problems"]
     assert problem.startswith("m1, w1, w2: the address ranges of network dns-config overlap")
@@ -102,6 +112,8 @@ def test_the_same_gateway_is_a_warning_while_the_services_can_avoid_each_other()
 def test_the_same_gateway_is_refused_if_the_services_must_meet(services: list[Json]) -> None:
     (problem,) = TASKS["services"].problems(site(TWO, *services))
     assert "a-config and b-config have the same gateway" in problem
+    assert TASKS["stacks"].problems(site(TWO, *services)) == []
+    assert TASKS["stacks"].problems(site(TWO, *services, planning=False)) == [problem]
 
 
 def test_different_gateways_fit() -> None:

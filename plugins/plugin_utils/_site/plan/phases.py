@@ -52,6 +52,12 @@ def _swarm(
     return Task(options, problems, swarm=True, variables=variables)
 
 
+def _stack_problems(run: Run) -> list[str]:
+    # the plan of the services also covers those of stacks
+    is_covered = run.planning and run.selects("services")
+    return [*access.stack_problems(run), *([] if is_covered else networks.address_problems(run))]
+
+
 TASKS = {
     "read": Task(compare.read_options, reads=True),
     "preflight_host": Task(hosts.preflight_host, lambda run: run.hosts.address_problems, reads=True),
@@ -108,7 +114,7 @@ TASKS = {
         waits.without_waits("stacks", volume_backups.stacks),
         "stacks_list",
         encrypted=networks.stack_networks,
-        refused=lambda run: [*access.stack_problems(run), *networks.address_problems(run)],
+        refused=_stack_problems,
     ),
     "swarm_containers": Task(networks.swarm_containers, reads=True),
     "volumes": Task(volumes.volumes),

@@ -322,11 +322,6 @@ def judge_local_networks(run: Run, variable: str) -> Json:
         return {"problems": [] if run.planning else [str(error)], "warnings": []}
 
 
-def compare_local_networks(run: Run, variable: str) -> list[str]:
-    """Return only the problems."""
-    return list(judge_local_networks(run, variable)["problems"])
-
-
 def all_services(own: Variables) -> list[Json]:
     """Return the services of the list and of the stacks."""
     return present([*own.services_list, *own.stack_services])
