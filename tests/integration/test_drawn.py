@@ -124,7 +124,7 @@ def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, 
     validated = drawn.validate()
     built = drawn.build()
     warnings = built.plan["warnings"]
-    faults = [f"the run failed: {failure.message}" for failure in built.failures]
+    faults = [f"the run failed: {built.output[-3000:]}"] if built.returncode else []
     if with_dead_ports(validated) != with_dead_ports(warnings):
         faults.append(f"validate names dead ports of {with_dead_ports(validated)}, and the plan of {with_dead_ports(warnings)}")
     if seed == FIXED_SEED:

@@ -83,10 +83,11 @@ def test_an_alias_needs_a_network_with_service_discovery():
         "swarm_networks: [{name: nat, driver: bridge}, {name: front}]",
         "swarm_services:",
         "  - {name: a, image: app, networks: [{name: nat, aliases: [db]}]}",
-        "  - {name: b, image: app, networks: [{name: nat, aliases: [www]}, {name: front, aliases: [www]}]}",
+        "  - {name: shop_www, image: app, networks: [{name: nat, aliases: [www]}, {name: front, aliases: [www]}]}",
         "  - {name: c, image: app, networks: [nat]}",
+        "  - {name: d, image: app, networks: [{name: nat, aliases: [api]}, {name: front, aliases: [api]}]}",
     )
-    assert_messages(report.warnings, ("swarm.yml:3", "db will never resolve"))
+    assert_messages(report.warnings, ("swarm.yml:3", "db will never resolve on nat"), ("swarm.yml:6", "api will never resolve on nat"))
 
 
 @pytest.mark.parametrize(

@@ -50,13 +50,15 @@ def dead_port_warnings(entry: Item, spec: Document, known: Mapping[str, Traits])
 
 
 def dead_alias_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
-    """Return a warning for the aliases that a service has only on bridge networks, which lack service discovery."""
+    """Return a warning for the aliases of a service on bridge networks, which lack service discovery."""
     drivers = {name: traits.driver for name, traits in {**known, **PREDEFINED_TRAITS}.items()}
     aliases = aliases_of(spec, {})
     bridges = [name for name in aliases if drivers.get(name) == "bridge"]
-    working = {alias for name in aliases if name not in bridges for alias in aliases[name]}
-    dead = sorted({alias for name in bridges for alias in aliases[name]} - working)
-    reason = f"{list_names(dead)} will never resolve: Docker has no names of services on a bridge network ({list_names(bridges)})"
+    dead = sorted({alias for name in bridges for alias in aliases[name]})
+    if len(bridges) < len(aliases):
+        # a stack puts the short name of a service on all its networks
+        dead = [alias for alias in dead if not entry.name.endswith(f"_{alias}")]
+    reason = f"{list_names(dead)} will never resolve on {', '.join(bridges)}: Docker has no names of services on a bridge network"
     return [str(Problem(entry.where, reason, "Use an overlay network"))] if dead else []
 
 
