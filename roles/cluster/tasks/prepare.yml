@@ -14,7 +14,8 @@
       tags: [always]
   vars:
     __cluster_paths_of: [join]
-  when: live_manager_view.new_hosts | length > 0
+  # a host that is not active can need a join, or a restart after a promotion
+  when: ansible_play_batch | map('extract', hostvars, ['live_manager_info', 'membership', 'state']) | reject('eq', 'active') | length > 0
 
 - name: Limit the clients on new nodes
   ansible.builtin.include_role:

@@ -109,6 +109,11 @@ class Swarm:
                 action = "promote" if own["role"] == "manager" else "demote"
                 yield action, f"{action} node {entry['name']}"
 
+    def change_systemd_service(self, host, _options):
+        if self.passes(self.managers[0], host, MANAGEMENT):
+            self.hosts[host]["error"] = ""
+        yield "restart", "restart Docker"
+
     def change_ingress_network(self, host, options):
         return self.change_networks(host, {"networks": [{**options, "name": "ingress"}]})
 

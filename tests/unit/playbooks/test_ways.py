@@ -276,8 +276,6 @@ NOT_ITS_WORK = "None of its modules changes a member, a rule, a network or a por
 W2, NEW_ADDRESS = "10.97.0.13", "10.97.1.13"
 OPENS_ESP = Says("drops ESP (IP protocol 50), which encrypted networks need. Run the role firewall with `firewall_encrypted: true`")
 READDRESS = Says("readdress")
-PROMOTION = Change(becomes="manager")
-ENCRYPTION = Change(variables={"swarm_networks": [{"name": "back", "encrypted": True}]})
 CHANGES = {
     "a join": Row(
         Change(was=""),
@@ -293,7 +291,7 @@ CHANGES = {
         },
     ),
     "a promotion": Row(
-        PROMOTION,
+        Change(becomes="manager"),
         {
             "site": is_a("manager"),
             "tag nodes": Says("w2: the promotion needs 2377/tcp on w2, which a firewall blocks. Add firewall to --tags"),
@@ -303,6 +301,14 @@ CHANGES = {
             "cluster": unchanged,
             "only m1": unchanged,
             "only w2": is_a("manager"),
+        },
+    ),
+    "a promotion by nodes_role": Row(Change(of_w2={"nodes_role": "manager"}), {"site": is_a("manager")}),
+    "a promotion that has failed": Row(
+        Change(becomes="manager", is_stranded=True),
+        {
+            "site": lambda swarm: swarm.managers == ["m1", "w2"],
+            "cluster": Says("w2: the promotion needs 2377/tcp on w2, which a firewall blocks."),
         },
     ),
     "a demotion": Row(
@@ -333,7 +339,7 @@ CHANGES = {
         },
     ),
     "the first encrypted network": Row(
-        ENCRYPTION,
+        Change(variables={"swarm_networks": [{"name": "back", "encrypted": True}]}),
         {
             "site": is_encrypted,
             **dict.fromkeys(("networks", "stacks", "without firewall"), OPENS_ESP),

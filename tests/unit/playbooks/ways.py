@@ -24,7 +24,7 @@ from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine
 
 from .conftest import CHANGED, Node, Play, Played, address
-from .simulated_swarm import GOSSIP, MANAGEMENT, Swarm
+from .simulated_swarm import GOSSIP, MANAGEMENT, NOT_REACHED, Swarm
 
 PASSWORD = "planted-password"
 PGDATA = "/var/lib/postgresql/data"
@@ -145,6 +145,8 @@ class Change:
     variables: Json = field(default_factory=dict)
     of_w2: Json = field(default_factory=dict)
     port: int = 8080
+    is_stranded: bool = False
+    """Whether w2 was promoted behind its closed port."""
 
     def swarm(self) -> Swarm:
         """Return the swarm before the change."""
@@ -155,11 +157,13 @@ class Change:
             ports = sorted([GOSSIP, *[MANAGEMENT] * (role == "manager")])
             rules = {"peers": peers, "ports": ports, "limits": [8080]} if role else {"peers": [], "ports": [], "limits": []}
             hosts[name] = {"address": address(name, roles), "role": role, "error": "", **rules}
+        if self.is_stranded:
+            hosts["w2"].update(role="manager", error=NOT_REACHED)
         return Swarm({"hosts": hosts, "encrypted": [], "published": [8080], "harm": [], "steps": []})
 
-    def run(self, way: Way, play: Play, folder: Path, before: Swarm | None = None) -> tuple[Played, Swarm]:
+    def run(self, way: Way, play: Play, folder: Path) -> tuple[Played, Swarm]:
         """Take a way, and return the swarm afterwards."""
-        swarm = before or self.swarm()
+        swarm = self.swarm()
         state = write(folder / "swarm.json", swarm.state)
         inventory = {
             "swarm_services": [{"name": "web", "image": "web:1", "publish": [f"{self.port}:80"]}],

@@ -143,7 +143,7 @@ def _gave_up(membership: Membership, host: str) -> HostProblem:
 
 def _not_promoted(membership: Membership, host: str) -> HostProblem:
     reason = f"this node{_node(membership)} could not become a manager, because the other managers do not reach it at 2377/tcp"
-    fix = "Open this port: run the playbook site with `--tags firewall`, and check the network. Then restart Docker on this host"
+    fix = "Open this port, and restart Docker on this host. The playbook site does both, unless another firewall closes the port"
     return HostProblem(HALF_JOINED, host, reason, fix)
 
 

@@ -16,6 +16,7 @@ from .....module_utils._base.core.wording import list_names
 from .....module_utils._base.system.docker_process import OF_CLUSTER
 from .....module_utils._cluster.membership.leftovers import leftovers
 from .....module_utils._cluster.membership.ports import MANAGEMENT_PORT
+from .....module_utils._cluster.membership.problems import NOT_REACHED
 from ...._hosts.old_nodes import old_managers
 from ...._hosts.states import ADDRESS_DIFFERS, compare_states, read_cluster
 from ...model.run import Run
@@ -85,6 +86,12 @@ def demoted_nodes(run: Run) -> dict[str, str]:
     return {node: host for node, host in found.items() if host in run.active and node not in current}
 
 
+def stranded_hosts(run: Run) -> list[str]:
+    """Return the nodes whose swarm mode has stopped since a promotion behind a closed port, and that the role cluster restarts."""
+    failed = [name for name in run.active if NOT_REACHED in run.info_of(name)["membership"]["error"]]
+    return [name for name in failed if run.site[name].engine_restart != "never"]
+
+
 def states(run: Run) -> Json:
     """Return the problems of the hosts as members of the swarm, and the managers that can be unlocked."""
     own, live, hosts = run.own, run.live_manager, _compared_hosts(run)
@@ -94,6 +101,8 @@ def states(run: Run) -> Json:
     if not unseen and not own.cluster_allow_missing_managers:
         unseen += missing["managers"]
     acting = run.site[run.hosts.manager or run.host]
+    stranded = stranded_hosts(run) if live and run.check_mode else []
+    hosts = [host for host in hosts if host["name"] not in stranded]
     found = compare_states(hosts, live, own.cluster_ignored_states, bool(acting.cluster_unlock_key), demoted_nodes(run))
     losses, doubts = judge_joins(run, joining_hosts(run))
     foreign, ignored = member_messages(run)
@@ -101,7 +110,8 @@ def states(run: Run) -> Json:
     # the hosts can have been read again since their comparison
     of_addresses = dict.fromkeys([*run.hosts.address_problems, *run.hosts.join_problems, *foreign])
     problems = [*unseen, *of_addresses, *found["problems"], *losses, *splits, *_without_engine(run)]
-    return {"unlock": found["unlock"], "warnings": [*ignored, *found["warnings"], *doubts, *mixes], "problems": problems}
+    warnings = [*ignored, *found["warnings"], *doubts, *mixes]
+    return {"unlock": found["unlock"], "stranded": stranded, "warnings": warnings, "problems": problems}
 
 
 def _without_engine(run: Run) -> list[str]:
@@ -117,6 +127,8 @@ def prepare(run: Run) -> Json:
 
     The join of such a host can have succeeded after the firewall has changed. It also reads them if services wait for a lost node.
     """
+    if run.live_manager and (stranded := stranded_hosts(run)):
+        return {"tasks": ["stranded.yml", "read_again.yml", "swarm.yml"], "stranded": stranded}
     joining = any(run.info_of(name)["membership"]["state"] in ("pending", "error") for name in run.active)
     can_lack_data = joining_hosts(run) and waiting_services(run, run.live_manager)
     if joining or can_lack_data or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):

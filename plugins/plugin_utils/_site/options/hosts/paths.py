@@ -15,7 +15,7 @@ from .....module_utils._base.core.values import host_part
 from .....module_utils._base.core.wording import list_names
 from .....module_utils._diagnosis.preflight.peers import ESP, GOSSIP_TCP, MANAGEMENT
 from ...model.run import Hosts, Run
-from .cluster import joining_hosts, promoted_hosts
+from .cluster import joining_hosts, promoted_hosts, stranded_hosts
 
 JOIN, PROMOTION, ENCRYPTION = "join", "promotion", "encryption"
 STEPS, TESTED = "__cluster_paths_of", "__cluster_tested_paths"
@@ -38,15 +38,16 @@ class Path(NamedTuple):
 
 
 def _addresses(run: Run, hosts: Hosts) -> dict[str, str]:
-    """Return the addresses of the hosts of the run, and of the other nodes that are up."""
-    ready = [node for node in run.info_of(hosts.manager).get("nodes", ()) if node["state"] == "ready"]
-    ids, listed = {node["id"] for node in ready}, {node["address"] for node in ready}
+    """Return the addresses of the hosts that answered, and of the other nodes that are up."""
+    nodes = run.info_of(hosts.manager).get("nodes", ())
+    by_id = {node["id"]: node["address"] for node in nodes}
+    ready = {node["address"] for node in nodes if node["state"] == "ready"}
     found = {}
     for name in run.names:
         membership, configured = run.info_of(name).get("membership"), host_part(run.configured_address(name))
-        if membership and membership["node_id"] in ids and membership["node_addr"]:
-            found[name] = membership["node_addr"]
-        elif not membership and configured in listed:
+        if membership and membership["node_id"] in by_id:
+            found[name] = membership["node_addr"] or by_id[membership["node_id"]]
+        elif not membership and configured in ready:
             found[name] = configured
     return {**found, **{peer["name"]: peer["address"] for peer in hosts.preflight_peers if not peer["member"]}}
 
@@ -87,6 +88,7 @@ def needed_paths(run: Run, hosts: Hosts) -> list[Path]:
     paths: list[Path] = []
     if JOIN in steps:
         paths += _join_paths(run, manager, nodes)
+        paths += [Path(PROMOTION, host, manager, host, MANAGEMENT) for host in stranded_hosts(run)]
     if PROMOTION in steps:
         paths += [Path(PROMOTION, host, manager, host, MANAGEMENT) for host in promoted_hosts(run)]
     paths = [path for path in paths if not (_opened_later(run, path.tester) or _opened_later(run, path.peer))]
