@@ -11,7 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_nodes import inventory_option
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_nodes import inventory_option, promotion_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
 
 
@@ -27,10 +27,11 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         end_with_ansible()
         module = self._task.action.rpartition(".")[2]
+        problems = promotion_problems(self, task_vars or {}) if module == "nodes" else []
         if module == "containers":
             problems = limit_problems(self, task_vars or {}, self._task.args.get(module) or (), role=module)
-            if problems:
-                return {"failed": True, "changed": False, "msg": "\n".join(problems)}
+        if problems:
+            return {"failed": True, "changed": False, "msg": "\n".join(problems)}
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         arguments = {**self._task.args, **this_run(self, task_vars)}
         if module == "nodes":

@@ -101,13 +101,14 @@ class Swarm:
 
     def change_nodes(self, host, options):
         for entry in options["nodes"]:
-            own = self.hosts[entry["name"]]
+            name = entry.get("name") or entry["id"].removeprefix("id-")
+            own = self.hosts[name]
             if own["role"] and entry.get("role", own["role"]) != own["role"]:
                 own["role"] = entry["role"]
-                if own["role"] == "manager" and not self.passes(host, entry["name"], MANAGEMENT):
+                if own["role"] == "manager" and not self.passes(host, name, MANAGEMENT):
                     own["error"] = NOT_REACHED
                 action = "promote" if own["role"] == "manager" else "demote"
-                yield action, f"{action} node {entry['name']}"
+                yield action, f"{action} node {name}"
 
     def change_systemd_service(self, host, _options):
         if self.passes(self.managers[0], host, MANAGEMENT):

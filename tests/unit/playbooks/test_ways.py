@@ -301,6 +301,7 @@ CHANGES = {
             "cluster": unchanged,
             "only m1": unchanged,
             "only w2": is_a("manager"),
+            "module nodes": Says("the promotion needs 2377/tcp on 10.97.0.13, which a firewall blocks."),
         },
     ),
     "a promotion by nodes_role": Row(Change(of_w2={"nodes_role": "manager"}), {"site": is_a("manager")}),

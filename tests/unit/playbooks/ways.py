@@ -120,8 +120,9 @@ PARTS = {
     "without firewall": Way("site", arguments=("--skip-tags", "firewall")),
     "only m1": Way("site", arguments=("--limit", "m1")),
     "only w2": Way("site", arguments=("--limit", "w2")),
+    "module nodes": Way(own_play={"hosts": "m1", "tasks": [{"meshwork.swarm.nodes": {"nodes": [{"id": "id-w2", "role": "manager"}]}}]}),
 }
-"""Other ways to run a part of `site`, and the whole as their measure."""
+"""Other ways to do a part of `site`, and the whole as their measure."""
 
 
 def write(path: Path, content: Any) -> str:

@@ -1,0 +1,25 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The warnings about the managers describe the end of the run, also if its last task demotes the manager that made the changes."""
+
+from __future__ import annotations
+
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import LAST_MANAGER
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
+from fakes.module import Runner
+from fakes.scheduling import SchedulingEngine
+from fakes.site import report, run_of
+
+
+def test_the_manager_that_is_demoted_last_does_not_count(run_module: Runner) -> None:
+    engine = SchedulingEngine.with_three_nodes()
+    ids = {node["ID"]: node["Spec"]["Role"] for node in engine.get("/nodes")}
+    old = next(node for node, role in ids.items() if role == "manager")
+    new = next(node for node, role in ids.items() if role == "worker")
+    hosts = {"old": report(1, "manager", node_id=old), "m2": report(2, "worker", node_id=new)}
+    options = cluster.nodes(run_of({name: {"live_manager_info": info} for name, info in hosts.items()}))
+    result = run_module("nodes", engine, {**options, "_ansible_check_mode": True})
+    assert [step["action"] for step in result["steps"]] == ["promote"]
+    assert run_module.warnings == [LAST_MANAGER]

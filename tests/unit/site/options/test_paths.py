@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which ports a run tests before a join or a promotion, and which closed ones stop it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster, paths
+from fakes.site import report, run_of
+
+ROLE = {"own_play": OwnPlay("cluster"), "roles": ["cluster"]}
+TAG = {"tags": ["cluster"], "planning": True}
+
+
+def hosts_with(new: str = "w2", **variables: Any) -> dict[str, Any]:
+    nodes = [{"id": f"n{n}", "address": f"10.0.0.{n}", "hostname": f"h{n}", "state": "ready", "role": "worker"} for n in (1, 2)]
+    reports = {"m1": {**report(1, "manager"), "nodes": nodes}, "w1": report(2, "worker"), new: report(3)}
+    return {name: {"live_manager_info": info, **variables} for name, info in reports.items()}
+
+
+def verdict(closed: tuple[str, str], options: dict[str, Any], **variables: Any) -> dict[str, Any]:
+    """Return the messages if this port is closed at this address."""
+    hosts = hosts_with(**variables, **({paths.STEPS: [paths.JOIN]} if "own_play" in options else {}))
+    answer = {"closed": [dict(zip(("peer", "port"), closed, strict=True))]}
+    requests = paths.requests(run_of(hosts, **options))["requests"]["w2"]
+    hosts["w2"][paths.TESTED] = {"results": [{"cluster_request": request, **answer} for request in requests]}
+    return paths.verdict(run_of(hosts, **options))
+
+
+@pytest.mark.parametrize(
+    ("closed", "options", "variables", "kind"),
+    [
+        (("10.0.0.1", "2377/tcp"), ROLE, {}, "problems"),
+        (("10.0.0.1", "2377/tcp"), TAG, {"preflight_ignore": ["PortReachable"]}, "problems"),
+        (("10.0.0.1", "2377/tcp"), TAG, {"ansible_check_mode": True}, "problems"),
+        (("10.0.0.2", "7946/tcp"), ROLE, {}, "problems"),
+        (("10.0.0.3", "7946/tcp"), TAG, {}, "problems"),
+        # a task of the user can follow, or has only planned to open the port
+        (("10.0.0.3", "7946/tcp"), ROLE, {}, "warnings"),
+        (("10.0.0.3", "7946/tcp"), {"skipped_tags": ["firewall"], "planning": True}, {}, "warnings"),
+        (("10.0.0.1", "2377/tcp"), ROLE, {"ansible_check_mode": True}, "warnings"),
+        (("10.0.0.2", "7946/tcp"), TAG, {"preflight_ignore": ["PortReachable"]}, "warnings"),
+    ],
+)
+def test_a_closed_port_stops_only_a_join_that_would_fail_or_do_harm(closed: Any, options: Any, variables: Any, kind: str) -> None:
+    found = verdict(closed, options, **variables)
+    assert {name: len(texts) for name, texts in found.items()} == {"problems": 0, "warnings": 0, kind: 1}
+
+
+@pytest.mark.parametrize(
+    ("options", "variables"), [({"planning": True}, {"firewall_state": "absent"}), (ROLE, {"firewall_result": {"changed": False}})]
+)
+def test_a_port_that_our_firewall_does_not_open_is_left_to_the_user(options: Any, variables: Any) -> None:
+    assert verdict(("10.0.0.1", "2377/tcp"), options, **variables)["problems"] == [
+        "w2: the join needs 2377/tcp on m1, which a firewall blocks. "
+        "Allow this traffic between the nodes in your own firewalls and security groups."
+    ]
+
+
+def test_a_plan_that_opens_the_firewalls_tests_no_port() -> None:
+    assert paths.requests(run_of(hosts_with(), planning=True)) == {"requests": {}}
+
+
+def test_a_new_manager_must_be_reachable_itself() -> None:
+    requests = paths.requests(run_of(hosts_with("m2"), **TAG))["requests"]["m2"]
+    assert {request["host"]: [(path["peer"], path["port"]) for path in request["paths"]] for request in requests} == {
+        "m2": [("10.0.0.1", "2377/tcp"), ("10.0.0.1", "7946/tcp"), ("10.0.0.2", "7946/tcp")],
+        "m1": [("10.0.0.3", "7946/tcp"), ("10.0.0.3", "2377/tcp")],
+    }
+
+
+@pytest.mark.parametrize(("options", "stops"), [(TAG, True), ({"planning": True}, False), ({**TAG, "skipped_tags": ["engine"]}, False)])
+def test_a_host_without_docker_needs_the_tag_engine(options: Any, stops: bool) -> None:
+    problems = cluster.states(run_of(hosts_with(), **options))["problems"]
+    assert ("w2: a node needs Docker, which does not answer here. Add engine and host to --tags." in problems) == stops
