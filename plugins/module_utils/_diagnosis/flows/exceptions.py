@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ..._firewall.removal.commands import NUMBERS
 from ..._firewall.ruleset.packet import Packet
 from .follow import Stop
-from .model import EGRESS, Flow
+from .model import EGRESS, UNTRANSLATED, Flow
 
 
 class Term(NamedTuple):
@@ -41,6 +41,10 @@ def exceptions(flow: Flow, stop: Stop) -> list[list[Term]]:
     if _ignores_containers(stop):
         bridge = packet.outgoing if flow.is_inbound != packet.is_reply else packet.incoming
         return [[_term("-i", "iifname", bridge)], [_term("-o", "oifname", bridge)]]
+    if packet.is_reply and stop.kind == UNTRANSLATED and not flow.is_inbound:
+        # before connection tracking, only the ports that Linux gives to clients show the replies of all servers
+        ports = Term(("-p", packet.protocol, "--dport", "32768:60999"), (packet.protocol, "dport", "32768-60999"))
+        return [[_term("-i", "iifname", packet.incoming), ports, FOR_HOST]]
     if packet.is_reply:
         return [_reply(flow, packet)]
     return [_inbound(flow, packet) if flow.is_inbound else _outbound(flow, packet, stop.hook)]

@@ -148,7 +148,6 @@ class Journey:
         entry = entry_of(place.rule, way.packet, rules.sets, self._routing)
         is_selective = self._is_selective(rules, packet, hook, place, entry)
         denied = way.packet if is_selective else self._widened(rules, way.packet, hook, place)
-        effect += f", because {entry}" if entry.text else ""
         raise self._end(Stop(DENIED, denied, effect, place, hook, way.left_at, is_selective, entry=entry))
 
     def _widened(self, rules: Ruleset, packet: Packet, hook: str, place: Place) -> Packet:

@@ -36,7 +36,8 @@ def passage_of(flow: Flow, ruleset: Ruleset, routing: Routing, installed: Instal
             obstacles.append(_obstacle(stop, named(stop.place), "", Fix()))
             break
         fix, place, target = rule_fix(flow, stop, stop.place, ruleset, installed)
-        obstacles.append(_obstacle(stop, named(stop.place), owner_of_rule(stop.place), fix))
+        cause = named(stop.place) + (f", and {stop.entry}" if stop.entry.text else "")
+        obstacles.append(_obstacle(stop, cause, owner_of_rule(stop.place), fix))
         # an exception is for one direction
         directions = [int(stop.packet.is_reply)] if target else [0, 1]
         for direction in directions:

@@ -85,12 +85,12 @@ def _to_docker(flow: Flow, stop: Stop, place: Place, before: Place, ruleset: Rul
     of_any_address = translate(ruleset, replace(packet, destination=""), stop.hook).plain.translated_by
     at_one_address = bool(of_any_address and of_any_address.rule is not place.rule)
     terms = [for_port(flow if stop.is_selective else replace(flow, sources=""), packet, at_one_address)]
-    action = f"{_claim(place)}. Until then, lead" if stop.kind == MISDIRECTED else "Lead"
+    action = f"{_claim(place)}, or lead it past the rule" if stop.kind == MISDIRECTED else "Lead the port past the rule"
     # at the boot, the saved rules cannot jump to a chain of Docker
     files = Installed() if target else installed
     of_host = next(_entrances(ruleset, place, replace(packet, incoming=""), "OUTPUT"), None)
-    fixes = [insertion(each, terms, files, target, f"{action} this port past the rule") for each in (before, of_host) if each]
-    return Fix(fixes[0].advice, [line for fix in fixes for line in fix.commands])
+    fixes = [insertion(each, terms, files, target, action) for each in (before, of_host) if each]
+    return Fix(f"{action}. This lasts until the next boot" if target else fixes[0].advice, [line for fix in fixes for line in fix.commands])
 
 
 def _claim(place: Place) -> str:

@@ -25,6 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.ow
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings import files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_gwbridge import bridge_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.task_reach import observe_reach
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
 from fakes.evidence import recorded
 
@@ -101,6 +102,17 @@ def test_the_fix_for_a_port_of_kubernetes_keeps_its_other_addresses(node):
     assert node.findings() == []
 
 
+def test_one_fix_leads_a_node_port_past_all_its_pods(node):
+    script = ["iptables -t nat -N KUBE-SVC; iptables -t nat -I PREROUTING -p tcp --dport 9100 -m addrtype --dst-type LOCAL -j KUBE-SVC"]
+    script += [
+        f"iptables -t nat -A KUBE-SVC {match} -j DNAT --to 10.42.0.8" for match in ("-m statistic --mode random --probability 0.5", "")
+    ]
+    inject(node, "\n".join(script), OPEN)
+    assert lines(node.findings()) == ["iptables -t nat -I PREROUTING 1 -p tcp --dport 9100 -m addrtype --dst-type LOCAL -j DOCKER"]
+    follow(node.findings())
+    assert node.connects(*OPEN, LONG)
+
+
 @pytest.mark.parametrize(
     ("script", "connection"),
     [
@@ -139,7 +151,7 @@ def test_a_blocklist_with_private_ranges_needs_one_fix_and_still_blocks(node):
     inject(node, BLOCKLIST, OUT)
     findings = node.findings()
     assert all(
-        "the set blocklist has the entry 172.16.0.0/12, which covers Docker's subnet 172.18.0.0/16" in each.seen for each in findings
+        "the set blocklist has the entry 172.16.0.0/12, which covers Docker's subnet 172.18.0.0/16" in each.cause for each in findings
     )
     assert set(lines(findings)) == {"ipset -exist add blocklist 172.18.0.0/16 nomatch"}
     follow(findings)
@@ -154,6 +166,7 @@ def test_a_blocklist_with_private_ranges_needs_one_fix_and_still_blocks(node):
     [
         nft("forward priority -1", "ip saddr { 172.16.0.0/12, 198.51.100.0/24 } drop"),
         "iptables -I DOCKER-USER -s 172.16.0.0/12 -j DROP",
+        "iptables -t raw -I PREROUTING -p tcp -j NOTRACK",
         "iptables -I DOCKER-USER -p tcp --dport 8000 -j DROP",
     ],
 )
@@ -211,6 +224,12 @@ def test_a_later_success_cancels_a_failed_connection(node):
         while len(read_unanswered()) > 1 and time.monotonic() < deadline:
             time.sleep(0.05)
         assert [failed.port for failed in read_unanswered()] == [8000]
+
+
+def test_a_failed_connection_has_its_age(node):
+    node.failed.append(FailedConnection(SERVER, 8000, count=5, age=70.0))
+    seen = [each.seen for each in observe_reach(read_cluster(node.evidence()))]
+    assert seen == [f"its connections to {SERVER}:8000 get no answer (the last one 70 s ago)"]
 
 
 def advertise(node):
