@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster, paths
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster, hosts, paths
 from fakes.site import report, run_of
 
 ROLE = {"own_play": OwnPlay("cluster"), "roles": ["cluster"]}
@@ -25,11 +25,11 @@ def hosts_with(new: str = "w2", **variables: Any) -> dict[str, Any]:
 
 def verdict(closed: tuple[str, str], options: dict[str, Any], **variables: Any) -> dict[str, Any]:
     """Return the messages if this port is closed at this address."""
-    hosts = hosts_with(**variables, **({paths.STEPS: [paths.JOIN]} if "own_play" in options else {}))
+    given = hosts_with(**variables, **({paths.STEPS: [paths.JOIN]} if "own_play" in options else {}))
     answer = {"closed": [dict(zip(("peer", "port"), closed, strict=True))]}
-    requests = paths.requests(run_of(hosts, **options))["requests"]["w2"]
-    hosts["w2"][paths.TESTED] = {"results": [{"cluster_request": request, **answer} for request in requests]}
-    return paths.verdict(run_of(hosts, **options))
+    requests = paths.requests(run_of(given, **options))["requests"]["w2"]
+    given["w2"][paths.TESTED] = {"results": [{"cluster_request": request, **answer} for request in requests]}
+    return paths.verdict(run_of(given, **options))
 
 
 @pytest.mark.parametrize(
@@ -78,3 +78,10 @@ def test_a_new_manager_must_be_reachable_itself() -> None:
 def test_a_host_without_docker_needs_the_tag_engine(options: Any, stops: bool) -> None:
     problems = cluster.states(run_of(hosts_with(), **options))["problems"]
     assert ("w2: a node needs Docker, which does not answer here. Add engine and host to --tags." in problems) == stops
+
+
+@pytest.mark.parametrize(("has_mesh", "port"), [(True, None), (False, 4790)])
+def test_without_a_live_manager_a_changed_port_does_not_close_the_one_in_use(has_mesh: bool, port: int | None) -> None:
+    leaderless = {"live_manager_info": report(1, "manager", mesh=has_mesh, live_manager=False, data_path_port=0, error="no leader")}
+    run = run_of({"m1": leaderless}, common={"swarm_settings": {"data_path_port": 4790}})
+    assert hosts.firewall(run).get("data_path_port") == port

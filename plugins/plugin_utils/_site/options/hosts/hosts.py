@@ -116,6 +116,9 @@ def firewall(run: Run) -> Json:
         "_can_install": True,
         "_site": {"uses": hosts.uses},
     }
+    if not hosts.complete and run.info.get("host", {}).get("routing_mesh"):
+        # only a live manager reports the port of the swarm, so the module reads the one in use
+        del options["data_path_port"]
     if hosts.floating and not hosts.floating["problems"]:
         options["vrrp"] = bool(hosts.floating["shared"])
     options.update(own.options("firewall", *given, "keep_rules"))
