@@ -54,14 +54,25 @@ class Round:
     def __init__(self, machines: Machines, seed: str, folder: Path) -> None:
         self._machines = machines
         self._folder = folder
-        self.accepted = Draw(int(seed)).swarm(machines.nodes)
+        draw = Draw(int(seed))
+        self.accepted = draw.swarm(machines.nodes)
+        self._settings = draw.settings()
         self.refused: dict[Entry, str] = {}
         (folder / "nodes.py").symlink_to(CHECKOUT / "inventories/lab/nodes.py")
         self._ansible = Ansible(machines.name, LOGS / f"drawn-{seed}", str(folder / "nodes.py"))
 
     def play(self, playbook: str, entries: list[Entry], *arguments: str, state: str = "present") -> Run:
-        write_inventory(self._folder, entries, self._machines.nodes, state)
-        return self._ansible.playbook(playbook, *arguments)
+        write_inventory(self._folder, entries, self._machines.nodes, self._settings, state)
+        played = self._ansible.playbook(playbook, *arguments)
+        print(f"{playbook} with {len(entries)} entries {state}: {played.seconds:.0f} s", flush=True)
+        return played
+
+    def ensure_swarm(self) -> None:
+        """The pools are fixed when a swarm is created, so the first seed on a lab draws them for all."""
+        if set(self._machines.membership().values()) != {"active"}:
+            self.play("site.yml", []).succeeded()
+        swarm = read(self._machines, "swarm")
+        self._settings = {"default_addr_pool": swarm["DefaultAddrPool"], "subnet_size": swarm["SubnetSize"]}
 
     def validate(self) -> list[str]:
         """Leave out what `validate` refuses, and return its warnings."""
@@ -110,41 +121,43 @@ def objects(machines: Machines) -> dict[str, list[str]]:
     return {node: sorted(text.splitlines()) for node, text in machines.everywhere(OBJECTS).items()}
 
 
-def with_dead_ports(warnings: list[str]) -> set[str]:
-    return {subject(warning) for warning in warnings if "never answer" in warning}
+def named(warnings: list[str], words: str = "never answer") -> set[str]:
+    return {subject(warning) for warning in warnings if words in warning}
 
 
 @pytest.mark.parametrize("seed", os.environ.get("DRAWN_SEEDS", FIXED_SEED).split())
 def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, figures: list[str]) -> None:
     began = time.monotonic()
     drawn = Round(machines, seed, tmp_path)
-    if set(machines.membership().values()) != {"active"}:
-        drawn.play("site.yml", []).succeeded()
+    drawn.ensure_swarm()
     before = objects(machines)
     validated = drawn.validate()
     built = drawn.build()
     warnings = built.plan["warnings"]
     faults = [f"the run failed: {built.output[-3000:]}"] if built.returncode else []
-    if with_dead_ports(validated) != with_dead_ports(warnings):
-        faults.append(f"validate names dead ports of {with_dead_ports(validated)}, and the plan of {with_dead_ports(warnings)}")
+    for words in ("never answer", "never resolve", "several subnets"):
+        if named(validated, words) != named(warnings, words):
+            faults.append(f"validate says {words!r} of {named(validated, words)}, and the plan of {named(warnings, words)}")
     if seed == FIXED_SEED:
         diagnosis = drawn.play("doctor.yml", drawn.accepted).output
         found = {subject(line) for line in re.findall("^F129 .*", diagnosis, re.MULTILINE)}
-        if found != with_dead_ports(warnings):
-            faults.append(f"doctor names dead ports of {found}, and the plan of {with_dead_ports(warnings)}")
+        if found != named(warnings):
+            faults.append(f"doctor names dead ports of {found}, and the plan of {named(warnings)}")
 
     by_cli = drawn.build_refused()
     judge = DrawnJudge(machines, [*drawn.accepted, *by_cli], warnings)
     wrong = judge.faults_by_entry(tmp_path)
     faults += [f"{json.dumps(entry.options)}: {wrong[entry.token]}" for entry in drawn.accepted if entry.token in wrong]
     faults += [f"it works with the docker CLI: {drawn.refused[entry]}" for entry in by_cli if entry.token not in wrong]
+    silent = named(built.output.partition("\nNo answer: ")[2].splitlines(), "does not answer")
+    faults += [f"the last lines name a port of {token}, which answers" for token in silent - judge.dead_tcp - wrong.keys()]
     print(*drawn.refused.values(), *warnings, "faults:", *faults, sep="\n", flush=True)
 
     drawn.remove_refused()
     drawn.play("site.yml", drawn.accepted, state="absent").succeeded()
     eventually(lambda: objects(machines), before.__eq__, 120, f"only {before} are left")
     faults += judge.open_ports()
-    counts = f"{len(drawn.accepted)} entries built, {len(with_dead_ports(warnings))} of them with a warning, {len(drawn.refused)} refused"
+    counts = f"{len(drawn.accepted)} entries built, {len(named(warnings))} of them with a warning, {len(drawn.refused)} refused"
     figures.append(f"seed {seed}: {counts}, {len(faults)} faults, {time.monotonic() - began:.0f} s")
     print(figures[-1], flush=True)
     assert faults == []

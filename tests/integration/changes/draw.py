@@ -16,9 +16,18 @@ IMAGE = "meshwork-lab:1"
 STACK = "app"
 PREDEFINED = ("bridge", "host", "none")
 DRIVERS = ("overlay", "overlay", "overlay", "overlay", "bridge", "macvlan", "ipvlan")
+NO_NEIGHBOURS = {"macvlan_mode": "private", "com.docker.network.bridge.enable_icc": "false"}
+"""With these options, the containers of one node are meant not to reach each other."""
+DRIVER_OPTIONS = {
+    "bridge": {"com.docker.network.bridge.enable_icc": (0.2, "false"), "com.docker.network.bridge.enable_ip_masquerade": (0.2, "false")},
+    "macvlan": {"macvlan_mode": (0.3, "private")},
+    "ipvlan": {"ipvlan_mode": (0.3, "l3")},
+}
 SERVICES, CONTAINERS = 18, 6
 NAMES = ("{0}{1}",) * 6 + ("{0}-{1}", "{0}__{1}", "X{0}{1}", "7{0}{1}", "{0}{1}" + "n" * 30)
 ODD_NAMES = ("{0}.{1}", "{0} {1}", "{0}{1}-", "_{0}{1}", "{0}é{1}", "{0}{1}" + "n" * 60)
+POOLS = ((["10.30.0.0/16"], 25), (["10.30.0.0/25", "172.29.0.0/16"], 26), (["10.21.0.0/16"], 24))
+"""The second one fills its first pool, and the last one contains the subnets of the entries."""
 _TOKEN = re.compile(r"q[nsc]\d\d")
 
 
@@ -45,6 +54,10 @@ class Entry:
     @property
     def networks(self) -> list[str]:
         return [network["name"] for network in self.options.get("networks", ())]
+
+    @property
+    def driver_options(self) -> Json:
+        return (self.config or self.options).get("driver_opts", {})
 
     @property
     def port(self) -> int:
@@ -81,6 +94,10 @@ class Draw(random.Random):
         containers = [self._container(number, [*networks, *local], nodes) for number in range(SERVICES, SERVICES + CONTAINERS)]
         return [*networks, *odd, *local, *services, *containers]
 
+    def settings(self) -> Json:
+        pools, size = self.choice(POOLS)
+        return {"default_addr_pool": pools, "subnet_size": size}
+
     def _sometimes(self, **options: tuple[float, object]) -> Json:
         return {option: value for option, (chance, value) in options.items() if self.random() < chance}
 
@@ -115,10 +132,9 @@ class Draw(random.Random):
     def _lan(self, number: int, driver: str) -> Json:
         """Return the options of a network of which each node has its own range."""
         options = {"subnet": f"10.96.{number}.0/24", **self._sometimes(gateway=(0.7, f"10.96.{number}.1"))}
-        if driver != "bridge":
-            mode = self._sometimes(ipvlan_mode=(0.3, "l3")) if driver == "ipvlan" else {}
-            options["driver_opts"] = {"parent": f"eth1.{100 + number}", **mode}
-        return options
+        parent = {} if driver == "bridge" else {"parent": f"eth1.{100 + number}"}
+        own = parent | self._sometimes(**DRIVER_OPTIONS[driver])
+        return options | ({"driver_opts": own} if own else {})
 
     def _local_network(self, number: int) -> Entry:
         driver = self.choice(DRIVERS[4:])
@@ -146,7 +162,9 @@ class Draw(random.Random):
                 {"target_port": own + 2},
             ]
             mode = {"mode": self.choice(modes)} if modes else {}
-            ports.append({**self.choice(forms), "protocol": self.choice(("tcp", "tcp", "udp")), **mode})
+            form = self.choice(forms)
+            protocols = self.choice((["tcp"], ["tcp"], ["tcp"], ["udp"], ["tcp", "udp"]))
+            ports += [{**form, "protocol": protocol, **mode} for protocol in protocols]
         return ports
 
     def _program(self, token: str, number: int, networks: Sequence[Entry], modes: Sequence[str]) -> Json:

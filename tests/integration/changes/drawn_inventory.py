@@ -16,13 +16,12 @@ from .draw import STACK, Entry, single_ports
 from .rows import Json
 
 SETTINGS = {
-    "swarm_settings": {"default_addr_pool": ["10.30.0.0/16"], "subnet_size": 25},
     "swarm_ingress": {"subnet": "10.20.0.0/24"},
-    "swarm_wait_timeout": 400,
+    "swarm_wait_timeout": 240,
 }
 
 
-def write_inventory(folder: Path, entries: Sequence[Entry], nodes: Sequence[str], state: str = "present") -> None:
+def write_inventory(folder: Path, entries: Sequence[Entry], nodes: Sequence[str], settings: Json, state: str = "present") -> None:
     def listed(found: Sequence[Json]) -> list[Json]:
         return list(found) if state == "present" else [{"name": options["name"], "state": state} for options in found]
 
@@ -33,7 +32,8 @@ def write_inventory(folder: Path, entries: Sequence[Entry], nodes: Sequence[str]
     _write(folder / "files/compose.yml", _compose(in_stack))
     stacks = [{"name": STACK, "files": [str(folder / "files/compose.yml")]}] if in_stack else []
     lists = {"swarm_networks": of_kind("network"), "swarm_services": of_kind("service"), "swarm_stacks": stacks}
-    _write(folder / "group_vars/swarm.yml", SETTINGS | {name: listed(found) for name, found in lists.items()})
+    variables = SETTINGS | {"swarm_settings": settings} | {name: listed(found) for name, found in lists.items()}
+    _write(folder / "group_vars/swarm.yml", variables)
     local = [*(entry.config for entry in entries if entry.config), *of_kind("local network")]
     for number, node in enumerate(nodes, 1):
         own = [network | {"ip_range": network["subnet"].replace(".0/24", f".{32 * number}/27")} for network in local]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import json
 import re
 from collections import defaultdict
@@ -14,12 +15,15 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from stories.machines import Machines, eventually
+from stories.wire import Capture, captured, vni
 
-from .draw import Entry, single_ports, subject
-from .judge import OUTSIDE, PROBE, Expected, Judge
+from .draw import NO_NEIGHBOURS, Entry, single_ports, subject
+from .judge import OUTSIDE, PROBE, Expected, Judge, read
 from .probe import NOTHING
 from .rows import Json
 
+LARGE = "65536"
+"""The size of a page that fills packets."""
 Asker = tuple[str, str]
 """The source of requests, and the command that sends them."""
 
@@ -30,6 +34,9 @@ class DrawnJudge(Judge):
         self._programs = [entry for entry in entries if "image" in entry.options]
         self._drawn_networks = [entry for entry in entries if entry.kind.endswith("network")]
         self._warnings = warnings
+        self._swarm = read(machines, "swarm")
+        self.dead_tcp: set[str] = set()
+        """The tokens of the entries with a TCP port that must not answer."""
         listed = machines.everywhere("docker ps --quiet | xargs --no-run-if-empty docker inspect")
         self._containers: dict[str, list[tuple[str, Json]]] = defaultdict(list)
         for node, text in listed.items():
@@ -50,12 +57,30 @@ class DrawnJudge(Judge):
                 questions[asker][question] = answer
                 owners[str(question)] = entry.token
         with ExitStack() as stack, ThreadPoolExecutor(4) as pool:
+            capture = stack.enter_context(captured(self._machines, folder / "packets"))
             for node in self._machines.nodes:
                 self._serve_targets(node, stack, folder / node)
             for asker, wrong in zip(questions, pool.map(lambda asker: self._ask(*asker, questions[asker]), questions), strict=True):
                 for fault in wrong:
                     faults[owners[re.findall(r"\(.*?\)", fault)[0]]].append(f"{fault} {asker[1].partition('#')[2]}")
+        for network in self._drawn_networks:
+            for fault in self._of_options(network, capture):
+                faults[network.token].append(fault)
         return dict(faults)
+
+    def _of_options(self, network: Entry, capture: Capture) -> Iterator[str]:
+        """Yield the addresses outside of the ranges of an overlay network, or of the pools, and packets that lack their encryption."""
+        if network.options["driver"] != "overlay":
+            return
+        found = self._networks[network.name]
+        ranges = [each.get("ip_range", each["subnet"]) for each in network.options.get("subnets", ())] or self._swarm["DefaultAddrPool"]
+        for _node, container in (each for containers in self._containers.values() for each in containers):
+            address = container["NetworkSettings"]["Networks"].get(network.name, {}).get("IPAddress")
+            if address and not any(ipaddress.ip_address(address) in ipaddress.ip_network(each) for each in ranges):
+                yield f"{container['Name']} has {address}, which is not in {ranges}"
+        numbers = found["Options"]["com.docker.network.driver.overlay.vxlanid_list"].split(",")
+        if network.options.get("encrypted") and any(capture.count(vni(int(number))) for number in numbers):
+            yield "it sends cleartext"
 
     def open_ports(self) -> list[str]:
         """Return the published ports with a fixed number that still answer."""
@@ -85,6 +110,8 @@ class DrawnJudge(Judge):
             is_dead = port["mode"] == "host" and any(
                 self._warned(entry, "never answer", named) for named in (text, "its ports", " more will")
             )
+            if is_dead and port["protocol"] == "tcp":
+                self.dead_tcp.add(entry.token)
             for node in containers if port["mode"] == "host" else self._machines.nodes:
                 number = port["published_port"] or self._chosen(entry, port, containers.get(node, {}))
                 # without a binding, the program itself is no published port
@@ -106,16 +133,23 @@ class DrawnJudge(Judge):
                 continue
             aliases = entry.options["networks"][entry.networks.index(network.name)].get("aliases", ())
             for node, asker in self._askers(network).items():
-                addresses = sorted(
-                    container["NetworkSettings"]["Networks"][network.name]["IPAddress"]
+                nodes = {
+                    container["NetworkSettings"]["Networks"][network.name]["IPAddress"]: own
                     for own, container in self._containers[entry.token]
                     if own == node or _spans_nodes(network)
-                )
+                }
+                addresses = sorted(nodes)
                 if not addresses:
                     continue
                 has_vip = network.options["driver"] == "overlay" and entry.options.get("endpoint_mode") == "vip"
                 virtual = self._addresses(entry.name, self._networks[network.name]["Id"])[1] if has_vip else []
-                for address in (*addresses, *virtual):
+                for address, own in nodes.items():
+                    if own != node:
+                        yield asker, ("large", address, entry.port), LARGE
+                    if own != node or not NO_NEIGHBOURS.items() & network.driver_options.items():
+                        yield asker, ("tcp", address, entry.port), entry.token
+                # Docker takes a virtual IP from any of the subnets, so the warning cannot say which one is dead
+                for address in () if self._warned(network, "several subnets") else virtual:
                     yield asker, ("tcp", address, entry.port), entry.token
                 if _is_routed(network):
                     continue
@@ -135,7 +169,7 @@ class DrawnJudge(Judge):
 
 def _is_routed(network: Entry) -> bool:
     """With ipvlan in mode l3, the router of the user must know the range of each node."""
-    return (network.config or network.options).get("driver_opts", {}).get("ipvlan_mode") == "l3"
+    return network.driver_options.get("ipvlan_mode") == "l3"
 
 
 def _spans_nodes(network: Entry) -> bool:

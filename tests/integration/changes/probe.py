@@ -67,6 +67,8 @@ def answer(question: list[Any]) -> str:
             return CONNECTED
         if kind == "client":
             return page(target, port, "/cgi-bin/client").strip("[]").removeprefix("::ffff:")
+        if kind == "large":
+            return str(len(page(target, port, "/large")))
         if kind == "udp":
             return " ".join({exchange(target, port, b"?").decode() for _request in range(REQUESTS)})
         return " ".join({page(target, port) for _request in range(REQUESTS)})
