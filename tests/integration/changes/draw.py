@@ -91,7 +91,7 @@ class Draw(random.Random):
         odd = [Entry("network", {"name": self._name(f"qn{number}", ODD_NAMES), "driver": "overlay"}) for number in (20, 21)]
         local = [self._local_network(number) for number in (30, 31)]
         services = [self._service(number, networks) for number in range(SERVICES)]
-        containers = [self._container(number, [*networks, *local], nodes) for number in range(SERVICES, SERVICES + CONTAINERS)]
+        containers = [self._container(number, [*networks, *local * 3], nodes) for number in range(SERVICES, SERVICES + CONTAINERS)]
         return [*networks, *odd, *local, *services, *containers]
 
     def settings(self) -> Json:
@@ -139,9 +139,8 @@ class Draw(random.Random):
     def _local_network(self, number: int) -> Entry:
         driver = self.choice(DRIVERS[4:])
         name = self._name(f"qn{number}", (*NAMES, "{0}.{1}"))
-        return Entry(
-            "local network", {"name": name, "driver": driver, **self._lan(number, driver), **self._sometimes(internal=(0.3, True))}
-        )
+        options = self._sometimes(internal=(0.3, True), enable_ipv6=(0.4, True))
+        return Entry("local network", {"name": name, "driver": driver, **self._lan(number, driver), **options})
 
     def _attachments(self, token: str, networks: Sequence[Entry]) -> list[Json]:
         names = [network.name for network in networks] + [self.choice(PREDEFINED), self.choice(PREDEFINED[:2])]

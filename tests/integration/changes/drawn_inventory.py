@@ -36,10 +36,19 @@ def write_inventory(folder: Path, entries: Sequence[Entry], nodes: Sequence[str]
     _write(folder / "group_vars/swarm.yml", variables)
     local = [*(entry.config for entry in entries if entry.config), *of_kind("local network")]
     for number, node in enumerate(nodes, 1):
-        own = [network | {"ip_range": network["subnet"].replace(".0/24", f".{32 * number}/27")} for network in local]
+        own = [_on_node(network, number) for network in local]
         _write(
             folder / f"host_vars/{node}.yml", {"swarm_local_networks": listed(own), "swarm_containers": listed(of_kind("container", node))}
         )
+
+
+def _on_node(network: Json, number: int) -> Json:
+    """Give a network the ranges of a node."""
+    own = network | {"ip_range": network["subnet"].replace(".0/24", f".{32 * number}/27")}
+    if not own.get("enable_ipv6"):
+        return own
+    ipv4 = {option: own.pop(option) for option in ("subnet", "gateway", "ip_range") if option in own}
+    return own | {"subnets": [ipv4, {"subnet": f"fd96:{ipv4['subnet'].split('.')[2]}:{number}::/64"}]}
 
 
 def _write(path: Path, content: Json) -> None:
