@@ -6,7 +6,11 @@ bugfixes:
   - networks - ``validate`` and the plan refuse a name that the swarm does not accept, such as ``shop.backend``. The run failed after its
     first changes.
   - networks - ``validate`` and the plan warn about a macvlan or ipvlan network of the swarm without a parent interface, with an invalid
-    mode, or with the parent or the config-only network of another one. They also warn about aliases of services on a bridge network.
+    mode, or with the parent or the config-only network of another one. They also warn about aliases of services on a bridge network,
+    for which ``doctor`` has a hint.
+  - networks - ``validate`` and the plan refuse a local macvlan or ipvlan network that Docker cannot create, because of its mode or because
+    another one needs its parent. The run failed after its first changes. Before Engine 27, the plan also warns about two macvlan networks
+    on one parent.
   - validate - it refuses a service on the network ``none``, as the plan does.
   - containers - the plan says that a new network is not attachable. It said that the network does not exist.
   - doctor - it no longer reports F107 for a container whose default route belongs to a macvlan, ipvlan or bridge network. Its repair

@@ -13,6 +13,7 @@ from ...module_utils._base.core.distribution import NO_MEMORY_CGROUP
 from ...module_utils._cluster.nodes.windows import untested_nodes
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import Answer
+from ...module_utils._services.spec.dead_ports import dead_aliases
 from ...module_utils._services.spec.names import shared_names
 from .checks import observe_tasks
 from .data.checks_backups import backup_notes
@@ -54,6 +55,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         _unconfined,
         _unlimited,
         _shared_names,
+        _dead_aliases,
         _updates,
         _empty_nodes,
     )
@@ -110,6 +112,14 @@ def _shared_names(cluster: Cluster) -> Iterator[Note]:
             aliases[service["name"]] = service.get("aliases") or {}
     for shared in shared_names(aliases):
         yield Note(HINT, "swarm", f"name {shared.name}", f"{shared.reason}. {shared.fix}")
+
+
+def _dead_aliases(cluster: Cluster) -> Iterator[Note]:
+    """A stack gives each service an alias, which no client may need."""
+    drivers = {network["name"]: network["driver"] for network in cluster.networks}
+    for service in cluster.services:
+        if cause := dead_aliases(service["name"], service.get("aliases") or {}, drivers):
+            yield Note(HINT, "swarm", f"service {service['name']}", f"{cause.reason}. {cause.fix}")
 
 
 def _updates(cluster: Cluster) -> Iterator[Note]:

@@ -35,7 +35,7 @@ from .._site.options.hosts.same_machine import same_machines
 from .._site.options.networks.limits import misplaced_limits
 from .._site.options.networks.missed_limits import missed_limits
 from .._site.options.networks.networks import host_addresses, requested_local
-from .._site.options.networks.parents import parent_warnings
+from .._site.options.networks.parents import judge_parents
 from .._site.options.networks.ports import listeners_option
 from .._site.options.services.answers import plan_warnings
 from .._site.plan.on_each_host import LISTS
@@ -125,7 +125,9 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
         check_interfaces(run, valid["networks"], report)
     check_on_nodes(run, valid["services"], valid["networks"], report)
     report.refuse(misplaced_limits(run, run.host))
-    report.warn([*plan_warnings(run), *backup_warnings(run), *missed_limits(run, run.host), *parent_warnings(run, run.host)])
+    parent_problems, parent_warnings = judge_parents(run, run.host)
+    report.refuse(parent_problems)
+    report.warn([*plan_warnings(run), *backup_warnings(run), *missed_limits(run, run.host), *parent_warnings])
     report.counts = _counts(run, listed)
 
 

@@ -18,7 +18,7 @@ __all__ = ["swarm"]
 
 GUIDE = Path(__file__).resolve().parents[3] / "docs/networks/guide.md"
 NETWORKS = [
-    {"Id": f"id-{name}", "Name": name, "Driver": driver, "Internal": internal}
+    {"Id": f"id-{name}", "Name": name, "Driver": driver, "Internal": internal, "EnableIPv6": name.endswith("6")}
     for name, driver, internal in (
         ("front", "overlay", False),
         ("back", "overlay", True),
@@ -26,6 +26,8 @@ NETWORKS = [
         ("closed-lan", "macvlan", True),
         ("wire", "ipvlan", False),
         ("nat", "bridge", False),
+        ("nat6", "bridge", False),
+        ("wire6", "ipvlan", False),
         ("fabric", "acme/net:latest", False),
     )
 ]
@@ -53,6 +55,8 @@ MESH = {**host(9000), "PublishMode": "ingress"}
         (["front", "closed-lan"], [host(80)], [], ""),
         (["lan", "bridge"], [host(80)], [], ""),
         (["nat", "lan"], [host(80)], [80], "macvlan network lan"),
+        (["nat6", "lan"], [host(80)], [], ""),
+        (["nat", "wire6"], [host(80)], [80], "ipvlan network wire6"),
         (["back", "fabric"], [host(80)], [], ""),
         (["lan", "unknown"], [host(80)], [], ""),
     ],

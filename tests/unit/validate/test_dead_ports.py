@@ -7,6 +7,8 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.parents import OnParent
 
 from .validating import assert_messages, project
 
@@ -120,3 +122,29 @@ def test_networks_on_a_parent_interface(drivers, options, second_config, warning
     )
     assert report.problems == []
     assert_messages(report.warnings, *([("swarm.yml:3", warning)] if warning else []))
+
+
+@pytest.mark.parametrize(
+    ("drivers", "options", "problem", "warning"),
+    [
+        (("ipvlan", "ipvlan"), "parent: eth1", "also needs the parent interface eth1", ""),
+        (("macvlan", "macvlan"), "parent: eth1, macvlan_mode: passthru", "also needs the parent interface eth1", ""),
+        (("macvlan", "macvlan"), "parent: eth2, macvlan_mode: l2", "because macvlan_mode is l2", ""),
+        (("macvlan", "ipvlan"), "parent: eth1", "", "also needs the parent interface eth1"),
+        (("macvlan", "macvlan"), "parent: eth1", "", ""),
+    ],
+)
+def test_a_local_network_that_docker_does_not_create_is_a_problem(drivers, options, problem, warning):
+    report = project(
+        "swarm_local_networks:",
+        f"  - {{name: a, driver: {drivers[0]}, driver_opts: {{parent: eth1}}}}",
+        f"  - {{name: b, driver: {drivers[1]}, driver_opts: {{{options}}}}}",
+    )
+    assert_messages(report.problems, *([("swarm.yml:3", problem)] if problem else []))
+    assert_messages(report.warnings, *([("swarm.yml:3", warning)] if warning else []))
+
+
+@pytest.mark.parametrize(("version", "is_exclusive"), [("26.1.5", True), ("27.0.1", False), ("", False)])
+def test_an_old_engine_has_one_macvlan_network_on_each_parent(version, is_exclusive):
+    network = OnParent("lan", "macvlan", {"parent": "eth1"}, "", is_local=False)
+    assert network.is_exclusive(EngineVersion.parse(version)) == is_exclusive

@@ -71,7 +71,7 @@ def _info_from_manager(network: Mapping[str, Any], known: Mapping[str, Mapping[s
         addresses=None if known is None else known.get(str(network["name"]), {}),
         id=str(network.get("id") or ""),
         node_local=network.get("driver") in NODE_LOCAL,
-        traits=Traits(str(network.get("driver")), bool(network.get("internal"))),
+        traits=Traits(str(network.get("driver")), bool(network.get("internal")), bool(network.get("enable_ipv6"))),
     )
 
 

@@ -15,6 +15,7 @@ from ..._base.core.table import Document
 class Traits(NamedTuple):
     driver: str
     internal: bool = False
+    enable_ipv6: bool = False
 
 
 ON_PARENT = ("macvlan", "ipvlan")
@@ -24,7 +25,7 @@ PREDEFINED_TRAITS = {"bridge": Traits("bridge"), "host": Traits("host"), "none":
 
 def traits_of(network: Document) -> Traits:
     """Return the traits of a network of the Engine. An overlay network has no driver until Docker has allocated it."""
-    return Traits(network.get("Driver") or "overlay", bool(network.get("Internal")))
+    return Traits(network.get("Driver") or "overlay", bool(network.get("Internal")), bool(network.get("EnableIPv6")))
 
 
 def with_planned(found: Mapping[str, Traits], planned: Mapping[str, Document]) -> dict[str, Traits]:

@@ -15,12 +15,12 @@ from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
 from ..._networks.definitions.model import networks_of
 from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, traits_of
-from .names import aliases_of
+from .names import Aliases, aliases_of
 from .ports import Port, port_text, read_port
 
 
 class Cause(NamedTuple):
-    """Why a port never answers."""
+    """Why a port or a name never answers."""
 
     reason: str
     fix: str
@@ -50,16 +50,20 @@ def dead_port_warnings(entry: Item, spec: Document, known: Mapping[str, Traits])
 
 
 def dead_alias_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
-    """Return a warning for the aliases of a service on bridge networks, which lack service discovery."""
     drivers = {name: traits.driver for name, traits in {**known, **PREDEFINED_TRAITS}.items()}
-    aliases = aliases_of(spec, {})
+    cause = dead_aliases(entry.name, aliases_of(spec, {}), drivers)
+    return [str(Problem(entry.where, *cause))] if cause else []
+
+
+def dead_aliases(service: str, aliases: Aliases, drivers: Mapping[str, str]) -> Cause | None:
+    """Name the aliases of a service on bridge networks, which lack service discovery."""
     bridges = [name for name in aliases if drivers.get(name) == "bridge"]
     dead = sorted({alias for name in bridges for alias in aliases[name]})
     if len(bridges) < len(aliases):
         # a stack puts the short name of a service on all its networks
-        dead = [alias for alias in dead if not entry.name.endswith(f"_{alias}")]
+        dead = [alias for alias in dead if not service.endswith(f"_{alias}")]
     reason = f"{list_names(dead)} will never resolve on {', '.join(bridges)}: Docker has no names of services on a bridge network"
-    return [str(Problem(entry.where, reason, "Use an overlay network"))] if dead else []
+    return Cause(reason, "Use an overlay network") if dead else None
 
 
 def by_cause(dead: Sequence[DeadPort]) -> list[tuple[Cause, str]]:
@@ -100,12 +104,13 @@ def why_unbound(used: Sequence[str], known: Mapping[str, Traits], in_mesh: bool 
     """Return why Docker binds no port of the host for a container on these networks. None if it does, or if a network is not known.
 
     Only a bridge binds ports, and only if it is the gateway of the container. Of the networks with a gateway of their own, the first
-    by name is used. Without one, an overlay network brings docker_gwbridge (moby libnetwork: getGatewayEndpoint, needDefaultGW).
+    by name is used, and one with IPv6 before all others. Without one, an overlay network brings docker_gwbridge (moby libnetwork:
+    Endpoint.Less, needDefaultGW).
     """
     traits = {**known, **PREDEFINED_TRAITS}
     if not all(name in traits and traits[name].driver in ("overlay", "bridge", *ON_PARENT) for name in used):
         return None
-    external = sorted(name for name in used if not traits[name].internal)
+    external = sorted((name for name in used if not traits[name].internal), key=lambda name: (not traits[name].enable_ipv6, name))
     if used and not external and not in_mesh:
         reason = f"Docker binds no port of the host for a container that has only internal networks ({list_names(sorted(used))})"
         return Cause(reason, "Add a network that is not internal")

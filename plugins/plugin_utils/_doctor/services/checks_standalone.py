@@ -40,7 +40,10 @@ def check_standalone(cluster: Cluster, run: Run) -> Iterator[Case]:
 
 
 def _unbound(host: HostState, container: Document) -> Iterator[Case]:
-    known = {name: Traits(network["driver"], bool(network.get("internal"))) for name, network in host.networks.items()}
+    known = {
+        name: Traits(network["driver"], bool(network.get("internal")), any(":" in subnet for subnet in network["subnets"]))
+        for name, network in host.networks.items()
+    }
     cause = why_unbound(list(container["networks"]), known)
     if cause and not container["bindings"]:
         yield dead_port_case(host.name, f"container {container['name']}", "its ports", cause)

@@ -35,7 +35,7 @@ from ..options.hosts.hidden_clients import client_warnings
 from ..options.networks import networks
 from ..options.networks.missed_limits import missed_limits
 from ..options.networks.moved_ports import old_limits, plan_limits
-from ..options.networks.parents import parent_warnings
+from ..options.networks.parents import judge_parents
 from .combined import SitePlan, plan_site
 from .phases import PHASES, selected
 
@@ -80,8 +80,9 @@ def whole_plan(run: Run) -> SitePlan:
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
         compared = networks.judge_local_networks(run, "live_manager_info")
-        problems = compared["problems"]
-        warnings += [*compared["warnings"], *parent_warnings(run, manager or run.host)]
+        parent_problems, parent_warnings = judge_parents(run, manager or run.host)
+        problems = [*compared["problems"], *parent_problems]
+        warnings += [*compared["warnings"], *parent_warnings]
     preflight_problems, preflight_warnings = _preflight(run)
     problems += preflight_problems
     if not run.selection:

@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_swarm import read_swarm
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
 from fakes.engine import FakeEngine
 from fakes.evidence import container, recorded
@@ -57,3 +58,13 @@ def test_a_network_with_its_own_gateway_has_the_default_route(driver, internal, 
         each["networks"]["lan"] = ""
     del container(hosts, "node1", "web")["routes"]["0.0.0.0/0"]
     assert [finding.id for finding in diagnose(hosts)] == found
+
+
+@pytest.mark.parametrize(("driver", "subjects"), [("bridge", ["service web"]), ("overlay", [])])
+def test_an_alias_on_a_bridge_is_a_note(driver, subjects):
+    hosts = recorded()
+    swarm = hosts["node1"]["swarm"]
+    swarm["networks"].append({**swarm["networks"][0], "name": "nat", "driver": driver, "ingress": False})
+    next(each for each in swarm["services"] if each["name"] == "web")["aliases"] = {"nat": ["www"]}
+    notes = find_notes(read_cluster(hosts))
+    assert [note.subject for note in notes if "www will never resolve on nat" in note.text] == subjects
