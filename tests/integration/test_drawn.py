@@ -24,7 +24,8 @@ from changes.judge import FOLDER, read
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible, Run
 
-FIXED_SEED = "1"
+FIXED_SEED = "28"
+"""Of the first 39 seeds, it has the most pairs of networks and publishing modes."""
 STARTING = ("new", "pending", "assigned", "accepted", "preparing", "ready", "starting")
 OBJECTS = (
     "docker network ls --format '{{.Name}}'; docker ps --all --format '{{.Names}}'; docker service ls --format '{{.Name}}' 2>/dev/null;"
