@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 from stories import wire
-from stories.broken_scenario import assert_each_test_can_fail
+from stories.broken_scenario import assert_a_stack_is_compared_with_its_file, assert_each_test_can_fail
 from stories.machines import CHECKOUT, LAB, LAB_NAME, PACKAGED_ENGINE, Machines, eventually, run
 from stories.runner import NODE, Project, prepare_home
 
@@ -100,6 +100,11 @@ def test_the_copy_passes_notices_faults_and_leaves_the_runner_as_it_was(project:
         assert_each_test_can_fail(project)
     project.types("molecule destroy")
     assert project.machines.shell(NODE, state) == before
+
+
+def test_each_drift_of_a_stack_fails(project: Project) -> None:
+    keep_one_worker(project)
+    assert_a_stack_is_compared_with_its_file(project)
 
 
 @pytest.mark.usefixtures("mocks")
