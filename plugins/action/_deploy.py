@@ -18,17 +18,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_manager import needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, SELECTION, select
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.object_plans import plan_objects
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import (
-    FirstPlan,
-    decide,
-    leave_queue,
-    plan_host,
-    read_and_plan,
-    read_host,
-)
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import decide, leave_queue, plan_alone, read_host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import refusal
 
 
@@ -44,8 +35,6 @@ class ActionModule(ActionBase):
         """Return the results for the later tasks."""
         super().run(tmp, task_vars)
         variables = dict(task_vars or {})
-        self._first = FirstPlan()
-        result: Json = {}
         try:
             if "read" in self._task.args:
                 result = read_host(self, variables)
@@ -56,9 +45,6 @@ class ActionModule(ActionBase):
         except SwarmError as error:
             return refusal(self, [str(error)])
         finally:
-            # the last task of the playbook knows a deploy only by the results of this one
-            if self._first.is_queued and "plan" not in result:
-                leave_queue(self, variables)
             self._remove_tmp_path(self._connection._shell.tmpdir)
         return {**result, "_ansible_verbose_override": True}
 
@@ -73,7 +59,7 @@ class ActionModule(ActionBase):
             return result
 
         variables[SELECTION] = selection
-        report, self._first = read_and_plan(self, variables)
+        report = read_host(self, variables)
         result.update(reports={host: report}, untried=selection["managers"][1:])
         if not report.get("membership", {}).get("live_manager"):
             return result
@@ -84,14 +70,12 @@ class ActionModule(ActionBase):
         if needed["all"]:
             return result
 
-        # the next task ends the play for the other hosts
-        variables.update({HOSTS: needed, "ansible_play_batch": [host], "ansible_play_hosts": [host]})
-        compared = decide(self, variables, compare_reports)
-        if compared["before_plan"]:
+        variables[HOSTS] = needed
+        planned = plan_alone(self, variables)
+        if not planned:
             return result
-
-        variables.update({HOSTS_RESULT: compared, "live_manager_host": host, "live_manager_view": compared["view"]})
-        plan = plan_host(self, variables, self._first)
-        if plan.get("failed"):
-            raise SwarmError(plan["msg"])
-        return {**result, "needed": needed, "compared": compared, "plan": plan}
+        if planned["plan"].get("failed"):
+            # the last task of the playbook knows a deploy only by the results of this one
+            leave_queue(self, variables)
+            raise SwarmError(planned["plan"]["msg"])
+        return {**result, "needed": needed, **planned}

@@ -23,9 +23,6 @@ options:
   read:
     description: Return what M(meshwork.swarm.cluster_info) returns for these options, in place of the plans.
     type: dict
-  blanks:
-    description: With O(read), complete O(plans) with what the host has, and plan them if they need no other host.
-    type: dict
   baseline:
     description: The ports and checks to test after the plans.
     type: dict

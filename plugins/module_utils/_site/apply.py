@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import partial
 from typing import Any
@@ -15,22 +14,17 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._base.core.context import context_of, split
-from .._base.core.errors import SwarmError
-from .._base.core.node_names import Identity
-from .._base.core.private import hide
-from .._base.core.read_inventory import HOSTS
 from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
 from .apply_modules import run_checks, run_modules
 from .apply_plans import LOCAL_ENGINE, plan_options, serve_plans
-from .model import PLANNED, Baseline, DeployReport, DeployRequest
+from .model import Baseline, DeployReport, DeployRequest
 
 
 def deploy_options() -> Json:
     """Return the argument spec."""
     return {
         "read": {"type": "dict"},
-        "blanks": {"type": "dict"},
         "baseline": {"type": "dict"},
         "modules": {"type": "list", "elements": "dict", "default": []},
         "unlock": {"type": "bool"},
@@ -41,7 +35,7 @@ def deploy_options() -> Json:
 def serve_deploy(params: DeployRequest, module: Any) -> Mapping[str, Any]:
     """Read this host, plan, run other modules, or release the locks. Returns the values of the module."""
     if params["read"]:
-        return _read(params)
+        return _read(params["read"])
     if params["modules"]:
         return run_modules(params["modules"], context_of(params).run, bool(params["unlock"]), module)
     if params["unlock"]:
@@ -52,32 +46,13 @@ def serve_deploy(params: DeployRequest, module: Any) -> Mapping[str, Any]:
     return _plan(params)
 
 
-def _read(params: DeployRequest) -> Json:
-    """Return the report of this host. With the option `blanks`, it has what the manager has PLANNED, if it can plan alone."""
+def _read(options: Document) -> Json:
+    """Return the report of this host, as the module `cluster_info` does."""
     from .._operations.swarm.read_info import info_options, read_info
-    from .blanks import Blanks
 
-    public, context = split(params["read"])
+    public, context = split(options)
     with_defaults = ArgumentSpecValidator(info_options()).validate(public)
-    report = dict(read_info({**with_defaults.validated_parameters, **context}))
-    if not params["blanks"]:
-        return report
-    blanks = Blanks.read(params["blanks"])
-    # the controller repeats this with the report as it gets it
-    plans = blanks.filled(params["plans"], hide(report))
-    if not plans:
-        return report
-    membership = report["membership"]
-    HOSTS[blanks.host] = Identity(membership["node_id"], membership["hostname"], membership["node_addr"])
-    baseline = params["baseline"]
-    if baseline and blanks.selection:
-        (entry,) = [entry for entry in plans if entry["module"] == "services"]
-        deployed = [service["name"] for service in entry["options"]["services"]]
-        baseline = {**baseline, "request": {**baseline["request"], "deployed": deployed}}
-    # without a plan, the controller asks again, and reports the error
-    with suppress(SwarmError):
-        report[PLANNED] = _plan({**params, "plans": plans, "baseline": baseline})
-    return report
+    return dict(read_info({**with_defaults.validated_parameters, **context}))
 
 
 def _plan(params: DeployRequest) -> DeployReport:

@@ -38,8 +38,6 @@ class DeployRequest(TypedDict, total=False):
 
     read: Json
     """The options of `cluster_info`."""
-    blanks: Json
-    """With these `Blanks`, the manager also plans in the run that reads."""
     plans: Sequence[Json]
     """The modules to plan, with their options."""
     _unlisted: Sequence[str]
@@ -52,7 +50,7 @@ class DeployRequest(TypedDict, total=False):
 
 
 class DeployReport(TypedDict, total=False):
-    """The result of a run that plans or applies. A run that reads returns one under the key PLANNED."""
+    """The result of a run that plans or applies."""
 
     plans: Mapping[str, Json]
     _unlisted: Sequence[Json]
@@ -67,6 +65,3 @@ class DeployReport(TypedDict, total=False):
     unlocked: bool
     failed: bool
     msg: str
-
-
-PLANNED = "_planned"

@@ -21,7 +21,6 @@ from ansible import constants
 
 from ...module_utils._base.core.plan import EFFECTS, Effects, Side
 from ...module_utils._base.core.table import Document, Json
-from ...module_utils._site.model import PLANNED
 
 RECEIPT = "_receipt"
 
@@ -36,8 +35,6 @@ def without_effects(result: Document) -> Json:
         found[RECEIPT] = key
     if "plans" in found:
         found["plans"] = {name: without_effects(plan) for name, plan in found["plans"].items()}
-    if PLANNED in found:
-        found[PLANNED] = without_effects(found[PLANNED])
     return found
 
 

@@ -14,9 +14,7 @@ from ...module_utils._base.core.table import Json
 from .._runtime.role_calls import playbooks_of_user
 from .._site.deploy.objects_alone import ALONE, inventory_needs_hosts, plan_needs_hosts, swarm_needs_hosts
 from .._site.deploy.selection import SELECTION
-from .._site.model.run import HOSTS_RESULT
-from .._site.plan.compare import compare_reports
-from .planning import decide, plan_host, read_and_plan
+from .planning import plan_alone, read_host
 from .task import current_run
 
 
@@ -27,33 +25,27 @@ def plan_objects(action: Any, variables: Json) -> Json:
         return {}
     # the plan of all hosts reports an error
     with suppress(SwarmError):
-        return _plan_alone(action, {**variables, SELECTION: {}})
+        return _plan_objects(action, {**variables, SELECTION: {}})
     return {}
 
 
-def _plan_alone(action: Any, variables: Json) -> Json:
+def _plan_objects(action: Any, variables: Json) -> Json:
     inventory = current_run(action, variables, planning=True)
     if inventory_needs_hosts(inventory):
         return {}
 
     # the volumes of one host would be a part of the truth
     variables["ansible_skip_tags"] = [*inventory.skipped_tags, "volumes"]
-    report, first = read_and_plan(action, variables)
+    report = read_host(action, variables)
     if not report.get("membership", {}).get("live_manager"):
         return {}
-    host = inventory.host
-    variables.update(live_manager_info=report, live_manager_host=host)
+    variables.update(live_manager_info=report, live_manager_host=inventory.host)
     if swarm_needs_hosts(current_run(action, variables)):
         return {}
 
-    variables.update(ansible_play_batch=[host], ansible_play_hosts=[host])
-    compared = decide(action, variables, compare_reports)
-    if compared["before_plan"]:
-        return {}
-
-    variables.update({HOSTS_RESULT: compared, "live_manager_view": compared["view"]})
-    plan = plan_host(action, variables, first)
-    if plan.get("failed") or plan_needs_hosts(inventory, plan):
+    planned = plan_alone(action, variables)
+    plan = planned.get("plan")
+    if not plan or plan.get("failed") or plan_needs_hosts(inventory, plan):
         return {}
     notes = [*plan["notes"], *inventory.site.warnings]
-    return {"report": report, "compared": compared, "plan": {**plan, "notes": notes, ALONE: True}}
+    return {"report": report, "compared": planned["compared"], "plan": {**plan, "notes": notes, ALONE: True}}

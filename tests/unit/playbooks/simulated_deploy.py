@@ -10,28 +10,12 @@ from __future__ import annotations
 def serve(options, run):
     """Return the result for these options."""
     if "read" in options:
-        return _read(options, run)
+        return run("cluster_info", options["read"])
     if "modules" in options:
         return _run_modules(options, run)
     if options.get("unlock"):
         return run("_unlock", options)
     return _plan(options, run)
-
-
-def _read(options, run):
-    report = run("cluster_info", options["read"])
-    if "blanks" not in options or "membership" not in report:
-        return report
-    from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
-
-    blanks = Blanks.read(options["blanks"])
-    plans = blanks.filled(options["plans"], report)
-    if not plans:
-        return report
-    if blanks.selection and options["baseline"]:
-        options["baseline"]["request"]["deployed"] = [service["name"] for service in plans[0]["options"]["services"]]
-    planned = _plan({**options, "plans": plans}, run)
-    return report if planned.get("failed") else {**report, "_planned": planned}
 
 
 def _plan(options, run):

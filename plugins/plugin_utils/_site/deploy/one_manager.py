@@ -10,12 +10,12 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ....module_utils._base.core.table import Json
-from ....module_utils._site.needs import NEW_NETWORK, Needs
 from ..model.run import Run
 from ..options.networks import networks
 from ..options.networks.networks import names, present, stack_networks
 from ..options.networks.ports import requested_ports
 from ..options.services.jobs import has_schedules
+from .needs import NEW_NETWORK, Needs
 from .selection import Running
 
 

@@ -19,7 +19,6 @@ from ansible.errors import AnsibleError
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
-from ....module_utils._site.running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 from ..._compose.options import DEPLOY_OPTIONS, stack_options
 from ..._inventory.variables import VARIABLES, Parsed, parse_variable
 from ..._stacks.kept_env import LAST_DEPLOY
@@ -30,6 +29,7 @@ from ..options.data.service_backups import backups_option
 from ..options.networks.networks import names, present
 from ..options.services.last_deploy import RELEASES, WithLastDeploy
 from .claims import IDLE_SECONDS, deploy_ticket, queue_timeout
+from .running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 
 KIND, SELECTION, HOSTS = "__stacks_kind", "__stacks_selection", "__stacks_hosts"
 """The variable of the play with the name of the playbook, and the results of `select` and of `needed_hosts`."""

@@ -16,8 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock i
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_inner, apply_queue
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.needs import Needs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.needs import Needs
 from fakes.releases import CheckedStack, http_server
 
 RUN = {"id": "ci/1", "user": "job@ci", "command": "stack shop", "playbook": True, "deploy": {"claims": ["stack shop"], "seconds": 300}}
@@ -40,26 +39,26 @@ def web(tag, **options):
     return {"services": [entry], "wait_timeout": 30, **options}
 
 
-def first_run(shop, options, blanks):
+def read(shop):
+    return shop.run_module("_deploy", shop.engine, {"read": {"gather": ["networks", "nodes", "services", "_ports"]}})
+
+
+def plan(shop, options):
     plans = [{"name": "services", "module": "services", "options": options}]
-    reading = {"gather": ["networks", "nodes", "services", "_ports", "_releases"]}
-    arguments = {"read": reading, "plans": plans, "blanks": asdict(blanks), "baseline": BASELINE, "_run": RUN}
-    return shop.run_module("_deploy", shop.engine, arguments)
+    return shop.run_module("_deploy", shop.engine, {"plans": plans, "baseline": BASELINE, "_run": RUN})
 
 
 def release(shop, *modules):
     """Plan the release of the tag 2, and run these modules before the comparison."""
-    baseline = first_run(shop, web(2), Blanks("m1", 0, Needs()))["_planned"]["baseline"]["check_results"]
+    baseline = plan(shop, web(2))["baseline"]["check_results"]
     comparison = ("_answers", {"request": {"ports": False, "before": baseline, "seconds": 1, "verifies": ["shop_web"]}})
     runs = [(name, {**options, "_run": RUN}) for name, options in modules]
     listed = [{"name": name, "options": options} for name, options in (*runs, comparison)]
     return shop.run_module("_deploy", shop.engine, {"modules": listed, "unlock": True, "_run": RUN})
 
 
-def test_one_run_reads_plans_locks_and_takes_the_baseline(shop):
-    report = first_run(shop, web(2), Blanks("m1", 0, Needs(networks=["shop_default"], nodes=1)))
-    planned = report["_planned"]
-    assert report["membership"]["live_manager"]
+def test_one_run_plans_locks_and_takes_the_baseline(shop):
+    planned = plan(shop, web(2))
     assert [step["item"] for step in planned["plans"]["services"]["steps"]] == ["service shop_web"]
     assert [answer["state"] for answer in planned["baseline"]["check_results"]["answers"]] == ["passed"]
     assert shop.configs() == (LOCK,)
@@ -67,16 +66,11 @@ def test_one_run_reads_plans_locks_and_takes_the_baseline(shop):
 
 
 @pytest.mark.parametrize("needs", [Needs(networks=["new"]), Needs(nodes=2), Needs(ports={"1/tcp": "ingress"})], ids=str)
-def test_a_manager_that_needs_other_hosts_plans_nothing_and_takes_no_lock(shop, needs):
-    assert "_planned" not in first_run(shop, web(2), Blanks("m1", 0, needs))
+def test_the_report_of_the_manager_shows_that_other_hosts_are_needed_and_takes_no_lock(shop, needs):
+    report = read(shop)
+    assert needs.unmet(report)
+    assert not Needs(networks=["shop_default"], nodes=1).unmet(report)
     assert shop.configs() == ()
-
-
-def test_the_manager_chooses_the_services_of_a_restart(shop):
-    blanks = Blanks("m1", 0, Needs(), {"action": "restart", "kind": "stack", "names": ["shop"]})
-    planned = first_run(shop, {"services": []}, blanks)["_planned"]
-    assert [step["item"] for step in planned["plans"]["services"]["steps"]] == ["service shop_web"]
-    assert planned["baseline"]["request"]["deployed"] == ["shop_web"]
 
 
 def test_one_run_updates_verifies_and_unlocks(shop):

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from .._base.core.constraint import canonical
-from .._base.core.table import Document
+from ....module_utils._base.core.constraint import canonical
+from ....module_utils._base.core.table import Document
 
 NEW_NETWORK = "a network is new"
 

@@ -11,9 +11,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .._base.core.table import Document, Json
-from .._base.core.wording import list_names
-from .._services.spec.schedule import SCHEDULE_LABEL
+from ....module_utils._base.core.table import Document, Json
+from ....module_utils._base.core.wording import list_names
+from ....module_utils._services.spec.schedule import SCHEDULE_LABEL
 
 RESTART, ROLLBACK = "restart", "rollback"
 
