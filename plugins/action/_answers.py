@@ -39,7 +39,21 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender, await_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.silent_ports import SilentPort, read_silent_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.urls import url_targets, with_owners
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switch_baseline import with_stored_baseline
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.verification import resumed_note, unverified_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import answers as rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import released_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.early_checks import is_settled, kept_baseline
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.failed_checks import (
+    compared_services,
+    end_with_failed_checks,
+    release_of_role,
+    released_services,
+    services_to_verify,
+    unchecked_services,
+)
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switch_baseline import with_stored_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState
@@ -51,20 +65,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run i
     end_with_ansible,
     this_run,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.node_names import hosts_of_nodes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import answers as rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import released_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.failed_checks import (
-    compared_services,
-    end_with_failed_checks,
-    release_of_role,
-    released_services,
-    services_to_verify,
-    unchecked_services,
-)
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.early_checks import is_settled, kept_baseline
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.verification import resumed_note, unverified_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.check_waits import await_aloud
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import DEPLOY, outcomes_of, together
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal

@@ -10,9 +10,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT, Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT, Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import find_skipping, inventory_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate

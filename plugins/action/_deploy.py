@@ -15,9 +15,9 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import needed_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import HOSTS, SELECTION, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_manager import needed_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, SELECTION, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.object_plans import plan_objects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import decide, leave_queue, plan_alone, read_host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import refusal

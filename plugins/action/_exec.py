@@ -14,7 +14,13 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.commands.apply import OUTPUT_LIMIT, pack
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import exec_command
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.exec import (
+    SSH_OPTIONS,
+    command_words,
+    printable,
+    shell_line,
+    timeout,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import extra_variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
@@ -53,15 +59,15 @@ class ActionModule(ActionBase):
         task, user = own.result("__exec_choice")["task"], own.text("exec_user")
         place = f"{task['service']} on {task['host']}"
         if "exec_command" not in variables:
-            ssh = {name: self.get_connection_option(name) for name in exec_command.SSH_OPTIONS}
-            show_result([f"This line opens a shell in {place}."], following=[exec_command.shell_line(task, user, ssh)])
+            ssh = {name: self.get_connection_option(name) for name in SSH_OPTIONS}
+            show_result([f"This line opens a shell in {place}."], following=[shell_line(task, user, ssh)])
             return {"changed": False}
 
         typed = extra_variables()
         # Braces on the command line are the user's own, as in an array of PostgreSQL.
         command = typed["exec_command"] if "exec_command" in typed else own.template(variables["exec_command"])
-        words = exec_command.command_words(command)
-        seconds = exec_command.timeout(own)
+        words = command_words(command)
+        seconds = timeout(own)
         if self._task.check_mode:
             show_result([f"Nothing was run. Without --check, the command runs in {place}."])
             return {"changed": False}
@@ -70,7 +76,7 @@ class ActionModule(ActionBase):
         result: Json = self._execute_module(module_args=options, task_vars=variables)
         if result.get("failed"):
             return result
-        Display().display(exec_command.printable(result["output"]), screen_only=True)
+        Display().display(printable(result["output"]), screen_only=True)
         omitted = [f"{result['omitted']} bytes of output after the first {OUTPUT_LIMIT // 1024} KiB."] if result["omitted"] else []
         if result["timed_out"]:
             failure = f"Timed out after {seconds} s (exec_timeout). Docker does not stop the command, so it can still run in {place}."

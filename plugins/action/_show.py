@@ -10,8 +10,8 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import leave_out, readable, show_result
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 

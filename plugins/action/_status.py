@@ -15,13 +15,13 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import read_answers
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.exec_command import SSH_OPTIONS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.exec import SSH_OPTIONS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.status import Status, log_line, status_lines
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.running import unknown_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import named_objects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.running import unknown_names
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import named_objects
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 AS_ROOT = "__status_as_root"

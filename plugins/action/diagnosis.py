@@ -31,22 +31,25 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.mo
     same_problem,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_firewall import check_firewall, firewall_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_floating import check_floating
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_firewall import check_firewall, firewall_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.checks_access import check_access
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.counts import plan_counts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.counts import plan_counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat, undeployed_owners
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_applications import (
+    checks_to_repeat,
+    undeployed_owners,
+)
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import check_routes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.files import replace_file, write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run
 
 

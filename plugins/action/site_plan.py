@@ -14,20 +14,20 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import announce, route_problems, with_edge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import ansible_mask, masking_warning
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import host_results
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.untested import untested
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import with_comparison
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.read_dns import dns_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, readable, show_result
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED, shared_files
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.masking import ansible_mask, masking_warning
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import with_comparison
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.read_dns import dns_warnings
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.across_hosts import host_results
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.untested import untested
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import gates as reviews
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.diffs import diff_lines, object_diffs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
 RECORD = {"role": "live_manager", "tasks": "applied"}

@@ -15,12 +15,12 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats import versioned
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.model import Path as TracedPath
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.probe import plan_probe, with_counters
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.report import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.model import Path as TracedPath
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe, with_counters
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
 
 
 class ActionModule(ActionBase):

@@ -51,7 +51,7 @@ _value:
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts import local_networks as compare_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members import local_networks as compare_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 VARIABLES = ("swarm_local_networks", "swarm_host_local_networks")

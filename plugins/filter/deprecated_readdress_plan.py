@@ -56,8 +56,8 @@ _value:
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import running_services
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress_plan import plan_readdress, read_members, show_moves
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import running_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import plan_readdress, read_members, show_moves
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

@@ -67,7 +67,7 @@ _value:
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import (
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import (
     DRAINED,
     plan_restarts,
     read_hosts,

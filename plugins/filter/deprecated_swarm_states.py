@@ -58,7 +58,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import IGNORABLE, compare_states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.states import IGNORABLE, compare_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

@@ -67,7 +67,7 @@ _value:
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.visibility import read_view, show_view
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.visibility import read_view, show_view
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

@@ -93,8 +93,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.mode
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.stale import stale_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import READERS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import GROUPS, Node, named_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.groups import SWARM
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.engine_connections import Access, open_engine, parse_address
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.groups import SWARM
 
 LEADER = "swarm_leader"
 WINDOWS_GROUP = "swarm_windows"

@@ -55,13 +55,13 @@ from ansible.utils.display import Display
 from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.filter.swarm_group import WITHOUT_A_RUN, swarm_group
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model import groups as names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.facts import hosts_without_facts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import warnings_without_areas
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import UnsupportedAnsible, require_safeguards
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import warn
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import lock_marker
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model import groups as names
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.facts import hosts_without_facts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.scope import warnings_without_areas
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line import (
     check_extra_variables,
     check_node_in_inventory,

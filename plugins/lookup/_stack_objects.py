@@ -35,8 +35,8 @@ from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message, learn_variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 
 NETWORK: Json = {"name": "", "driver": "overlay", "subnets": [], "encrypted": False, "attachable": False}

@@ -28,7 +28,7 @@ if __name__ == "__main__":
 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import SPECS, playbook_variables  # noqa: E402
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES  # noqa: E402
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY  # noqa: E402
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY  # noqa: E402
 
 Specs = Mapping[str, Mapping[str, Any]]
 INVENTORY = CHECKOUT / "docs" / "reference" / "inventory.md"

@@ -38,10 +38,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_an
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import OPEN
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import STOPPED_LABEL
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import data
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switch_steps import Operation
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switches import next_step
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switch_steps import Operation
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switches import next_step
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role import tasks as data
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import restore_volume
 
 from .module import Runner
 from .scheduling import SchedulingEngine
@@ -261,7 +262,7 @@ class DataSwarm:
         for host, node in self.ids.items():
             hosts[host] = {**variables, "live_manager_info": {"membership": {"state": "active", "node_id": node}}}
             hosts[host]["__move_volume_stored"] = self.call("_data_node", {"step": "read"}, host)
-        decide = data.restore_volume if playbook == "first_start" else getattr(data, playbook)
+        decide = restore_volume if playbook == "first_start" else getattr(data, playbook)
         decision = decide(Run(site(hosts), host="node1", targeted=HOSTS, active=HOSTS, check_mode=check))
         return read_record(Operation, json.loads(json.dumps(decision["operation"])))
 

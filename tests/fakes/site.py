@@ -11,10 +11,10 @@ from typing import Any
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT, Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import compare
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_reports
 
 HOST = {"clock": 1.0, "clock_offset": 0.0, "address_here": True, "address_interface": "eth0", "manager_addr": "", "manager_addr_here": None}
 
@@ -40,6 +40,6 @@ def run_of(hosts: Mapping[str, Mapping[str, Any]], host: str = "", common: Mappi
     """The run of a task on `host`, after the hosts were compared. The n-th host has the address 10.0.0.n, and all have `common`."""
     variables = {name: {"ansible_host": f"10.0.0.{n}", **(common or {}), **own} for n, (name, own) in enumerate(hosts.items(), 1)}
     given = {"host": host or next(iter(hosts)), "targeted": list(hosts), "active": list(hosts), **options}
-    found = compare.compare_reports(Run(site(variables), **given))
+    found = compare_reports(Run(site(variables), **given))
     facts = {HOSTS_RESULT: found, "live_manager_host": found["live_manager"], "live_manager_view": found["view"]}
     return Run(site({name: {**facts, **own} for name, own in variables.items()}, strict=options.get("planning", False)), **given)

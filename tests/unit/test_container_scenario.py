@@ -15,7 +15,7 @@ from ansible.plugins.connection import ssh
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import renames
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import scheduled_unit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY, variables_by_role
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, variables_by_role
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 SCENARIO = CHECKOUT / "extensions" / "molecule" / "containers"

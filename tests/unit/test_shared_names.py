@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY, Variables, role_variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, Variables, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS
 from variable_tables import playbooks_variables
 

@@ -20,8 +20,8 @@ import phases
 import pytest
 import sanity
 import suite
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

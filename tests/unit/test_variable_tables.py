@@ -13,7 +13,7 @@ import variable_tables
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import SPECS, playbook_variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import role_variables
 from variable_tables import CHECKOUT, IN_README, current, pages, playbooks_variables, role_specs
 
 from .modules.test_modules import documented

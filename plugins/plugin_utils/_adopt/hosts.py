@@ -17,7 +17,7 @@ from ...module_utils._cluster.nodes.model import DATA_LABELS, WINDOWS
 from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes, with_left_nodes_down
 from ...module_utils._networks.definitions.model import SHORT_ID
 from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
-from .._site.model.groups import MANAGERS, SWARM, WORKERS
+from .._model.groups import MANAGERS, SWARM, WORKERS
 from .model import Host, filled
 
 Node = Mapping[str, Any]

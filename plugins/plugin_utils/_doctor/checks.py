@@ -13,10 +13,10 @@ from ...module_utils._base.core.values import host_part
 from ...module_utils._base.system.docker_process import IN_VAIN
 from ...module_utils._diagnosis.evidence.cluster import Cluster, addresses_of
 from ...module_utils._services.http_checks.answers import Answer
-from .data import checks_backups, checks_data, checks_restores
+from .data_checks import checks_backups, checks_data, checks_restores
 from .findings.cases import Case, fold, fold_dependents
 from .findings.observations import Group, faults, grouped, with_observations
-from .hosts import (
+from .host_checks import (
     checks_engines,
     checks_flows,
     checks_gwbridge,
@@ -27,7 +27,7 @@ from .hosts import (
     checks_ways,
 )
 from .mend import reason
-from .networks import (
+from .network_checks import (
     checks_balancers,
     checks_containers,
     checks_destinations,
@@ -40,11 +40,11 @@ from .networks import (
     checks_published,
     checks_subnets,
 )
-from .networks.losses import losses
-from .services import checks_jobs, checks_tasks
-from .services.checks_applications import check_answers, check_certificates, working_services
-from .services.task_reach import observe_reach
-from .services.task_waits import observe_waits
+from .network_checks.losses import losses
+from .service_checks import checks_jobs, checks_tasks
+from .service_checks.checks_applications import check_answers, check_certificates, working_services
+from .service_checks.task_reach import observe_reach
+from .service_checks.task_waits import observe_waits
 
 Check = Callable[[Cluster], Iterator[Case]]
 CAUSES: tuple[Check, ...] = (

@@ -16,23 +16,23 @@ from ...module_utils._services.http_checks.answers import Answer
 from ...module_utils._services.spec.dead_ports import dead_aliases
 from ...module_utils._services.spec.names import shared_names
 from .checks import observe_tasks
-from .data.checks_backups import backup_notes
+from .data_checks.checks_backups import backup_notes
 from .findings.cases import Case
 from .findings.model import HINT, NOT_CHECKED, Note, listed
 from .findings.observations import hints
-from .hosts.checks_flows import flow_hints
-from .hosts.checks_gwbridge import bridge_hints
-from .hosts.checks_nameservers import nameserver_hints
-from .hosts.checks_updates import update_hints
-from .hosts.failed_units import unit_notes
-from .networks.checks_networks import ipv6_hints
-from .networks.checks_overlay import hidden_namespaces
-from .networks.checks_published import untested_ports
-from .networks.checks_subnets import wide_route_hints
-from .services.checks_applications import untested_checks
-from .services.checks_jobs import job_notes
-from .services.checks_tasks import accepts, is_paused, runs_as_defined
-from .services.task_reach import lookup_hints
+from .host_checks.checks_flows import flow_hints
+from .host_checks.checks_gwbridge import bridge_hints
+from .host_checks.checks_nameservers import nameserver_hints
+from .host_checks.checks_updates import update_hints
+from .host_checks.failed_units import unit_notes
+from .network_checks.checks_networks import ipv6_hints
+from .network_checks.checks_overlay import hidden_namespaces
+from .network_checks.checks_published import untested_ports
+from .network_checks.checks_subnets import wide_route_hints
+from .service_checks.checks_applications import untested_checks
+from .service_checks.checks_jobs import job_notes
+from .service_checks.checks_tasks import accepts, is_paused, runs_as_defined
+from .service_checks.task_reach import lookup_hints
 
 
 def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[Answer] = ()) -> tuple[Note, ...]:

@@ -11,12 +11,12 @@ from typing import Any
 
 from ...module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
 from ...module_utils._services.http_checks.answers import Answer
-from .._preflight.model import Result
+from .._roles.preflight_role.model import Result
 from .._runtime.text_table import Line, text_table, wrapped
 from .findings.merging import merged
 from .findings.model import NOT_CHECKED, Command, Finding, Note, by_place
 from .investigation import FIRST_LINES
-from .services.checks_applications import sent_checks
+from .service_checks.checks_applications import sent_checks
 
 WIDTH = 120
 ANY_HOST = ("swarm", "")

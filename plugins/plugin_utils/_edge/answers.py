@@ -13,7 +13,7 @@ from ...module_utils._hosts.haproxy.model import UNIT
 from ...module_utils._networks.connectivity.model import Result, skip
 from .._doctor.findings.cases import CHECK, Case
 from .._doctor.findings.model import HINT, NOT_CHECKED, UNKNOWN, Finding, Note, listed
-from .._site.model.run import Run
+from .._model.run import Run
 from .._verify.report import ROUTES
 from .deploys import titles
 from .follow import Edge

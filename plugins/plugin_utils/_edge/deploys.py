@@ -11,11 +11,11 @@ from dataclasses import dataclass
 
 from ...module_utils._base.core.plan import Effects
 from ...module_utils._base.core.table import Document, Json
+from .._model.run import Run
+from .._plan.across_hosts import host_results
+from .._plan.combined import SitePlan
+from .._roles.floating_role.tasks import EDGE
 from .._runtime.records import effects_of
-from .._site.model.run import Run
-from .._site.options.hosts.floating import EDGE
-from .._site.plan.across_hosts import host_results
-from .._site.plan.combined import SitePlan
 from .model import Route
 from .plan import Backend, lost_routes, valid_backends
 from .swarm import Swarm

@@ -14,13 +14,13 @@ from functools import cached_property
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json, Unfit
 from ...module_utils._hosts.haproxy.model import FILE, Configured
-from .._site.model.run import Run
-from .decisions import with_names
+from .._model.run import Run
 from .deploys import OUTSIDE_OF_LIMIT, not_updated, planned_entries, titles
 from .follow import Edge, leads_to, other_addresses
 from .model import Route
 from .plan import invalid_routes, lost_routes, shared_ports, valid_backends
 from .swarm import Swarm
+from .tasks import with_names
 
 RUN_EDGE = "ansible-playbook meshwork.swarm.edge"
 

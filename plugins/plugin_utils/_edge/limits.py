@@ -14,12 +14,12 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Unfit
 from ...module_utils._firewall.limits import is_enforced, limit_of
 from ...module_utils._firewall.rules.model import Published, is_address, parse_published
+from .._model.partial_entries import partial_entries
+from .._model.run import Run
+from .._model.variables import Variables
+from .._roles.firewall_role.limits import requested_limits
+from .._roles.services_role.ports import HOST_PLAN_RESULT
 from .._runtime.records import effects_of
-from .._site.model.partial_entries import partial_entries
-from .._site.model.run import Run
-from .._site.model.variables import Variables
-from .._site.options.networks.limits import requested_limits
-from .._site.options.networks.ports import HOST_PLAN_RESULT
 from .deploys import edge_hosts
 from .plan import Backend, valid_backends
 from .swarm import Swarm

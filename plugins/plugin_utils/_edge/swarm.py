@@ -12,7 +12,7 @@ from functools import cached_property
 from typing import Any
 
 from ...module_utils._services.spec.ports import merge_ports, parse_ports, show_ports
-from .._hosts.listed_placement import may_run
+from .._members.listed_placement import may_run
 
 Shown = Mapping[str, Any]
 

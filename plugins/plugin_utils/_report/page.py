@@ -11,7 +11,7 @@ from datetime import datetime, timezone
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from .._site.model.variables import ROLES
+from .._model.variables import ROLES
 from . import health
 from .picture import Picture, draw, reached, shared_networks
 from .sources import Sources, count

@@ -12,8 +12,8 @@ from functools import cached_property
 from typing import Any
 
 from ...module_utils._base.core.table import Document
+from .._model.run import Run
 from .._runtime.evidence import VARIABLE as EVIDENCE
-from .._site.model.run import Run
 
 GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"
 """The states of what the page shows. Each is a class of its style sheet."""

@@ -17,7 +17,7 @@ from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer
 from ...module_utils._services.http_checks.certificates import expires_soon, first_to_expire, time_left
 from ...module_utils._services.spec.schedule import JobResult
 from .._doctor.findings.model import duration
-from .._operations.exec_command import printable, ssh_line
+from .._playbooks.exec import printable, ssh_line
 from .._runtime.text_table import Line, text_table
 
 RED = "red"

@@ -11,8 +11,8 @@ from typing import Any
 
 from ...module_utils._base.core.plan import planned
 from ...module_utils._base.core.table import Json
+from .._plan.phases import PHASES
 from .._runtime.ansible_internals import host_variables, without_log
-from .._site.plan.phases import PHASES
 
 WITHOUT_ENGINE = ("daemon_config", "host", "firewall", "_floating", "stacks")
 """These modules need no Docker in check mode."""

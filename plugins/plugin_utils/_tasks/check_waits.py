@@ -14,7 +14,7 @@ from ansible.utils.display import Display
 from ...module_utils._services.http_checks.answers import Answer, describe
 from ...module_utils._services.http_checks.check_results import CheckResults
 from ...module_utils._services.http_checks.rounds import has_passed
-from .._site.options.services.answers import worse_answers
+from .._roles.checks_role.answers import worse_answers
 
 FIRST_SECONDS, LATER_SECONDS = 3.0, 30.0
 """How long a wait can be silent: at its start, and between two lines."""

@@ -23,9 +23,9 @@ from .._inventory.playbooks import PLAYBOOKS, SPECS, Playbook, playbook_variable
 from .._inventory.source import located
 from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES
+from .._model.variables import role_variables, variables_by_role
 from .._runtime.ansible_internals import extra_variables, has_quotes, words_of
 from .._runtime.output import warn
-from .._site.model.variables import role_variables, variables_by_role
 
 COLLECTION = "meshwork.swarm."
 QUOTE_TWICE = """Quote a command with arguments twice: -e "exec_command='PROGRAM ARGUMENT'"."""

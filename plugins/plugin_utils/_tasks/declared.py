@@ -11,15 +11,15 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from .._model.call_variables import with_own_entries
+from .._model.partial_entries import partial_entries
+from .._model.run import Declared, Run
+from .._model.variables import Variables
+from .._model.without_effect import inventory_gaps, unread_limits
+from .._roles.exclusive import KEYS, entry_name
+from .._roles.networks_role.tasks import names, present
 from .._runtime.output import recall, remember, warn
 from .._runtime.role_calls import other_calls
-from .._site.model.call_variables import with_own_entries
-from .._site.model.partial_entries import partial_entries
-from .._site.model.run import Declared, Run
-from .._site.model.variables import Variables
-from .._site.model.without_effect import inventory_gaps, unread_limits
-from .._site.options.exclusive import KEYS, entry_name
-from .._site.options.networks.networks import names, present
 
 OF_SWARM = ("networks", "services")
 UNKNOWN_NAMES = (

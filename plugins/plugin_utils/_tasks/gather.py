@@ -13,9 +13,9 @@ from ansible.errors import AnsibleError
 
 from ...module_utils._base.core.table import Json
 from .._inventory.facts import FACTS, has_facts
+from .._model.facts import fact_use
 from .._runtime.ansible_internals import COLLECTION, with_gathered_facts
 from .._runtime.output import ActionRun
-from .._site.model.facts import fact_use
 from .task import PHASE, current_run
 
 SETUP = "ansible.legacy.setup"

@@ -17,9 +17,9 @@ from ...module_utils._base.core.wording import list_names
 from ...module_utils._firewall.limits import is_enforced
 from ...module_utils._firewall.rules.model import Published, parse_published
 from ...module_utils._services.spec.ports import Port
+from .._roles.firewall_role.limits import WAY_AROUND, cut_to, down_problems, requested_limits
+from .._roles.services_role.ports import container_ports, listening_ports, ports_of
 from .._runtime.ansible_internals import COLLECTION
-from .._site.options.networks.limits import WAY_AROUND, cut_to, down_problems, requested_limits
-from .._site.options.networks.ports import container_ports, listening_ports, ports_of
 from .task import current_run
 
 GUARD_SECONDS = 10.0

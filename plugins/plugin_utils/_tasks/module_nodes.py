@@ -13,9 +13,9 @@ from typing import Any
 from ...module_utils._base.core.node_names import OPTION
 from ...module_utils._base.core.table import Json
 from ...module_utils._diagnosis.preflight.peers import GOSSIP_TCP, MANAGEMENT
+from .._model.node_names import identities
 from .._runtime.ansible_internals import COLLECTION
 from .._runtime.output import is_ours
-from .._site.model.node_names import identities
 from .task import current_run
 
 

@@ -21,11 +21,11 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import DeployReport, DeployRequest
+from .._roles.checks_role.failed_checks import SERVICES, STACKS
 from .._runtime.messages import without_causes
 from .._runtime.output import UNREAD_HEALTH, is_ours, remember
 from .._runtime.results import merge_results
 from .._runtime.this_run import COLLECTION, forget_locks, this_run
-from .._site.options.services.failed_checks import SERVICES, STACKS
 from .._stacks.request import ModuleRun
 
 DEPLOY = f"{COLLECTION}_deploy"

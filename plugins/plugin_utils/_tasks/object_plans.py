@@ -11,9 +11,9 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from .._plan.objects_alone import ALONE, inventory_needs_hosts, plan_needs_hosts, swarm_needs_hosts
+from .._roles.stacks_role.selection import SELECTION
 from .._runtime.role_calls import playbooks_of_user
-from .._site.deploy.objects_alone import ALONE, inventory_needs_hosts, plan_needs_hosts, swarm_needs_hosts
-from .._site.deploy.selection import SELECTION
 from .planning import plan_alone, read_host
 from .task import current_run
 

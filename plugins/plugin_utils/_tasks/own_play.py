@@ -11,14 +11,14 @@ from functools import cache, partial
 from typing import Any
 
 from ...module_utils._base.core.table import Json
+from .._model.call_variables import hidden_entries
+from .._model.run import HOSTS_RESULT, SWARM_ROLES, OwnPlay, Run
+from .._model.without_effect import variables_without_effect
+from .._plan.across_hosts import no_manager_warning
+from .._roles import exclusive
+from .._roles.firewall_role.missed_limits import missed_limits
 from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
 from .._runtime.output import in_our_playbook
-from .._site.model.call_variables import hidden_entries
-from .._site.model.run import HOSTS_RESULT, SWARM_ROLES, OwnPlay, Run
-from .._site.model.without_effect import variables_without_effect
-from .._site.options import exclusive
-from .._site.options.networks.missed_limits import missed_limits
-from .._site.plan.across_hosts import no_manager_warning
 from .conditions import meets_conditions
 
 CALL_FACT = "__live_manager_entered"

@@ -18,15 +18,15 @@ from ...module_utils._base.core.apply_lock import process_has_ended
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import DeployReport, DeployRequest
+from .._model.run import HOSTS_RESULT, Run
+from .._plan.on_each_host import HostPlans, explained, requested_plans
+from .._review.gates import compared_kinds
+from .._roles.checks_role.early_checks import baseline_option, keep_baseline
+from .._roles.live_manager_role.tasks import compare_reports, read_options
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
 from .._runtime.repeated_warnings import warn_once
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
-from .._site.model.run import HOSTS_RESULT, Run
-from .._site.plan.compare import compare_reports, read_options
-from .._site.plan.early_checks import baseline_option, keep_baseline
-from .._site.plan.on_each_host import HostPlans, explained, requested_plans
-from .._site.review.gates import compared_kinds
 from .module_runs import DEPLOY
 from .task import current_run, refusal
 

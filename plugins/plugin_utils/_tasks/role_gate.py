@@ -13,9 +13,9 @@ from dataclasses import dataclass
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._site.model.run import SWARM_ROLES, Run
-from .._site.plan.phases import PHASES
-from .._site.review.gates import read_review
+from .._model.run import SWARM_ROLES, Run
+from .._plan.phases import PHASES
+from .._review.gates import read_review
 
 CHANGING_ROLES = {phase.role for phase in PHASES} - {"live_manager"}
 ONLY_OUR_MODULES = (*SWARM_ROLES, "attachments", "containers", "volumes")

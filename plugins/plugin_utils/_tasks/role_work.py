@@ -13,21 +13,23 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from ...module_utils._base.core.table import Json
-from .._site.model.run import HOSTS_RESULT, Run
-from .._site.options.hosts import cluster, engine, hosts
-from .._site.options.networks.networks import uses_local_networks
-from .._site.options.services.role_timers import role_schedules
+from .._model.run import HOSTS_RESULT, Run
+from .._roles.cluster_role.tasks import joining_hosts, prepare
+from .._roles.engine_role.restarts import waiting
+from .._roles.firewall_role.tasks import gwbridge
+from .._roles.networks_role.tasks import uses_local_networks
+from .._roles.services_role.role_timers import role_schedules
 
 
 def engine_work(run: Run) -> Json:
     """Return whether `any` host needs packages or a restart. All hosts take part in a restart."""
     results = [run.site[name].result("engine_config") for name in run.active]
     installs = any(result.get("_ask") or result.get("_install") for result in results)
-    return {"any": installs or engine.waiting(run)["any"]}
+    return {"any": installs or waiting(run)["any"]}
 
 
 def _host(run: Run) -> Json:
-    has_options = any(hosts.gwbridge(replace(run, host=name)) for name in run.active)
+    has_options = any(gwbridge(replace(run, host=name)) for name in run.active)
     return {"has_gwbridge": has_options or bool(run.site.problems)}
 
 
@@ -38,9 +40,9 @@ def _firewall(run: Run) -> Json:
 
 
 def _cluster(run: Run) -> Json:
-    if _must_read(run) or run.hosts.limits or cluster.joining_hosts(run):
+    if _must_read(run) or run.hosts.limits or joining_hosts(run):
         return {"prepares": True}
-    states = cluster.prepare(run)
+    states = prepare(run)
     if states["tasks"] != ["swarm.yml"] or states["problems"] or run.site.problems:
         return {"prepares": True}
     return {"prepares": False, "warnings": [*states["warnings"], *run.site.warnings]}

@@ -17,22 +17,22 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._inventory.module_options import long_forms
+from .._model.call_variables import with_own_entries, with_those_of_play
+from .._model.run import SWARM_ROLES, Run
+from .._model.site import Site
+from .._model.variables import Variables, role_variables
+from .._plan.phases import TASKS, Task
+from .._plan.scope import with_play_tags
+from .._review.gates import GUARDS
+from .._roles.engine_role.restarts import planned_drains
+from .._roles.services_role.role_timers import missing_timers
+from .._roles.stacks_role.last_deploy import with_last_deploy
+from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
 from .._runtime.repeated_warnings import is_printed, warn_once
-from .._site.deploy.selection import limited
-from .._site.model.call_variables import with_own_entries, with_those_of_play
-from .._site.model.run import SWARM_ROLES, Run
-from .._site.model.site import Site
-from .._site.model.variables import Variables, role_variables
-from .._site.options.hosts.engine import planned_drains
-from .._site.options.services.last_deploy import with_last_deploy
-from .._site.options.services.role_timers import missing_timers
-from .._site.plan.phases import TASKS, Task
-from .._site.plan.scope import with_play_tags
-from .._site.review.gates import GUARDS
 from .before_install import run_or_plan
 from .declared import find_declared, keep_unread_entries, record_entries
 from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines

@@ -15,10 +15,10 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.model import Membership, show_membership
-from .._site.model.run import HOSTS_RESULT, Hosts, Run
-from .._site.model.site import Site
-from .._site.model.variables import Variables
-from .._site.plan.compare import compare_reports
+from .._model.run import HOSTS_RESULT, Hosts, Run
+from .._model.site import Site
+from .._model.variables import Variables
+from .._roles.live_manager_role.tasks import compare_reports
 from .report import Report
 from .unknown import tolerant_template
 

@@ -19,27 +19,27 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
 from .._compose.plan import planned_networks
-from .._hosts.local_networks import UNREAD, overlapping_ranges, parse_host
-from .._hosts.shared_addresses import SharedAddresses
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
+from .._members.local_networks import UNREAD, overlapping_ranges, parse_host
+from .._members.shared_addresses import SharedAddresses
+from .._model.groups import no_hosts
+from .._model.run import Run
+from .._model.site import OF_MANAGER, Site
+from .._model.variables import variables_by_role
+from .._model.without_effect import files_for_no_host, variables_without_effect
+from .._plan.on_each_host import LISTS
+from .._plan.phases import PHASES, TASKS, Phase
+from .._roles.checks_role.answers import plan_warnings
+from .._roles.cluster_role.same_machine import same_machines
+from .._roles.firewall_role.limits import misplaced_limits
+from .._roles.firewall_role.missed_limits import missed_limits
+from .._roles.networks_role.parents import judge_parents
+from .._roles.networks_role.tasks import host_addresses, requested_local
+from .._roles.services_role.ports import listeners_option
+from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.loaded_inventory import inventory_of_task
 from .._runtime.messages import with_variables
-from .._site.model.groups import no_hosts
-from .._site.model.run import Run
-from .._site.model.site import OF_MANAGER, Site
-from .._site.model.variables import variables_by_role
-from .._site.model.without_effect import files_for_no_host, variables_without_effect
-from .._site.options.data.backup_warnings import backup_warnings
-from .._site.options.hosts.same_machine import same_machines
-from .._site.options.networks.limits import misplaced_limits
-from .._site.options.networks.missed_limits import missed_limits
-from .._site.options.networks.networks import host_addresses, requested_local
-from .._site.options.networks.parents import judge_parents
-from .._site.options.networks.ports import listeners_option
-from .._site.options.services.answers import plan_warnings
-from .._site.plan.on_each_host import LISTS
-from .._site.plan.phases import PHASES, TASKS, Phase
 from .assumed import assumed_run, used_subnets
 from .contradictions import check_absent_objects, check_addresses, check_drivers, check_interfaces, check_names_of_stacks
 from .entries import Entry, entries_of, find_problems, names_placeholder, with_place

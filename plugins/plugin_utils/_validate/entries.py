@@ -15,7 +15,7 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from .._inventory.source import located, where
 from .._inventory.templates import UNKNOWN
-from .._site.model.variables import Variables
+from .._model.variables import Variables
 from .places import mentions, position, typed_value
 
 _SUBJECT = re.compile(r"(?P<list>\w+)\[(?P<index>\d+)\](?: \([^)]+\))?(?P<path>(?:\.\w+)*)")

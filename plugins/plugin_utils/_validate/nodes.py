@@ -17,9 +17,9 @@ from ...module_utils._networks.definitions.subnets import Pool
 from ...module_utils._services.rollout.model import Services
 from .._inventory.source import located
 from .._inventory.templates import UNKNOWN
+from .._model.run import Run
+from .._roles.services_role.ports import listeners_option
 from .._runtime.messages import without_positions
-from .._site.model.run import Run
-from .._site.options.networks.ports import listeners_option
 from .entries import Entry, with_place
 from .existing import changes_existing
 from .planners import module_messages

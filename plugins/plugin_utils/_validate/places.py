@@ -14,7 +14,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from .._inventory.source import where
-from .._site.model.variables import Variables
+from .._model.variables import Variables
 
 
 def mentions(message: str, word: object) -> bool:

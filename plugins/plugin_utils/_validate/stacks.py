@@ -16,7 +16,7 @@ from ...module_utils._base.core.table import Json
 from .._compose.search_path import find_files
 from .._inventory.source import located, short_path
 from .._inventory.templates import UNKNOWN
-from .._site.model.variables import Variables
+from .._model.variables import Variables
 from .._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 from .compose_places import option_place, with_compose_line
 from .entries import Entry, entries_of

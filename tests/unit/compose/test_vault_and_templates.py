@@ -21,9 +21,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.model import Contents, RequestedContents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import plan_contents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import CONFIG, SECRET, Family
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.gates import read_review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import vault_values
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import SitePlan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.gates import read_review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import Request, load_stacks
 from fakes.site import run_of
 from fakes.stack_folder import load_folder, write_files

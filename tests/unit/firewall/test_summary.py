@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import planned
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import shown_changes, sign_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import shown_changes, sign_of
 
 from .guard_service.test_guard import apply
 from .guard_service.test_guard_kernel import CLOSED, shell

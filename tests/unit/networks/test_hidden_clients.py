@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_firewall import check_firewall, firewall_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.bridges import bridge_option, bridge_warnings
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hidden_clients import client_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_firewall import check_firewall, firewall_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.hidden_clients import client_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.host_role.bridges import bridge_option, bridge_warnings
 from fakes.evidence import recorded
 from fakes.site import run_of
 

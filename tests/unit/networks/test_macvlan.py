@@ -15,9 +15,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES, TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES, TASKS
 from fakes.engine import FakeEngine, Json
 from fakes.module import INTERFACES, Runner, simulate_host
 from fakes.scheduling import SchedulingEngine

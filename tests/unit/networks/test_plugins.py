@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import changes_of, read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import host_addresses
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -68,7 +68,7 @@ def test_the_name_needs_its_tag(run_module, swarm):
 )
 def test_a_worker_without_it_stops_only_a_run_that_would_fail(monkeypatch, swarm, service, fails):
     variables = {"swarm_networks": [NETWORK], "swarm_services": [{"name": "web", "image": "web:1", "networks": ["a"], **service}]}
-    site = networks.host_addresses(run_of({"m1": {"live_manager_info": report(1, "manager"), **variables}}, planning=True))["_site"]
+    site = host_addresses(run_of({"m1": {"live_manager_info": report(1, "manager"), **variables}}, planning=True))["_site"]
     manager = swarm("node1")
     monkeypatch.setattr(read_plans, "reading_engine", lambda _params: manager)
     entry = {"name": "networks", "module": "networks", "options": {"networks": [NETWORK], "_site": site}}

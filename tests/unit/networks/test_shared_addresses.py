@@ -9,11 +9,11 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.checks_networks import check_node_local_networks
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.commands import scale
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.networks import judge_local_networks
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_networks import check_node_local_networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.reset_role.tasks import scale
 from fakes.engine import Json
 from fakes.site import report, run_of
 

@@ -10,11 +10,19 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, held, show_membership
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import commands, readdress, recovery, removal
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import decide_moves, requested_addresses
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.recover_role.tasks import confirm, lost_nodes, plan_recovery
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.reset_role.tasks import (
+    all_services_absent,
+    confirm_reset,
+    rotate,
+    scale,
+)
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 
 ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.12", "w1": "10.0.0.13"}
 GROUPS = {"all": list(ADDRESSES), "swarm_managers": ["m1", "m2"], "swarm_workers": ["w1"]}
@@ -44,30 +52,30 @@ def run(infos: dict[str, Any] | None = None, view: dict[str, Any] | None = None,
 
 @pytest.mark.parametrize("name", ["m1", "id-m1", "10.0.0.1"])
 def test_another_manager_removes_a_manager(name: str) -> None:
-    plan = removal.plan_removal(run(removal_node=name))
+    plan = plan_removal(run(removal_node=name))
     assert (plan["manager"], plan["leaving"]) == ("m2", ["m1"])
     assert plan["remove"] == [{"id": "id-m1", "name": name, "state": "absent", "force": False}]
 
 
 def test_the_last_live_manager_is_not_removed() -> None:
     with pytest.raises(SwarmError, match="m1: the inventory has no other live manager"):
-        removal.plan_removal(run(view={"managers": ["m1"]}, removal_node="m1"))
+        plan_removal(run(view={"managers": ["m1"]}, removal_node="m1"))
 
 
 @pytest.mark.parametrize("force", ["false", "true"])
 def test_a_silent_host_whose_node_is_up_needs_force(force: str) -> None:
     silent = run({"w1": None}, removal_node="w1", removal_force=force)
     if force == "true":
-        assert removal.plan_removal(silent)["remove"] == [{"id": "id-w1", "name": "w1", "state": "absent", "force": True}]
+        assert plan_removal(silent)["remove"] == [{"id": "id-w1", "name": "w1", "state": "absent", "force": True}]
     else:
         with pytest.raises(SwarmError, match="Make sure that Ansible reaches it"):
-            removal.plan_removal(silent)
+            plan_removal(silent)
 
 
 @pytest.mark.parametrize(("networks", "leaving"), [([], []), ([{"Id": "1", "Name": "front", "Scope": "swarm"}], ["w1"])])
 def test_a_host_that_has_left_is_only_touched_if_it_has_leftovers(networks: list[Any], leaving: list[str]) -> None:
     left = {**info("w1", state="inactive", node_id=""), "host": {"_held": held("", networks, [])}}
-    assert removal.plan_removal(run({"w1": left}, removal_node="w1"))["leaving"] == leaving
+    assert plan_removal(run({"w1": left}, removal_node="w1"))["leaving"] == leaving
 
 
 RECOVERY = {"recover_node": "m1", "recover_confirmation": "force a new cluster"}
@@ -77,19 +85,19 @@ RECOVERY = {"recover_node": "m1", "recover_confirmation": "force a new cluster"}
 def test_no_cluster_is_forced_while_the_others_are_a_majority(managers: int, others: int, refused: bool) -> None:
     addresses = [f"10.0.0.{number}:2377" for number in range(managers)]
     leaderless = info("m1", managers=addresses, answering_managers=addresses[: others + 1])
-    problems = recovery.plan_recovery(run({"m1": leaderless}, **RECOVERY))["problems"]
+    problems = plan_recovery(run({"m1": leaderless}, **RECOVERY))["problems"]
     assert ["they are still a majority" in problem for problem in problems] == [True] * refused
 
 
 @pytest.mark.parametrize(("removed", "refused"), [([], True), ("10.0.0.99", True), ("10.0.0.9", False)])
 def test_a_manager_outside_the_inventory_must_be_named_as_lost(removed: Any, refused: bool) -> None:
-    plan = recovery.plan_recovery(run(view={"unlisted": ["10.0.0.9"]}, recover_remove=removed, **RECOVERY))
+    plan = plan_recovery(run(view={"unlisted": ["10.0.0.9"]}, recover_remove=removed, **RECOVERY))
     assert bool(plan["problems"]) is refused
 
 
 def test_the_old_name_of_the_timeout_works_with_one_warning() -> None:
     task = run(recover_patience="31", **RECOVERY)
-    assert recovery.confirm(task)["attempts"] == 8
+    assert confirm(task)["attempts"] == 8
     assert ["recover_leader_timeout" in warning for warning in task.site.warnings] == [True]
 
 
@@ -102,14 +110,14 @@ LISTED = {"nodes": [node("m1"), node("m2", "down"), node("w1", "down")]}
 )
 def test_only_the_named_lost_nodes_are_removed(requested: Any, removed: list[str]) -> None:
     task = run(recover_remove=requested, recover_listed=LISTED)
-    assert [each["id"] for each in recovery.lost_nodes(task)["nodes"]] == removed
+    assert [each["id"] for each in lost_nodes(task)["nodes"]] == removed
     assert not task.site.problems
 
 
 @pytest.mark.parametrize(("requested", "message"), [(["m2", "m9"], "the swarm has no node m9"), (["m1"], "these nodes are up: m1")])
 def test_an_unknown_or_running_node_is_not_lost(requested: list[str], message: str) -> None:
     with pytest.raises(SwarmError, match=message):
-        recovery.lost_nodes(run(recover_remove=requested, recover_listed=LISTED))
+        lost_nodes(run(recover_remove=requested, recover_listed=LISTED))
 
 
 @pytest.mark.parametrize(
@@ -121,7 +129,7 @@ def test_an_unknown_or_running_node_is_not_lost(requested: list[str], message: s
     ],
 )
 def test_the_variables_of_a_role_replace_the_addresses_of_the_inventory(variables: dict[str, Any], addresses: dict[str, str]) -> None:
-    assert readdress.requested_addresses(run(**variables), "m1", "recover") == addresses
+    assert requested_addresses(run(**variables), "m1", "recover") == addresses
 
 
 @pytest.mark.parametrize("allow", ["", "readdress_allow_unencrypted", "readdress_allow_encrypted_apart"])
@@ -130,7 +138,7 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
     worker = {**info("w1", data_path_addr="10.0.0.13"), "interfaces": {"eth0": ["10.0.0.13"], "eth1": ["10.1.0.13"]}}
     task = run({"m1": manager, "m2": None, "w1": worker}, **({allow: "yes"} if allow else {}))
     task.site["w1"].raw["swarm_data_path_addr"] = "eth1"  # type: ignore[index]
-    plan = readdress.decide_moves(task)
+    plan = decide_moves(task)
     assert ["would not encrypt these networks: back" in problem for problem in plan["problems"]] == [True] * (not allow)
     assert [move["old_nodes"] for move in plan["moves"]] == [[{"id": "id-w1", "state": "absent", "_away": "rejoin"}]] * bool(allow)
     assert len(task.site.warnings) == allow.endswith("apart")
@@ -140,7 +148,7 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
 def test_the_plan_asks_for_the_unlock_key_of_the_only_manager(autolock: bool, key: str, refused: bool) -> None:
     own = {"nodes": [node("m1")], "swarm": {"autolock_managers": autolock}, "interfaces": {"eth0": ["10.0.0.1"], "eth1": ["10.1.0.1"]}}
     variables = {"swarm_data_path_addr": "eth1", "readdress_allow_interruption": True, **({"swarm_unlock_key": key} if key else {})}
-    plan = readdress.decide_moves(run({"m1": {**info("m1", data_path_addr="10.0.0.1"), **own}, "m2": None, "w1": None}, **variables))
+    plan = decide_moves(run({"m1": {**info("m1", data_path_addr="10.0.0.1"), **own}, "m2": None, "w1": None}, **variables))
     assert [each["host"] for each in plan["restarts"]] == ["m1"]
     assert [problem.startswith("m1: ") and "Set swarm_unlock_key" in problem for problem in plan["problems"]] == [True] * refused
 
@@ -148,19 +156,19 @@ def test_the_plan_asks_for_the_unlock_key_of_the_only_manager(autolock: bool, ke
 @pytest.mark.parametrize(("text", "warnings"), [("remove the swarm", 0), ("end the swarm", 1)])
 def test_a_reset_is_confirmed_with_the_text_of_any_release(text: str, warnings: int) -> None:
     task = run(reset_confirmation=text)
-    commands.confirm_reset(task)
+    confirm_reset(task)
     assert len(task.site.warnings) == warnings
 
 
 @pytest.mark.parametrize("variables", [{}, {"reset_confirmation": "yes"}])
 def test_a_reset_needs_the_confirmation(variables: dict[str, str]) -> None:
     with pytest.raises(SwarmError, match="type: remove the swarm"):
-        commands.confirm_reset(run(**variables))
+        confirm_reset(run(**variables))
 
 
 def test_services_of_stacks_are_removed_with_the_name_of_their_stack() -> None:
     manager = {**info("m1"), "services": [{"name": "shop_web", "stack": "shop"}, {"name": "api", "stack": ""}]}
-    assert commands.all_services_absent(run({"m1": manager}))["services"] == [
+    assert all_services_absent(run({"m1": manager}))["services"] == [
         {"name": "shop_web", "stack": "shop", "state": "absent"},
         {"name": "api", "stack": "", "state": "absent"},
     ]
@@ -168,9 +176,9 @@ def test_services_of_stacks_are_removed_with_the_name_of_their_stack() -> None:
 
 @pytest.mark.parametrize("secrets", ["ca", ["worker_token", "ca"]])
 def test_a_root_certificate_of_the_inventory_is_not_rotated(secrets: Any) -> None:
-    assert "ca" in commands.rotate(run(rotate_secrets=secrets))["rotate"]
+    assert "ca" in rotate(run(rotate_secrets=secrets))["rotate"]
     with pytest.raises(SwarmError, match="ca cannot be rotated"):
-        commands.rotate(run(rotate_secrets=secrets, swarm_settings={"signing_ca_cert": CERTIFICATE}))
+        rotate(run(rotate_secrets=secrets, swarm_settings={"signing_ca_cert": CERTIFICATE}))
 
 
 CERTIFICATE = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
@@ -178,19 +186,19 @@ CERTIFICATE = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
 
 @pytest.mark.parametrize("services", [{"web": 5}, '{"web": 5}'])
 def test_services_are_scaled_from_a_dictionary_or_its_text(services: Any) -> None:
-    assert commands.scale(run(scale_services=services)) == {"services": [{"name": "web", "replicas": 5}], "wait_timeout": 300}
+    assert scale(run(scale_services=services)) == {"services": [{"name": "web", "replicas": 5}], "wait_timeout": 300}
 
 
 def test_scale_says_that_it_does_not_restore_before_a_first_start() -> None:
     backups = [{"name": "night", "service": "db", "restore_on_create": True}]
-    (backup,) = commands.scale(run(scale_services={"db": 1}, swarm_backups=backups))["_backups"]
+    (backup,) = scale(run(scale_services={"db": 1}, swarm_backups=backups))["_backups"]
     assert backup["needs_site"]
 
 
 @pytest.mark.parametrize("variables", [{}, {"scale_services": "web"}, {"scale_services": ["web"]}])
 def test_scale_shows_the_form_to_write(variables: dict[str, Any]) -> None:
     with pytest.raises(SwarmError, match="Set the services and their replicas"):
-        commands.scale(run(**variables))
+        scale(run(**variables))
 
 
 def upgrade(version: str = "", **variables: Any) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.commands.apply import OUTPUT_LIMIT, find_or_run, pack
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.exec_command import choose, command_words, printable, shell_line
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.exec import choose, command_words, printable, shell_line
 
 REPORTS = {
     "lost": {"error": "No route to host"},

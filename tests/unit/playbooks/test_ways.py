@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from fakes.engine import Json
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine

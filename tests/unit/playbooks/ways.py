@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.scope import TAGS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import TAGS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes.engine import Json
 from fakes.module import Runner

@@ -48,7 +48,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.d
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import is_pinned
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.suspended_ports import SUSPENDED_PORTS_LABEL, restore_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress_plan import RECORD, Record, read_record
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import RECORD, Record, read_record
 
 FOLDER = Path(__file__).parent / "stored"
 SAMPLES = {path.stem: yaml.safe_load(path.read_text()) for path in sorted(FOLDER.glob("*.yml"))}

@@ -11,7 +11,7 @@ from importlib.resources import files
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY, ROLES, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, ROLES, role_variables
 from jsonschema import Draft7Validator
 
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.data.service_backups import backups_option
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.service_backups import backups_option
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine, Start
 from fakes.written import nested, sensible, written

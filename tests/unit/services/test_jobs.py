@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.jobs import entries
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.jobs.reservations import leftovers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL, is_paused
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_jobs import check_jobs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_jobs import check_jobs
 from fakes.week import App
 
 from .test_auto_pins import service

@@ -16,8 +16,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import is_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries import logins
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import SitePlan, plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.approval import compare_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan, plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.approval import compare_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import end_failed_release, listed_group, read_release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes.engine import FakeEngine

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import HostPlans, explained, requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import HostPlans, explained, requested_plans
 from fakes.site import report, run_of
 
 INVENTORY = {

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.parents import OnParent
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.parents import OnParent
 
 from .validating import assert_messages, project
 

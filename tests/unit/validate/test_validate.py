@@ -11,7 +11,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.planners import MODULES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report import Report
 

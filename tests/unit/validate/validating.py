@@ -13,8 +13,8 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.check import validate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report import Report
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.unknown import skip_locked_files

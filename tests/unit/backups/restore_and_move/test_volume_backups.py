@@ -28,10 +28,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats import VERSIONS
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.private import hide
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data.checks_backups import backup_notes, check_backups
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.backup_volume import choose_backups, judge_backups
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.data import list_snapshots
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.data.backup_warnings import unworkable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data_checks.checks_backups import backup_notes, check_backups
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.backup_volume import choose_backups, judge_backups
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import list_snapshots
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.backup_warnings import unworkable
 from fakes.backup_node import parsed
 
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.removal import plan_removal
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import across_hosts as site_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import outcomes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import why_not_now
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import across_hosts as site_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import _remove_node
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import after_swarm, demoted_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -67,28 +67,28 @@ def test_the_old_node_loses_its_vote_before_the_join(old):
         "join the swarm as a manager",
     ]
     assert "stays in the list of nodes. Remove" in states["warnings"][0]
-    result = cluster.after_swarm(run, {})
+    result = after_swarm(run, {})
     assert result["tasks"][:3] == ["old_managers.yml", "tokens.yml", "join_managers.yml"]
     assert result["_old_nodes"] == [{"id": "old", "name": "m3", "role": "worker"}]
 
 
 def test_an_old_node_from_an_earlier_join_is_demoted_too():
-    assert cluster.demoted_nodes(run_of(hosts("manager"))) == {"old": "m3"}
+    assert demoted_nodes(run_of(hosts("manager"))) == {"old": "m3"}
 
 
 @pytest.mark.parametrize("old", [{"hostname": "other", "address": "10.0.0.99"}, {"role": "worker", "reachability": ""}])
 def test_other_nodes_stay_as_they_are(old):
-    assert cluster.demoted_nodes(run_of(hosts(**old))) == {}
+    assert demoted_nodes(run_of(hosts(**old))) == {}
 
 
 def test_a_manager_that_is_off_can_have_the_same_hostname():
     run = run_of({**hosts(address="10.0.0.4"), "m4": {}}, active=["m1", "m2", "m3"])
-    assert cluster.demoted_nodes(run) == {}
+    assert demoted_nodes(run) == {}
 
 
 def test_the_removal_of_the_old_node_leaves_its_host_alone():
     variables = {"removal_node": "old", "groups": {"all": ["m1", "m2", "m3"]}}
     plan = plan_removal(run_of(hosts("manager"), common=variables))
     assert plan["servers"] == ["old"]
-    outcome = str(outcomes._remove_node(run_of(hosts("manager"), common={**variables, "removal_plan": plan})))
+    outcome = str(_remove_node(run_of(hosts("manager"), common={**variables, "removal_plan": plan})))
     assert "m3 stays in the swarm" in outcome and "firewall" not in outcome

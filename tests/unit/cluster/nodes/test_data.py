@@ -33,9 +33,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.mainten
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.workload import Service, read_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import Storage
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.suspended_ports import suspend_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, plan_restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.maintenance import refusals, returning
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.turns import group
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import EngineHost, plan_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.maintenance_role.tasks import refusals, returning
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.maintenance_role.turns import group
 
 VOLUME = {"Type": "volume", "Source": "db", "Target": "/data"}
 FOLDER = {"Type": "bind", "Source": "/srv/db", "Target": "/data"}

@@ -16,11 +16,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.wind
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import READERS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.scheduling import Candidates
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.removal import plan_removal
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.same_machine import same_machines
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.across_hosts import plan_listed_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import why_not_now
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import plan_listed_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.same_machine import same_machines
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import demoted_nodes, states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -105,13 +105,13 @@ def test_a_manager_behind_a_node_that_masquerades_keeps_its_vote(run_module, eng
     off["ManagerStatus"] = {"Addr": "10.9.0.4:2377", "Reachability": "unreachable"}
     (shown,) = [each for each in run_module("cluster_info", engine, {"gather": ["nodes"]})["nodes"] if each["id"] == "old"]
     run = run_of(hosts("manager", **shown))
-    assert cluster.demoted_nodes(run) == {}
-    assert cluster.states(run)["warnings"] == []
+    assert demoted_nodes(run) == {}
+    assert states(run)["warnings"] == []
 
 
 def test_site_names_a_stale_node_with_the_address_of_a_host():
     run = run_of(hosts("manager", hostname="retired7", role="worker", reachability=""))
-    (warning,) = cluster.states(run)["warnings"]
+    (warning,) = states(run)["warnings"]
     assert warning.startswith("m3: ") and "removal_node=old" in warning
 
 
@@ -122,7 +122,7 @@ def test_two_names_of_one_machine_get_no_advice_to_leave():
         "m3, retired7: these hosts have the same address 10.0.0.3, so they are one machine. "
         "Keep one of them in the inventory, or correct their ansible_host."
     )
-    assert cluster.states(run)["problems"] == [expected]
+    assert states(run)["problems"] == [expected]
     assert same_machines(run) == [expected]
 
 
@@ -134,7 +134,7 @@ def test_one_address_can_lead_to_two_machines(own):
 
 @pytest.mark.parametrize("third", ["", "manager"])
 def test_site_names_the_manager_that_was_lost_before_a_recovery(third):
-    (warning,) = cluster.states(run_of(hosts(third, reachability="")))["warnings"]
+    (warning,) = states(run_of(hosts(third, reachability="")))["warnings"]
     assert "removal_node=old" in warning and "majority" not in warning
 
 

@@ -14,10 +14,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import held
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer, read_offer, simulation, upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, describe, plan_upgrade
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.engine_versions import broken_encryption
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, plan_restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import batch_size
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.turns import group
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.engine_versions import broken_encryption
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import EngineHost, plan_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.maintenance_role.turns import group
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import batch_size
 
 APT = """The following packages have been kept back:
   held-a held-b

@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.names import shared_names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_standalone import check_standalone
 from fakes.evidence import Hosts, balancer, container, recorded
 
 from .findings import diagnose

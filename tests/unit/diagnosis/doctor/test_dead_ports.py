@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_swarm import read_swarm
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_standalone import check_standalone
 from fakes.engine import FakeEngine
 from fakes.evidence import container, recorded
 

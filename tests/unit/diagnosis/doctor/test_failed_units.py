@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.last_start import last_error
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_host import read_units
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.zones import Zones
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.failed_units import unit_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.failed_units import unit_notes
 from fakes.evidence import recorded
 
 from .findings import diagnose

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_firewall import check_firewall, firewall_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_firewall import check_firewall, firewall_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from fakes.evidence import recorded
 from fakes.site import site
 

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.read_containers import read_loose_database
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.risks import LooseDatabase
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.data.volumes import loose_databases
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.tasks import loose_databases
 from fakes.evidence import recorded
 from fakes.site import report, run_of
 

@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.counted import Counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import plan_repairs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.counts import plan_counts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.counts import plan_counts
 from fakes.evidence import Hosts, recorded
 
 from .findings import diagnose

@@ -24,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.resolvers import parse_resolver
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_nameservers import nameserver_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_nameservers import nameserver_hints
 from fakes.evidence import recorded
 
 from .findings import diagnose

@@ -18,10 +18,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.mo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.relevance import Relevance
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART, RESTART_FIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_gwbridge import bridge_hints
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.checks_subnets import wide_route_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_gwbridge import bridge_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_subnets import wide_route_hints
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import undeployed_owners
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_applications import undeployed_owners
 from fakes.evidence import Hosts, container, recorded
 
 from .findings import diagnose

@@ -18,8 +18,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.prefligh
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import DENIED, Peer, expected, list_peers
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.read_arrivals import Arrival, parse
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render_preflight
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.checks import CHECKS, run_checks, site_messages
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.model import Preflight
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.checks import CHECKS, run_checks, site_messages
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.model import Preflight
 
 Facts = dict[str, dict[str, Any]]
 PEERS = tuple(Peer(f"node{number}", f"10.0.0.{number}", f"10.0.0.{number}", number == 1, member=False) for number in (1, 2, 3))

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.trace im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import encryption_rules, link_up
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import mend_state, plan_repairs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 from fakes.evidence import destroy, network, recorded
 
 from .findings import diagnose

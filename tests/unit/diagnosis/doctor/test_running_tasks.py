@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.mo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_applications import checks_to_repeat
 from fakes.evidence import Hosts, recorded
 
 from .findings import diagnose

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_errors import _error
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_errors import _error
 
 RESOLVE = 'failed to resolve reference "r.test/shop:2": '
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.user_chain import user_rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from fakes.site import report, run_of
 
 DROP = "-A DOCKER-USER -d 172.16.0.0/12 -m conntrack --ctstate NEW -j DROP"
@@ -32,7 +32,7 @@ def notes(rules, source="198.51.100.0/24"):
         "swarm_published": [{"port": 8000, "sources": [source]}],
     }
     result = {"open_ports": ["9000/tcp"], "docker_rules": [*PORTS, "encryption"], "_user_rules": user_rules(saved(rules))}
-    return hosts.after_firewall(run_of({"m1": variables}), result)["notes"]
+    return after_firewall(run_of({"m1": variables}), result)["notes"]
 
 
 def test_the_role_names_the_rule_in_place_of_any_client():

@@ -29,7 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import judge_firewall, read_host_rules
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.owners import Installed
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_flows import flow_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_flows import flow_hints
 from fakes.evidence import RECORDED, Hosts, recorded
 
 NEW_NETWORK = 0x40000000

@@ -15,9 +15,9 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_flows
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.activity import FailedConnection
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.owners import PROGRAMS, Installed
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import render
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.probe import plan_probe
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.report import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 
 from .node import ADDRESS, CLIENT, PEER, SERVER, STRANGER, WEB, Node, shell
 

@@ -24,9 +24,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.owners import PROGRAMS, Installed
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings import files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_gwbridge import bridge_hints
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.task_reach import observe_reach
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_gwbridge import bridge_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.task_reach import observe_reach
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 from fakes.evidence import recorded
 
 from .node import ADDRESS, LIMIT, PEER, SERVER, STRANGER, WEB, Node, shell

@@ -10,9 +10,9 @@ from collections.abc import Callable
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe, with_counters
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import WIDTH, render
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.probe import plan_probe, with_counters
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.report import WIDTH, render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 from fakes.evidence import Hosts, balancer, container, destroy, network, recorded
 
 

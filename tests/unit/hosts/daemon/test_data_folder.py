@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.data_
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_service import configured_folder
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, not_back
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import EngineHost, not_back
 
 ROOT = "/srv/engine"
 REMAPPED = f"{ROOT}/231072.231073"

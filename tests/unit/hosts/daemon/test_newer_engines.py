@@ -13,11 +13,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_gua
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import Guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.local_registries import RegistryTrust, insecure_registries
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.engine import planned_restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.joining_engines import engine_messages
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.joining_engines import engine_messages
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.restarts import planned_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import listeners_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 from fakes.site import report, run_of
 
 from .test_plan_role import bare, planned

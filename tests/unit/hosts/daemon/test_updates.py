@@ -20,9 +20,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.updates import Updates
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.engine import planned_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.restarts import planned_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 from fakes.evidence import recorded
 from fakes.site import report, run_of
 

@@ -16,8 +16,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.zones import Zones
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import engine
 from fakes.site import report, run_of
 
 from .test_newer_engines import swarm_run
@@ -84,7 +84,7 @@ def test_the_plan_of_the_engine_refuses_only_a_restart(variables, is_refused, ho
     found = replace(running("ubuntu"), member=True)
     monkeypatch.setattr(apply.DaemonWork, "_read_daemon", lambda _work: found)
     monkeypatch.setattr(apply.DaemonWork, "_with_role", lambda _work, daemon: daemon)
-    options = hosts.engine(run_of({"m1": {"live_manager_info": report(1, "manager")}}, common=variables))
+    options = engine(run_of({"m1": {"live_manager_info": report(1, "manager")}}, common=variables))
     defaults = {name: option.get("default") for name, option in apply.options().items()}
     work = apply.DaemonWork(SimpleNamespace(params={**defaults, **options}, check_mode=True), host)
     assert [problem.item for problem in work.plan(work.read()).problems] == ["firewalld"] * is_refused

@@ -13,8 +13,10 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses import files, model
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses.plan import Observed, plan_floating, unapplied
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_floating import check_floating
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import floating, hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_floating import check_floating
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import addresses, check_holders, problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import state as floating_state
 from fakes.site import report, run_of
 
 ADDRESS = "10.0.0.100"
@@ -30,7 +32,7 @@ def inventory(*lists, host="m1", **common):
 
 
 def requested(*entries, **common):
-    return model.parse_floating({"start": True, **floating.addresses(inventory([*entries], [*entries], **common))})
+    return model.parse_floating({"start": True, **addresses(inventory([*entries], [*entries], **common))})
 
 
 def running(wanted):
@@ -46,14 +48,14 @@ def descriptions(wanted, found):
 
 def test_an_inventory_without_the_variable_runs_no_module_and_keeps_the_firewall_rule():
     run = inventory(None, None)
-    assert floating.addresses(run) is None and floating.state(run) is None and "vrrp" not in hosts.firewall(run)
+    assert addresses(run) is None and floating_state(run) is None and "vrrp" not in firewall(run)
 
 
 def test_only_the_hosts_with_an_address_share_it_and_the_others_lose_it():
     run = inventory([ADDRESS], [{"address": ADDRESS}], None)
-    assert floating.addresses(run)["shared"] == {ADDRESS: {"hosts": {"m1": "10.0.0.1", "w1": "10.0.0.2"}, "edge": False}}
-    assert floating.addresses(replace(run, host="w2"))["addresses"] == [] and hosts.firewall(run)["vrrp"] is True
-    assert hosts.firewall(inventory([], []))["vrrp"] is False
+    assert addresses(run)["shared"] == {ADDRESS: {"hosts": {"m1": "10.0.0.1", "w1": "10.0.0.2"}, "edge": False}}
+    assert addresses(replace(run, host="w2"))["addresses"] == [] and firewall(run)["vrrp"] is True
+    assert firewall(inventory([], []))["vrrp"] is False
 
 
 @pytest.mark.parametrize(
@@ -73,8 +75,8 @@ def test_only_the_hosts_with_an_address_share_it_and_the_others_lose_it():
 )
 def test_a_mistake_gets_one_message(lists, text):
     run = inventory(*lists)
-    (problem,) = floating.problems(run)
-    assert text in problem and floating.addresses(run) is None
+    (problem,) = problems(run)
+    assert text in problem and addresses(run) is None
 
 
 def test_a_new_host_gets_the_files_and_a_second_plan_is_empty():
@@ -144,7 +146,7 @@ def state(held, reason=""):
 )
 def test_site_and_doctor_report_an_address_that_is_not_on_one_host(first, second, finding, text):
     run = run_of({name: {"floating_state": {"addresses": own}} for name, own in (("m1", first), ("w1", second))})
-    assert [text in problem for problem in floating.check_holders(run)["problems"]] == [True] * bool(finding)
+    assert [text in problem for problem in check_holders(run)["problems"]] == [True] * bool(finding)
     cluster = Cluster((HostState("m1", {"floating": first}, 0), HostState("w1", {"floating": second}, 0)))
     assert [(case.finding.id, text in case.finding.cause) for case in check_floating(cluster, run)] == [(finding, True)] * bool(finding)
 

@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectiv
     Result,
     skip,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import limited_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import limited_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, message, report
 
 FACTS: dict[str, Any] = {

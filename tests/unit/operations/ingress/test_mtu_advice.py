@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import HostPlans, explained
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import HostPlans, explained
 from fakes.engine import FakeEngine
 from fakes.site import run_of
 

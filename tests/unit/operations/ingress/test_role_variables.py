@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables, role_variables
 
 EACH = pytest.mark.parametrize("name", ["ingress_network", "host_gwbridge"])
 

@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.sche
     last_run,
     spec_with_run,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_jobs import check_jobs, job_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_jobs import check_jobs, job_notes
 from fakes.engine import FakeEngine
 
 JOB = {"name": "cleanup", "image": "shop:1", "mode": "replicated-job", "labels": {SCHEDULE_LABEL: "03:00"}}

@@ -18,9 +18,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.model import read_volume
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.plan import Holder, RequestedVolumes, Volumes, plan_volumes
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.read import read_holders
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.data import volumes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import containers as site_containers
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.tasks import volumes
 from fakes import containers
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -40,7 +40,7 @@ def mount(**driver_opts: str) -> dict[str, Any]:
 
 def planned(run_module: Runner, engine: FakeEngine, host: str = "w1", **variables: Any) -> dict[str, Any]:
     """The plan of the volumes of a host in `site`."""
-    result = run_module("volumes", engine, volumes.volumes(run_of(HOSTS, host, variables, planning=True)), check=True)
+    result = run_module("volumes", engine, volumes(run_of(HOSTS, host, variables, planning=True)), check=True)
     assert "hunter2" not in json.dumps([result.get("msg"), result["steps"], result["diff"]])
     return result
 
@@ -147,7 +147,7 @@ def test_volumes_are_created_whenever_their_users_are() -> None:
 
 def test_a_container_has_its_networks_in_one_place() -> None:
     variables = {"swarm_containers": [{"name": "db", "networks": ["a"]}], "swarm_attachments": [{"container": "db", "network": "b"}]}
-    (problem,) = site_containers.problems(run_of(HOSTS, "w1", variables))
+    (problem,) = problems(run_of(HOSTS, "w1", variables))
     assert "container db is in swarm_containers" in problem
 
 

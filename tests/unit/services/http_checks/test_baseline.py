@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     show_answers,
     still_failing,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import without_answer
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import without_answer
 
 
 def port(state, node="node2", sender="node1", service="web"):

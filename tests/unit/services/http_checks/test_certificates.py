@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import parse_check
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Target
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import check_certificates
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_applications import check_certificates
 
 
 def test_a_check_reads_the_dates_of_a_certificate_that_it_does_not_validate(server, tmp_path):

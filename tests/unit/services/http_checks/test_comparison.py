@@ -30,12 +30,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Node, Swarm, check_targets, port_targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import (
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import (
     unknown_services,
     warnings_after,
     without_answer,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.failed_checks import rollback_groups
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.failed_checks import rollback_groups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.checks import check_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
 

@@ -14,8 +14,8 @@ from ansible_collections.meshwork.swarm.plugins.action import _answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.release_options import release_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.release_options import release_options
 from fakes.container_host import WEB, Host
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of

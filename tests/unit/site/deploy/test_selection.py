@@ -10,10 +10,10 @@ from dataclasses import replace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_manager import needed_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, KIND, SELECTION, limited, select
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.services import scaled_volumes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import scaled_volumes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import needed_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import HOSTS, KIND, SELECTION, limited, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import waits_last
 from fakes.site import report, run_of

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.groups import find_groups
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.groups import find_groups
 
 USUAL = {"swarm_managers": ["m1", "m2"], "swarm_workers": ["w1", "w2"]}
 OWN = {"managers": ["m1"], "nodes": ["w1"]}

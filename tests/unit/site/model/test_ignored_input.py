@@ -14,10 +14,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import _plan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import data
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import Selected
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import jobs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.former_jobs import former_job_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role import tasks as data
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import drill, list_snapshots, undo_restore
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role import jobs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.former_jobs import former_job_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -33,12 +34,12 @@ def decided(monkeypatch, decision, **typed):
 @pytest.mark.parametrize(
     ("decision", "variable", "value", "playbook"),
     [
-        (data.undo_restore, "restore_volume_snapshot", "latest", "restore_volume"),
-        (data.undo_restore, "restore_volume_empty", True, "restore_volume"),
-        (data.undo_restore, "restore_volume_leave_data", True, "restore_volume"),
-        (data.drill, "restore_volume_replaced", "20260102T030405Z", "undo_restore"),
-        (data.list_snapshots, "restore_volume_snapshot", "1a2b3c4d", "restore_volume"),
-        (data.list_snapshots, "restore_volume_test", True, "drill"),
+        (undo_restore, "restore_volume_snapshot", "latest", "restore_volume"),
+        (undo_restore, "restore_volume_empty", True, "restore_volume"),
+        (undo_restore, "restore_volume_leave_data", True, "restore_volume"),
+        (drill, "restore_volume_replaced", "20260102T030405Z", "undo_restore"),
+        (list_snapshots, "restore_volume_snapshot", "1a2b3c4d", "restore_volume"),
+        (list_snapshots, "restore_volume_test", True, "drill"),
     ],
 )
 def test_a_variable_of_a_related_playbook_gets_a_warning(monkeypatch, decision, variable, value, playbook):
@@ -50,7 +51,7 @@ def test_a_variable_of_a_related_playbook_gets_a_warning(monkeypatch, decision, 
 
 def test_an_undo_to_a_snapshot_is_refused(monkeypatch):
     with pytest.raises(SwarmError, match="an undo takes no snapshot"):
-        decided(monkeypatch, data.undo_restore, restore_volume_snapshot="1a2b3c4d")
+        decided(monkeypatch, undo_restore, restore_volume_snapshot="1a2b3c4d")
 
 
 def job(name, **labels):

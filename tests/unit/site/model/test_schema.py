@@ -20,8 +20,8 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory import short_forms
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import playbook_variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES, Spec, parse_variable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import OVERRIDES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import OVERRIDES
 from variable_tables import playbooks_variables
 
 from ...modules.test_modules import documented

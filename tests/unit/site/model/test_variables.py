@@ -11,7 +11,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import renames
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.names import common_default
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY, ROLES, Variables, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, ROLES, Variables, role_variables
 from fakes.site import site
 
 WEB, API = ([{"name": name, "image": "shop:1"}] for name in ("web", "api"))

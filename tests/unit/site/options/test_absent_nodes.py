@@ -9,10 +9,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import after_firewall
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import limit_verdict, limits, moved_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import TASKS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import outcome_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from fakes.site import report, run_of
 
 from .test_limits import DEPLOY, DOWN, HAS, INVENTORY, LIMIT, OLD, OPEN, ROLE, plans_of_a_move

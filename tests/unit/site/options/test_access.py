@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.access_rules import labeled_user, network_rules, refused
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import access
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role import access
 from fakes.site import run_of
 
 PAY = {"name": "pay", "allowed_teams": ["bank"], "allowed_stacks": ["shop"]}

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall
 from fakes.site import report, run_of
 
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import floating
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import network_test
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import update_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role import network_test
 from fakes.site import report, run_of
 
 NODES = [{"id": f"n{number}", "address": f"10.0.0.{number}", "hostname": "", "role": "worker", "state": "ready"} for number in (1, 2)]
@@ -55,5 +55,5 @@ def test_lost_pings_stop_a_replacement(lost: str, check: str, fix: str) -> None:
 def test_the_plan_names_the_move_of_a_floating_address() -> None:
     run = run_of(hosts(), common={"swarm_floating_addresses": [{"address": "10.0.0.100", "service": "traefik"}]})
     step = {"action": "update", "item": "service traefik", "impact": "replaces 2 tasks"}
-    assert "10.0.0.100 moves" in next(floating.update_warnings(run, [{"steps": [step]}]))
-    assert not list(floating.update_warnings(run, [{"steps": [{**step, "impact": ""}, {**step, "item": "service web"}]}]))
+    assert "10.0.0.100 moves" in next(update_warnings(run, [{"steps": [step]}]))
+    assert not list(update_warnings(run, [{"steps": [{**step, "impact": ""}, {**step, "item": "service web"}]}]))

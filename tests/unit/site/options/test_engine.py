@@ -8,9 +8,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import engine
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.restarts import waiting
 from fakes.site import report, run_of
 
 NODE = {"state": "ready", "availability": "active", "manager_address": ""}
@@ -49,7 +49,7 @@ def test_a_repair_restarts_only_the_hosts_that_it_names() -> None:
     ],
 )
 def test_the_swarm_is_read_only_if_a_node_has_work(found: dict[str, str], variables: dict[str, Any], waits: bool) -> None:
-    assert engine.waiting(swarm(found, **variables)) == {"any": waits}
+    assert waiting(swarm(found, **variables)) == {"any": waits}
 
 
 @pytest.mark.parametrize(("data", "chosen"), [([], "m2"), (["n2"], "m3"), (["n2", "n3"], "m1"), (["n1", "n2", "n3"], "m2")])

@@ -11,11 +11,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import removal_warning
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import after_firewall
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limit_verdict, limits, moved_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_option
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_for_role
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role import encryption
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import listeners_option
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
 from fakes.effects import plan_with
 from fakes.site import report, run_of

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import parse_published
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.limits import down_problems
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import ports_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.limits import down_problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import ports_of
 
 from .test_limits import DOWN, HAS, LACKS, LIMIT, NODES, ONE_DOWN, run_with, verdict
 

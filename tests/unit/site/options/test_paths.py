@@ -9,8 +9,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster, hosts, paths
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role import paths
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall
 from fakes.site import report, run_of
 
 ROLE = {"own_play": OwnPlay("cluster"), "roles": ["cluster"]}
@@ -76,7 +78,7 @@ def test_a_new_manager_must_be_reachable_itself() -> None:
 
 @pytest.mark.parametrize(("options", "stops"), [(TAG, True), ({"planning": True}, False), ({**TAG, "skipped_tags": ["engine"]}, False)])
 def test_a_host_without_docker_needs_the_tag_engine(options: Any, stops: bool) -> None:
-    problems = cluster.states(run_of(hosts_with(), **options))["problems"]
+    problems = states(run_of(hosts_with(), **options))["problems"]
     assert ("w2: a node needs Docker, which does not answer here. Add engine and host to --tags." in problems) == stops
 
 
@@ -84,4 +86,4 @@ def test_a_host_without_docker_needs_the_tag_engine(options: Any, stops: bool) -
 def test_without_a_live_manager_a_changed_port_does_not_close_the_one_in_use(has_mesh: bool, port: int | None) -> None:
     leaderless = {"live_manager_info": report(1, "manager", mesh=has_mesh, live_manager=False, data_path_port=0, error="no leader")}
     run = run_of({"m1": leaderless}, common={"swarm_settings": {"data_path_port": 4790}})
-    assert hosts.firewall(run).get("data_path_port") == port
+    assert firewall(run).get("data_path_port") == port

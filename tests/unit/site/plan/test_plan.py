@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import planned
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.across_hosts import plan_listed_nodes, whole_plan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import Change, plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import plan_listed_nodes, whole_plan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, plan_site
 from fakes.site import report, run_of
 
 NOTHING = planned([])

@@ -25,8 +25,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import SitePlan, plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan, plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render
 from fakes.growth import assert_growth
 
 from ...hosts.settings.test_plan import BARE, desired

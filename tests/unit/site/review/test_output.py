@@ -11,12 +11,12 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step, planned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.module_options import long_forms
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.masking import masking_warning
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.earlier_roles import REGISTERED
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import TASKS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.diffs import diff_lines, object_diffs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import masking_warning
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.earlier_roles import REGISTERED
 from fakes.site import report, run_of
 
 

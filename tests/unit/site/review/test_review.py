@@ -20,10 +20,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read, read_digests, read_plans
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import Change, SitePlan, plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import gates as review
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.approval import parse_plan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.gates import (
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, SitePlan, plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as review
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.approval import parse_plan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.gates import (
     Gate,
     Review,
     compared_kinds,
@@ -31,8 +31,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.gates 
     read_review,
     write_plan,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.markdown import markdown
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.markdown import markdown
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render
 from fakes.engine import FakeEngine
 from fakes.module import INTERFACES, Runner, simulate_host
 from fakes.site import report, run_of

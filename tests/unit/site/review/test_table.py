@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import Change, SitePlan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import WIDTH, render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import WIDTH, render, summary
 
 HOSTS = ("node1", "node2", "node3")
 SWARM = frozenset(("networks",))

@@ -1,0 +1,22 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The decisions of the role mend. The state is one key of their result, because Ansible takes `results` for those of a loop."""
+
+from __future__ import annotations
+
+from ...module_utils._base.core.table import Json
+from .._model.run import Run
+from .mend import mend_state
+
+
+def before_tests(run: Run) -> Json:
+    """Return the state from the findings alone."""
+    return {"state": mend_state(run.result("doctor_diagnosis")["findings"])}
+
+
+def after_tests(run: Run) -> Json:
+    """Return the state with the tests and the repairs of all hosts."""
+    hosts = [run.site[name].raw for name in run.variable("ansible_play_hosts")]
+    return {"state": mend_state(run.result("doctor_diagnosis")["findings"], hosts)}

@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decides which hosts need their facts. The playbooks gather them only if a variable of the collection uses one."""
+
+from __future__ import annotations
+
+from .._inventory.facts import FactUse, find_fact_use, has_facts
+from .groups import Groups
+from .local_hosts import local_python
+from .site import OF_MANAGER
+from .stack_files import stack_files
+from .variables import Variables
+
+OF_DEPLOY = ("file", "stack_options")
+
+
+def fact_use(own: Variables, is_manager: bool) -> FactUse:
+    """Return how the variables of a host use facts. Only managers read those of the whole swarm."""
+    sources = [own.source(name) for name in own.defined() if is_manager or name not in OF_MANAGER]
+    values = [own.raw[source] for source in sources if source]
+    if not is_manager:
+        return find_fact_use(values, own.raw, own.template)
+    values += [own.raw[name] for name in OF_DEPLOY if name in own.raw and "stack" in own.raw]
+    return find_fact_use(values, own.raw, own.template, stack_files(own))
+
+
+def hosts_without_facts(own: Variables, groups: Groups, only_managers: bool) -> list[str]:
+    """Return the hosts whose facts the run needs and lacks. `own` has the variables of a task.
+
+    A host of the play gathers its own facts when it is read. Those that remain are outside of the play, or only others use their facts.
+    """
+    hostvars, host = own.raw["hostvars"], own.raw["inventory_hostname"]
+    outside = [name for name in groups.hosts if name not in own.raw["ansible_play_hosts_all"]]
+    # the playbook edge runs on hosts that are no nodes
+    not_nodes = [name for name in own.raw["ansible_play_hosts"] if name not in groups.hosts]
+    candidates = groups.managers if only_managers else (*groups.hosts, *not_nodes)
+    uses = [fact_use(own, only_managers or host in groups.managers)]
+    others = candidates if only_managers else (*outside, *not_nodes)
+    for name in others:
+        uses.append(fact_use(Variables(hostvars.raw_get(name), own.template), is_manager=False))
+    if not any(use.used for use in uses):
+        return []
+    if any(use.of_other_hosts for use in uses):
+        candidates = (*groups.hosts, *not_nodes)
+    # a host that has failed in this play would only fail again
+    available = {*outside, *own.raw["ansible_play_hosts"]}
+    lacking = [name for name in candidates if name in available and not has_facts(hostvars.raw_get(name))]
+    here = local_python(own)
+    if not here:
+        return lacking
+    # with ansible-pull, the connection to another host ends on this one
+    return [name for name in lacking if name == host or local_python(Variables(hostvars.raw_get(name), own.template)) != here]

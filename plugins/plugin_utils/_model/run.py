@@ -1,0 +1,243 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a task knows: the site, the hosts of the play, and what they have reported. All decisions take it as their only argument."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.table import Json
+from .._members.addresses import choose_addresses, only_for_ssh
+from .site import Site
+from .variables import Variables
+
+HOSTS_RESULT = "__live_manager_hosts"
+SWARM_ROLES = ("ingress", "networks", "services", "stacks")
+"""These roles change the swarm through a live manager, also if their play has none."""
+
+
+@dataclass(frozen=True)
+class Hosts:
+    """What follows from all hosts. One task compares them, so that the task of a host never looks at the others.
+
+    `manager` changes the swarm: the first live manager, else the one that will create it. `addresses` are those that the run has chosen.
+    `peers` are the addresses that the firewalls allow; they are `complete` if no node can be missing. `unlisted` are the nodes that the
+    inventory lacks. Without `address_problems`, all addresses are known. `encrypted` is true if any network is or will be.
+    `attachable` are the networks that containers can use. With `network_problems`, these two can be wrong. `defined` has what their
+    plans must know about them before they exist, and `of_stacks` are those that stacks create. `mounts` is true if a service has any.
+    """
+
+    manager: str = ""
+    addresses: Mapping[str, str] = field(default_factory=dict)
+    address_problems: Sequence[str] = ()
+    join_problems: Sequence[str] = ()
+    """The addresses of the inventory with which new hosts cannot join. A run that joins no host can still allow them in the firewalls."""
+    network_problems: Sequence[str] = ()
+    peers: Sequence[str] = ()
+    node_addresses: Sequence[str] = ()
+    uses: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """Which of the peers are for what. See `Uses` in peers.py."""
+    unlisted: Sequence[str] = ()
+    complete: bool = True
+    encrypted: bool = False
+    data_path_port: int = 0
+    attachable: Sequence[str] = ()
+    defined: Mapping[str, Json] = field(default_factory=dict)
+    of_stacks: Sequence[str] = ()
+    mounts: bool = False
+    new_udp_ports: Sequence[int] = ()
+    """The UDP ports that the routing mesh does not have yet."""
+    limits: Sequence[Mapping[str, Any]] = ()
+    """The limits of published ports that nodes can lack. See `Request` in limits.py."""
+    leaving_ports: Sequence[Json] = ()
+    """The ports that a later role or run will take from their services. They keep their limits."""
+    newly_encrypted: Sequence[str] = ()
+    """The encrypted networks that a swarm of several nodes does not have yet."""
+    preflight_peers: Sequence[Json] = ()
+    floating: Mapping[str, Any] = field(default_factory=dict)
+    """Which hosts share each floating address. Empty if no node has the variable."""
+    identities: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """How a module finds the name of a node in the inventory. See node_names.py."""
+
+
+@dataclass(frozen=True)
+class OwnPlay:
+    """A play of the user, which calls our `role`.
+
+    `hosts` are those of all its batches. `skipping` are those that a condition keeps out of the role.
+    `limit` has all hosts that `--limit` allows, also outside of the play. It is None without this option.
+    """
+
+    role: str
+    hosts: Collection[str] = ()
+    skipping: Collection[str] = ()
+    limit: Collection[str] | None = None
+    runs_role: Callable[[str], bool] = lambda _host: True
+    """Returns whether the conditions of the role are true for a host of another batch."""
+
+    def allows(self, host: str) -> bool:
+        """Return whether the run may change a host."""
+        return self.limit is None or host in self.limit
+
+
+@dataclass(frozen=True)
+class Declared:
+    """The services or networks of all roles of a run.
+
+    `unknown` says for a team why its names are not all known, with the fix. None stands for any team.
+    """
+
+    names: Collection[str] = ()
+    unknown: Mapping[str | None, str] = field(default_factory=dict)
+    has_gaps: bool = False
+    """Whether Ansible does not apply a file that can have more entries. The file has its own warning."""
+
+
+@dataclass(frozen=True)
+class Run:
+    """One task on one host. `host` is the one on which its module runs.
+
+    `targeted` are the hosts for which the play was started, and `active` those of them that have not failed. `tags` and `skipped_tags` are
+    those of the command line.
+    """
+
+    site: Site
+    host: str
+    targeted: Sequence[str]
+    active: Sequence[str]
+    check_mode: bool = False
+    limited: bool = False
+    tags: Sequence[str] = ("all",)
+    skipped_tags: Sequence[str] = ()
+    roles: Sequence[str] = ()
+    """The role of the task and those that have included it, if they are of this collection."""
+    planning: bool = False
+    """True for the plan of `site`, which the run follows with all selected roles."""
+    caller: str = ""
+    """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
+    selection: Mapping[str, Any] = field(default_factory=dict)
+    """The objects to which the playbook `stack` or `service` limits the run. See selection.py."""
+    own_play: OwnPlay | None = None
+    """None in our playbooks."""
+    declared: Callable[[str], Declared] = lambda _role: Declared()
+    """Returns the entries of all calls of a role."""
+
+    @property
+    def own(self) -> Variables:
+        """Return the variables of the host."""
+        return self.site[self.host]
+
+    @property
+    def info(self) -> Mapping[str, Any]:
+        """Return what the role live_manager read on the host."""
+        return self.info_of(self.host)
+
+    @property
+    def view(self) -> Mapping[str, Any]:
+        """Return what the role live_manager found in the reports of all hosts."""
+        return self.result("live_manager_view")
+
+    @property
+    def live_manager(self) -> str:
+        """Return the first live manager, "" if there is none."""
+        return self.site[self.caller or self.host].text("live_manager_host")
+
+    @property
+    def in_site(self) -> bool:
+        """Return whether the playbook `site` included the task, after its plan."""
+        return "site_phase" in self.site[self.caller or self.host].raw
+
+    @property
+    def changes_swarm(self) -> bool:
+        """Return false if `--limit` excludes the live manager. The swarm itself does not change then, unless the user names objects."""
+        play = self.own_play
+        if not play or play.role not in SWARM_ROLES:
+            return bool(self.selection) or self.live_manager in ("", *self.targeted)
+        manager = self.live_manager or self.hosts.manager
+        if manager in ("", *self.targeted, *play.skipping):
+            return True
+        # with `serial`, the batch of the manager changes the swarm, unless it skips the role
+        if manager in play.hosts:
+            return not play.runs_role(manager)
+        return any(map(play.allows, self.site.groups.managers))
+
+    @property
+    def known_hosts(self) -> list[str]:
+        """Return the active hosts, and those that skip this role although the run has read them."""
+        skipping = self.own_play.skipping if self.own_play else ()
+        return [*self.active, *(name for name in skipping if name in self.reports)]
+
+    @cached_property
+    def hosts(self) -> Hosts:
+        """Return the comparison of all hosts."""
+        return Hosts(**self.result(HOSTS_RESULT).get("hosts", {}))
+
+    @cached_property
+    def names(self) -> tuple[str, ...]:
+        """Return all hosts of the swarm, its managers, and the hosts of the play."""
+        return tuple(dict.fromkeys((*self.site.groups.hosts, *self.site.groups.managers, *self.targeted)))
+
+    @cached_property
+    def reports(self) -> dict[str, Mapping[str, Any]]:
+        """Return what the role live_manager read on each host that answered."""
+        return {name: self.info_of(name) for name in self.names if "membership" in self.info_of(name)}
+
+    @cached_property
+    def translated(self) -> set[str]:
+        """Return the hosts without swarm_address that Ansible reaches through NAT or a forwarded port."""
+        ssh_addresses = {name: self.configured_address(name) for name in self.names if not self.site[name].cluster_advertise_addr}
+        return only_for_ssh(ssh_addresses, self.reports)
+
+    @cached_property
+    def chosen_addresses(self) -> tuple[dict[str, str], list[str]]:
+        """Return the addresses of the hosts for which the inventory has none, and the problems with them."""
+        configured = {name: self.configured_address(name) for name in self.names}
+        return choose_addresses(configured, self.reports, self.site.groups.managers, self.translated)
+
+    def result(self, name: str) -> Mapping[str, Any]:
+        """Return what an earlier task registered, {} if nothing."""
+        return self.site[self.caller or self.host].result(name)
+
+    def info_of(self, host: str) -> Mapping[str, Any]:
+        """Return what the role live_manager read on a host, {} if nothing."""
+        return self.site[host].result("live_manager_info")
+
+    def variable(self, name: str) -> Any:
+        """Return a variable that a role defines for the task, with its templates rendered. Raises SwarmError if it is not set."""
+        variables = self.site[self.caller or self.host]
+        if name not in variables.raw:
+            raise SwarmError(f"{name} is not set. Set it in the variables of the role.")
+        return variables.template(variables.raw[name])
+
+    def selects(self, *tags: str) -> bool:
+        """Return whether the command line selects a task with these tags."""
+        own = {"all", "tagged", *tags}
+        return bool(own.intersection(self.tags)) and not own.intersection(self.skipped_tags)
+
+    def configured_address(self, host: str) -> str:
+        """Return the address, interface or name that the inventory has for a host."""
+        return self.site[host].cluster_advertise_addr or self.site[host].text("ansible_host") or host
+
+    def documents(self, hosts: Sequence[str]) -> list[Json]:
+        """Return the hosts with their addresses and reports, for the functions that compare hosts. These also take `hostvars`."""
+        documents = []
+        for name in hosts:
+            own = self.site[name]
+            ssh_address = "" if name in self.translated else own.text("ansible_host")
+            chosen, _problems = self.chosen_addresses
+            documents.append(
+                {
+                    "inventory_hostname": name,
+                    "ansible_host": ssh_address,
+                    "swarm_address": chosen.get(name) or own.cluster_advertise_addr,
+                    "swarm_data_path_addr": own.cluster_data_path_addr,
+                    "live_manager_info": self.info_of(name),
+                }
+            )
+        return documents

@@ -1,0 +1,119 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The variables that the user has written for this collection and that no run reads, and what a run must keep for them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from pathlib import PurePath
+from typing import Any
+
+from ...module_utils._base.core.table import Json
+from ...module_utils._firewall.rules.model import port_range
+from ...module_utils._services.spec.ports import Port
+from .._inventory.facts import OF_ALL_HOSTS
+from .._inventory.file_kinds import YAML_SUFFIXES
+from .._inventory.gaps import ALL_PORTS, Gap
+from .._inventory.guesses import guessed_variable
+from .._inventory.names import meant_variable
+from .._inventory.read_unparsed import copy_warnings, unparsed_sources
+from .._inventory.read_unused import dangling_links, misspelled_groups, unused_files
+from .._inventory.source import located, short_path, where
+from .._inventory.template_names import referenced_names
+from .._inventory.variables import VARIABLES
+from .._runtime.loaded_inventory import inventory_of_task
+from .other_roles import FOREIGN_VALUES, HINT, ROLES_OF_SITE
+from .site import Site, known_variables
+from .variables import Variables, variables_by_role
+
+
+def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
+    """Return the warnings for these hosts."""
+    if not hosts:
+        return []
+    own = site[hosts[0]]
+    warnings = [gap.message for gap in inventory_gaps(own)]
+    if inventory := inventory_of_task(own.raw):
+        warnings += copy_warnings(inventory)
+    return list(dict.fromkeys([*warnings, *_guesses(site.variables_of_all(hosts))]))
+
+
+def inventory_gaps(own: Variables) -> list[Gap]:
+    """Return the files that do not stop the run, but can have any entry that it lacks."""
+    inventory = inventory_of_task(own.raw)
+    if inventory is None:
+        return []
+    return [*(gap for gap in unparsed_sources(inventory) if not gap.stops), *_gaps_in_variables(own)]
+
+
+def unread_limits(own: Variables) -> list[Json]:
+    """Return the ports that keep their limits: all, if the inventory has a gap."""
+    return [{"port": port, "protocol": protocol, "place": gap.place} for gap in inventory_gaps(own)[:1] for port, protocol in ALL_PORTS]
+
+
+def unapplied_limits(own: Variables, new_open_ports: Callable[[], Iterable[Port]]) -> list[str]:
+    """Return a problem for each port that a run would open, although a file that Ansible does not apply can limit it."""
+    problems = []
+    for gap in _gaps_in_variables(own):
+        for port in new_open_ports():
+            if any(port.published in port_range(ports) and port.protocol == protocol for ports, protocol in gap.limited):
+                harm = f"the run would open {port.published}/{port.protocol} for any client. This file can have its limit"
+                problems.append(f"{gap.place}: {harm}, but {gap.reason} {gap.way_around}")
+    return problems
+
+
+def files_for_no_host(own: Variables) -> list[str]:
+    """Return the files with our variables that Ansible leaves out by its own rules."""
+    inventory = inventory_of_task(own.raw)
+    if inventory is None:
+        return []
+    paths = [short_path(path) for path, names in unused_files(inventory, own.raw["playbook_dir"]) if _lacks(own, path, names)]
+    return [path if PurePath(path).suffix in YAML_SUFFIXES else f"{path} (its name must end in .yml)" for path in paths]
+
+
+def _gaps_in_variables(own: Variables) -> list[Gap]:
+    inventory = inventory_of_task(own.raw)
+    if inventory is None:
+        return []
+    misspelled = misspelled_groups(inventory, own.raw["playbook_dir"])
+    return [*dangling_links(inventory), *(gap for gap, names in misspelled if _lacks(own, gap.path, names))]
+
+
+def _lacks(own: Variables, path: str, names: set[str]) -> bool:
+    """Return whether a file has variables for us, and a host has none of them from there. -e and vars_files can read any file."""
+    ours = names & _names_for_us(own)
+    # the name keeps the place of its first definition
+    places = [where(own.raw[name]) or where(own.raw, name) for name in ours if name in own.raw]
+    return bool(ours) and not any(place.partition(":")[0] == short_path(path) for place in places)
+
+
+def _names_for_us(own: Variables) -> set[str]:
+    """Return our variables, and those that their templates use."""
+    names = set(VARIABLES)
+    for role in (*ROLES_OF_SITE, "edge"):
+        names.update(variables_by_role()[role])
+    names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
+    return names.difference(own.ignored, FOREIGN_VALUES)
+
+
+def _guesses(variables: Mapping[str, Any]) -> Iterator[str]:
+    known = known_variables()
+    guesses = {}
+    for name in variables:
+        meant = guessed_variable(str(name), VARIABLES, known)
+        # a typo has its own message
+        if meant and not meant_variable(name, variables[name], known) and not _is_of_role(where(variables, name)):
+            guesses[name] = meant
+    if not guesses:
+        return
+    used = referenced_names([value for name, value in variables.items() if name not in OF_ALL_HOSTS])
+    for name, meant in guesses.items():
+        if name not in used:
+            yield located(where(variables, name), f"{name}: this variable has no effect. Use {meant}. {HINT}")
+
+
+def _is_of_role(place: str) -> bool:
+    folders = PurePath(place).parts[:-1]
+    return "defaults" in folders[-2:] or ("vars" in folders[-2:] and "roles" in folders)

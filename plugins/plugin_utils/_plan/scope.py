@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What `--tags`, `--skip-tags` and `--limit` leave out of a run, in words for its plan."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterator, Sequence
+
+from ...module_utils._base.core.wording import list_names
+from .._inventory.playbooks import PLAYBOOKS
+from .._model.run import Run
+from .._runtime.records import effects_of
+from .across_hosts import host_results
+from .combined import SitePlan
+from .phases import PHASES
+
+AREAS = tuple(dict.fromkeys(phase.role for phase in PHASES if phase.role != "live_manager"))
+TAGS = tuple(sorted((*AREAS, "preflight")))
+OF_MOLECULE = ("notest", "molecule-notest", "molecule-idempotence-notest")
+"""Molecule skips these tags in each playbook."""
+OF_ANSIBLE = ("all", "always", "never", "tagged", "untagged")
+NEED_MANAGER = ("ingress", "services", "stacks")
+"""These areas have nothing on a host."""
+NOTHING = "Nothing was compared."
+
+
+def scope_of(run: Run, plan: SitePlan) -> str:
+    """Return a sentence that names what the plan has compared. Empty if it has compared everything."""
+    if run.selection:
+        return ""
+    selected = [area for area in AREAS if run.selects(area)]
+    compared = [area for area in selected if run.hosts.manager in run.active or area not in NEED_MANAGER]
+    if not compared:
+        return NOTHING
+    places = f"{list_names(run.active)}{' and the swarm' if plan.swarm else ''}"
+    if len(selected) == len(AREAS):
+        return f"Compared only {places}." if run.limited else ""
+    left_out = [area for area in AREAS if area not in compared]
+    areas = f"only {', '.join(compared)}"
+    if len(left_out) < len(compared):
+        areas = f"all areas except {', '.join(left_out)}"
+    return f"Compared {areas}, on {places}." if run.limited else f"Compared {areas}."
+
+
+def scope_warnings(run: Run) -> list[str]:
+    """Return the warnings about tags that select nothing, and about peers that only some firewalls learn."""
+    if run.selection:
+        return []
+    return [*_unknown_tags("--tags", run.tags), *_unknown_tags("--skip-tags", run.skipped_tags), *_kept_peers(run)]
+
+
+def with_play_tags(tags: Sequence[str], play_tags: Sequence[str]) -> Sequence[str]:
+    """Return the tags of the command line. A user's own tag on the play, or on its import, selects all areas, as it selects all tasks."""
+    own = set(play_tags).difference(TAGS, OF_ANSIBLE)
+    return ["all" if tag in own else tag for tag in tags]
+
+
+def warnings_without_areas(playbook: str, arguments: Sequence[str], tags: Sequence[str]) -> list[str]:
+    """Return a warning if the command line gives tags to another playbook than `site`. Ansible would skip its tasks silently."""
+    if playbook in ("site", "validate") or list(arguments) != [f"meshwork.swarm.{playbook}"]:
+        return []
+    if not tags or {"all", playbook, PLAYBOOKS[playbook].role}.intersection(tags):
+        return []
+    return [f"--tags {','.join(tags)}: only the playbook site has areas, so the playbook {playbook} skips its work. Run it without --tags."]
+
+
+def _unknown_tags(option: str, tags: Sequence[str]) -> Iterator[str]:
+    for tag in sorted(set(tags).difference(TAGS, OF_ANSIBLE, OF_MOLECULE)):
+        similar = difflib.get_close_matches(tag, TAGS, 1)
+        meant = f" Did you mean {similar[0]}?" if similar else ""
+        yield f"{option} {tag}: no area of site has this tag.{meant} The tags are {', '.join(TAGS)}."
+
+
+def _kept_peers(run: Run) -> Iterator[str]:
+    outside = [name for name in run.site.groups.hosts if name not in run.targeted]
+    if not outside:
+        return
+    added: set[str] = set()
+    for result in host_results(run).values():
+        effects = effects_of([result["plans"].get("firewall", {})])
+        # to the first rules of a host, the nodes are no news
+        added |= set(effects.after.peers).difference(effects.before.peers or run.hosts.node_addresses)
+    others = [name for name in outside if run.configured_address(name) not in added]
+    if added and others:
+        yield (
+            f"{list_names(sorted(added))}: --limit keeps this new peer from the firewalls of {list_names(others)}. "
+            "Until they allow it, they drop its swarm traffic. Run again without --limit."
+        )

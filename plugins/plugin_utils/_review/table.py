@@ -1,0 +1,118 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The plan of the site as text: the changes by role, each with a sign, then the warnings and problems, and a summary in one line."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+
+from .._plan.combined import SWARM, Change, SitePlan, places_text
+from .._runtime.text_table import Line, text_table, wrapped
+
+WIDTH = 100
+"""The width of the table, which also fits into the log of a CI system."""
+PLACE_WIDTH, MAX_NAMES = 30, 10
+BLANK = ("", "")
+CREATE, CHANGE, REPLACE, REMOVE = "+", "~", "-/+", "-"
+SIGNS = {
+    **dict.fromkeys(("create", "init", "join", "install", "require", "connect", "pull", "load"), CREATE),
+    **dict.fromkeys(("remove", "delete", "disconnect", "leave"), REMOVE),
+    "replace": REPLACE,
+}
+COLORS = {CREATE: "green", CHANGE: "yellow", REPLACE: "yellow", REMOVE: "red"}
+
+
+def render(plan: SitePlan, details: bool = False) -> list[Line]:
+    """Return the lines of the plan. With `details`, each step has its own line, with its call."""
+    changes = shown_changes(plan, details)
+    rows = [(f"{sign_of(change):>3}", *_place(change, plan.hosts)) for change in changes]
+    lines = []
+    role = ""
+    for change, row in zip(changes, text_table(rows, WIDTH)):
+        if change.role != role:
+            role = change.role
+            lines.append((role, ""))
+        lines += [(line, COLORS[sign_of(change)]) for line in row]
+        if details and change.call:
+            lines.append((f"       {change.call}", "dark gray"))
+    for title, texts, color in (("Warnings", plan.warnings, "purple"), ("Problems", plan.problems, "red")):
+        if texts:
+            lines += [BLANK, (title, color)]
+            lines += [(line, "") for text in texts for line in wrapped(text, WIDTH, "  - ")]
+    if plan.unlisted:
+        if lines:
+            lines.append(BLANK)
+        lines.append((unlisted_text(plan), "cyan"))
+    if lines:
+        lines.append(BLANK)
+    lines.append((summary(plan, details), ""))
+    return lines
+
+
+def unlisted_text(plan: SitePlan) -> str:
+    """Return what the swarm has and the inventory lacks, in one line."""
+    kinds: dict[str, list[str]] = {kind: [] for kind in ("stack", "service", "container", "network", "secret", "config")}
+    for entry in plan.unlisted:
+        kinds[entry["kind"]].append(f"{entry['name']} on {entry['host']}" if "host" in entry else entry["name"])
+    parts = [f"{_noun(kind, len(names))} {_names(names)}" for kind, names in kinds.items() if names]
+    return f"In the swarm, but not in the inventory: {'; '.join(parts)}."
+
+
+def _noun(singular: str, count: int) -> str:
+    return singular if count == 1 else f"{singular}s"
+
+
+def _names(names: Sequence[str]) -> str:
+    return ", ".join(names[:MAX_NAMES]) + (f" and {len(names) - MAX_NAMES} more" if len(names) > MAX_NAMES else "")
+
+
+def summary(plan: SitePlan, details: bool = False) -> str:
+    """Return the last line: what will happen, in numbers."""
+    hosts = f"{plan.hosts} {_noun('host', plan.hosts)}"
+    if plan.problems:
+        count = len(plan.problems)
+        return f"{count} {_noun('problem', count)}. Nothing was changed."
+    if not plan.changes and plan.subject:
+        return f"Nothing to do for {plan.subject}."
+    if not plan.changes and plan.scope:
+        return f"Nothing to do. {plan.scope}"
+    if not plan.changes:
+        verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
+        return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."
+    shown = shown_changes(plan, details)
+    counts = Counter(map(sign_of, shown))
+    numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
+    details_hint = "Add -v for details." if any(change.topics for change in shown) else ""
+    return " ".join(filter(None, (f"Plan for {plan.subject or hosts}: {numbers}.", plan.scope, details_hint)))
+
+
+def shown_changes(plan: SitePlan, details: bool) -> list[Change]:
+    """Return the changes with one for each topic. A topic with a single change is not shorter than this change."""
+    counts = Counter(topic for change in plan.changes for topic in change.topics)
+    found: dict[Change, dict[str, None]] = {}
+    for change in plan.changes:
+        lines = [replace(change, where=(), topics=())]
+        if not details and any(counts[topic] > 1 for topic in change.topics):
+            lines = [Change(change.phase, (), *topic, topics=(topic,)) for topic in change.topics]
+        for line in lines:
+            found.setdefault(line, {}).update(dict.fromkeys(change.where))
+    return [replace(change, where=tuple(places)) for change, places in found.items()]
+
+
+def sign_of(change: Change) -> str:
+    """Return whether a change creates, changes, replaces or removes."""
+    return SIGNS.get(change.action, CHANGE)
+
+
+def _place(change: Change, hosts: int) -> tuple[str, str]:
+    """Return the column with the hosts, and the text of the change. Names that are too long for the column are in the text."""
+    text = change.description + (f" ({change.impact})" if change.impact else "")
+    place = SWARM if change.where == (SWARM,) else places_text(change.where, hosts)
+    if len(place) <= PLACE_WIDTH:
+        return place, text
+    count = len(change.where)
+    return f"{count} {_noun('host', count)}", f"{text}, on {_names(change.where)}"

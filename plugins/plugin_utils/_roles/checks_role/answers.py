@@ -1,0 +1,308 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The controller's part of the comparison around a run: what it asks, and how it judges the answers."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from ....module_utils._base.core.table import Document, Json
+from ....module_utils._base.core.wording import list_names
+from ....module_utils._firewall.rules.model import port_range
+from ....module_utils._services.http_checks.answers import (
+    BLOCKED,
+    DOWN,
+    FAILED,
+    PASSED,
+    STOPPED,
+    UNSENT,
+    Answer,
+    Baseline,
+    describe,
+    still_failing,
+)
+from ....module_utils._services.http_checks.check_results import CheckResults, RemoteCheck, Request
+from ....module_utils._services.http_checks.model import LABEL, Check, collect_checks
+from ....module_utils._services.http_checks.urls import with_owners
+from ..._model.run import Run
+from ..._model.variables import Variables
+
+DEFAULT_TIMEOUT = 120
+VARIABLES = ("swarm_checks", "swarm_compare", "swarm_compare_timeout", "swarm_require_answer")
+
+
+def settings(run: Run) -> Variables:
+    """Return the variables of the manager. They also count for requests that another node sends."""
+    return run.site[run.live_manager or run.host]
+
+
+def compares(run: Run) -> bool:
+    """Return whether the run notes and compares the answers."""
+    return not run.check_mode and settings(run).value("swarm_compare") is not False
+
+
+def requires_answer(run: Run) -> bool:
+    """Return whether a port that the run publishes fails it, if it does not answer."""
+    return bool(settings(run).value("swarm_require_answer"))
+
+
+def is_role_release(run: Run) -> bool:
+    """Return whether a play of the user has called the role services or stacks. Each compares only what it updates."""
+    return run.own_play is not None and run.own_play.role in ("services", "stacks")
+
+
+def role_services(run: Run) -> list[str]:
+    """Return the services that such a role deploys in this batch."""
+    if not (is_role_release(run) and run.live_manager and run.changes_swarm):
+        return []
+    entries = settings(run).stack_services if "stacks" in run.roles else settings(run).services_list
+    return [entry["name"] for entry in entries]
+
+
+def has_checks(run: Run) -> bool:
+    """Return whether the run sends any check of the user: from the inventory, or from a label that its note found."""
+    if not compares(run):
+        return False
+    note = run.result("__checks_notes").get("notes", {}).get("run", {})
+    return bool(settings(run).value("swarm_checks")) or any(answer["is_check"] for answer in note.get("answers", ()))
+
+
+def service_checks(run: Run) -> list[Json]:
+    """Return the entries of `swarm_checks` that the nodes send."""
+    return [entry for entry in settings(run).value("swarm_checks") or () if entry.get("service") and not entry.get("url")]
+
+
+def url_checks(run: Run) -> Mapping[str, Check]:
+    """Return the checks that the controller sends, by name."""
+    if is_role_release(run):
+        # a later role can deploy the proxy of a URL
+        return {}
+    return collect_checks([entry for entry in settings(run).value("swarm_checks") or () if entry.get("url")], {}).by_name
+
+
+def limited_ports(published: Iterable[Document] | None) -> list[int]:
+    """Return the TCP ports in `swarm_published` that the firewall closes for the other nodes."""
+    limits = [limit for limit in published or () if limit.get("protocol", "tcp") == "tcp"]
+    return [port for limit in limits if "peers" not in limit["sources"] for port in port_range(limit["port"])]
+
+
+def first_request(run: Run, ports: bool) -> Request:
+    """Return the request that compares nothing."""
+    request = whole_request(run, ports)
+    if is_role_release(run):
+        return replace(request, deployed=role_services(run), only_services=role_services(run))
+    if run.selection and only_waits(run.result("site_plan").get("_includes", ())):
+        return request.without_changes()
+    return request
+
+
+def whole_request(run: Run, ports: bool) -> Request:
+    """Return the first request of a run that changes something."""
+    limited = set()
+    for host in run.site.groups.hosts:
+        own = run.site[host]
+        # without the variable, a host keeps the limits that it has
+        published = own.value("firewall_published") if own.source("firewall_published") else run.info_of(host).get("_limits")
+        limited.update(limited_ports(published))
+    deployed = list(defined_stacks(run)) if run.selection else None
+    return Request(service_checks(run), ports, sorted(limited), deployed=deployed)
+
+
+def with_comparison(run: Run, files: Sequence[Json]) -> list[Json]:
+    """Put the note and the comparison around the files of tasks that a plan includes."""
+    if only_waits(files) and not deploys_checks(run):
+        return list(files)
+    return [{"role": "checks", "tasks": "note"}, *files, {"role": "checks", "tasks": "compare"}]
+
+
+def only_waits(files: Iterable[Document]) -> bool:
+    """Return whether the files of tasks that a plan includes change nothing."""
+    return all(file["tasks"] in ("await", "applied") or file["role"] == "checks" for file in files)
+
+
+def deploys_checks(run: Run) -> bool:
+    """Return whether the run is a deploy, and a check names one of its services. It then sends the checks also without a change."""
+    if not run.selection or not compares(run) or settings(run).problems_of(*VARIABLES):
+        return False
+    for service in defined_services(run):
+        if LABEL in (service.get("labels") or {}) or LABEL in (service.get("container_labels") or {}):
+            return True
+    stacks = defined_stacks(run)
+    if any(entry["service"] in stacks for entry in service_checks(run)):
+        return True
+    return any(check.owners(stacks) for check in url_checks(run).values())
+
+
+def switch_options(run: Run) -> Json:
+    """Return the options of the current step of a restore or a move; {} in any other run."""
+    options: Json = run.result("__move_volume_next").get("step", {}).get("options", {})
+    return options
+
+
+def demanding_note(run: Run, note: CheckResults) -> CheckResults:
+    """Return the note without the checks of the run's own services that pass on no node. Like new ones, they must pass in the end.
+
+    These are the services of a deploy, or the one that a restore has given other data.
+    """
+    stacks = defined_stacks(run) if run.selection else {}
+    if restored := switch_options(run).get("restored"):
+        stacks = {restored: (note.stacks or {}).get(restored, "")}
+    own = {answer.name for answer in with_owners(note.answers, url_checks(run), stacks) if answer.service in stacks}
+    demanded = own - {answer.name for answer in note.answers if answer.state == PASSED}
+    return replace(note, answers=[answer for answer in note.answers if answer.name not in demanded])
+
+
+def comparing_request(run: Run, note: CheckResults, removes_nodes: bool) -> Request:
+    """Return the request that waits until nothing is worse than in the note."""
+    timeout = settings(run).value("swarm_compare_timeout")
+    changes_nodes = run.in_site and "nodes" in run.result("site_plan").get("roles", ())
+    return replace(
+        first_request(run, ports=True),
+        before=demanding_note(run, note),
+        seconds=DEFAULT_TIMEOUT if timeout is None else timeout,
+        pending_is_planned=removes_nodes or changes_nodes,
+    )
+
+
+def defined_services(run: Run) -> list[Json]:
+    """Return the services of the inventory and of its stacks. A deploy sees only the selected ones."""
+    variables = settings(run)
+    services = list(variables.services_list)
+    for stack in variables.stacks:
+        services += stack.services
+    return services
+
+
+def defined_stacks(run: Run) -> dict[str, str]:
+    """Return the stack of each of the `defined_services`, which can be ""."""
+    variables = settings(run)
+    stacks = {service["name"]: service.get("stack") or "" for service in variables.services_list}
+    for stack in variables.stacks:
+        stacks.update({service["name"]: stack.name for service in stack.services})
+    return stacks
+
+
+def expected_services(run: Run, note: CheckResults) -> CheckResults:
+    """Return the services that the run expects at its end, before a manager has listed them."""
+    if note.stacks is None:
+        return note
+    defined = defined_stacks(run) if run.in_site else {}
+    return replace(note, stacks={**note.stacks, **defined}, stopped=())
+
+
+def plan_warnings(run: Run) -> list[str]:
+    """Return the warnings of the plan about checks whose service or stack will not exist."""
+    entries = settings(run).value("swarm_checks") or ()
+    if not entries:
+        return []
+    stacks = {service["name"]: service.get("stack", "") for service in run.info.get("services") or ()}
+    stacks.update(defined_stacks(run))
+    for service in defined_services(run):
+        if service.get("state") == "absent":
+            stacks.pop(service["name"], None)
+    warnings = []
+    for kind, names in (("service", set(stacks)), ("stack", set(stacks.values()))):
+        warnings += unknown_services([entry[kind] for entry in entries if entry.get(kind)], names, kind)
+    return warnings
+
+
+def unknown_services(checked: Iterable[str], names: Collection[str], kind: str = "service") -> list[str]:
+    """Return a warning for each checked service or stack that is not among the names."""
+    warnings = []
+    for service in sorted(set(checked).difference(names)):
+        in_stacks = sorted(name for name in names if name.endswith(f"_{service}"))
+        meant = in_stacks or difflib.get_close_matches(service, names, 1)
+        fix = f"Did you mean {meant[0]}?" if meant else f"Deploy the {kind}, or remove the check."
+        warnings.append(f"swarm_checks: the swarm has no {kind} {service} after this run, so its check is not sent. {fix}")
+    return warnings
+
+
+def remote_check_host(run: Run, remote_check: RemoteCheck) -> str:
+    """Return the host of the node that must run a remote check; "" if the inventory has none."""
+    hosts = run.site.groups.hosts
+    for host in hosts:
+        if run.info_of(host).get("membership", {}).get("node_id") == remote_check.node_id:
+            return host
+    # a deploy has read only the manager
+    for host in hosts:
+        if run.configured_address(host) == remote_check.address:
+            return host
+    short_name = remote_check.hostname.partition(".")[0]
+    named = [host for host in hosts if host.partition(".")[0] == short_name]
+    return named[0] if len(named) == 1 else ""
+
+
+def unsent(remote_check: RemoteCheck, reason: str) -> list[Answer]:
+    """Return the answers of a remote check that did not run."""
+    detail = f"the manager cannot send it, and {reason}"
+    return [replace(target.answer, state=UNSENT, detail=detail) for target in remote_check.targets]
+
+
+def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None = None) -> list[str]:
+    """Return a warning for what is broken before the run. A deploy does not name the ports of other services."""
+    broken = [answer for answer in answers if answer.state in (FAILED, BLOCKED)]
+    if deployed is not None:
+        broken = [answer for answer in broken if answer.is_check or answer.service in deployed]
+    if not broken:
+        return []
+    return [f"Already before this run, {'; '.join(describe(broken))}. This does not stop the run. The playbook doctor finds the cause."]
+
+
+def warnings_after(note: CheckResults, answers: Sequence[Answer]) -> list[str]:
+    """Return the warnings for the checks that do not fail the run, although they have not passed."""
+    before = Baseline(note.answers)
+    checks = [answer for answer in answers if answer.is_check and not before.is_worse(answer)]
+    untested = [f"{line}." for line in describe(_untested(checks, answers))]
+    return [*still_failing(checks), *untested]
+
+
+def _untested(candidates: Iterable[Answer], answers: Sequence[Answer]) -> list[Answer]:
+    """Return the candidates whose check has reached its service on no node."""
+    tested = {answer.name for answer in answers if answer.state not in (UNSENT, STOPPED, BLOCKED, DOWN)}
+    return [answer for answer in candidates if answer.name not in tested]
+
+
+def worse_answers(note: CheckResults, answers: Sequence[Answer]) -> list[Answer]:
+    """Return the answers that fail the run."""
+    return list(filter(Baseline(note.answers).is_worse, answers))
+
+
+def without_answer(failed: Iterable[Answer], answers: Iterable[Answer]) -> set[str]:
+    """Return the services with a failed port that passes on no node. One that passes elsewhere points to a node, and not to a release."""
+    passing = {answer.name for answer in answers if answer.state == PASSED}
+    return {answer.service for answer in failed if not answer.is_check and answer.state == FAILED and answer.name not in passing}
+
+
+def failure_message(failed: Sequence[Answer], note: CheckResults, seconds: float) -> str:
+    """Return the message of a run whose comparison has `failed` answers."""
+    worse = worse_answers(note, failed)
+    problem = "The swarm is worse than before this run" if worse else "The application does not work"
+    parts = [f"{problem}, also after {seconds:g} s: {'; '.join(describe(failed))}."]
+    if not worse:
+        parts.append("It already failed before this run, so nothing is rolled back.")
+    parts.append("Run the playbook doctor to find the cause. If a service only starts slowly, raise swarm_compare_timeout.")
+    parts.append("For a change that is meant to do this, set swarm_compare=false." if worse else "To accept it, set swarm_compare=false.")
+    return " ".join(parts)
+
+
+def unowned_url_advice(changed_by_others: Collection[str]) -> str:
+    """Return what a release adds to its failure if a URL without a stack or a service is worse."""
+    advice = "A URL rolls nothing back until its entry in swarm_checks names its `stack` or `service`."
+    if changed_by_others:
+        return f"Meanwhile, another run has changed {list_names(sorted(changed_by_others))}, which can be the cause. {advice}"
+    return advice
+
+
+def check_results(answers: Iterable[Answer]) -> list[Answer]:
+    """Return the answers for doctor, verify and the report, which name a node that is down themselves."""
+    results = []
+    for answer in answers:
+        if answer.state == STOPPED:
+            results.append(replace(answer, state=FAILED))
+        elif answer.state != DOWN:
+            results.append(answer)
+    return results

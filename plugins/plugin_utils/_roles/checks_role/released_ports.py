@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Asks the ports of a release that the baseline does not cover, and decides whether a dead one fails the run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from ....module_utils._services.http_checks.answers import FAILED
+from ....module_utils._services.http_checks.check_results import CheckResults, Request
+from ....module_utils._services.http_checks.silent_ports import ANSWER_SECONDS, SilentPort
+from ....module_utils._services.rollout.failures import seconds_to_fail
+from ..._model.run import Run
+from .answers import defined_services, requires_answer
+
+
+def with_released_ports(run: Run, request: Request) -> Request:
+    """Return the request of the comparison at the end of a release."""
+    return replace(request, answer_seconds=ANSWER_SECONDS, requires_answer=requires_answer(run))
+
+
+def failing_ports(request: Request, ports: Iterable[SilentPort]) -> list[SilentPort]:
+    """Return the ports that fail the run."""
+    return [port for port in ports if request.requires_answer and port.is_dead]
+
+
+def seconds_to_answer(run: Run, request: Request, ports: Iterable[SilentPort]) -> float:
+    """Return how long these ports get before they fail the run: as long as the checks of their services."""
+    timeouts = {service["name"]: service.get("failure_timeout") for service in defined_services(run)}
+    return max(seconds_to_fail(timeouts.get(port.service)) or request.seconds for port in ports)
+
+
+def broken_services(before: CheckResults, ports: Iterable[SilentPort]) -> set[str]:
+    """Return the services to which `on_failure` applies. The earlier release is no help if the port was dead there, too."""
+    was_dead = {answer.name for answer in before.answers if answer.state == FAILED and answer.service not in before.unverified}
+    return {port.service for port in ports if not port.answers_elsewhere and port.name not in was_dead}
+
+
+def failure_message(ports: Sequence[SilentPort]) -> str:
+    """Return the message of a run that fails because of these ports."""
+    advice = "swarm_require_answer fails the run for this. For a slow program, add a health check, or raise failure_timeout."
+    return "\n".join([*silent_lines(ports), advice])
+
+
+def silent_lines(ports: Iterable[SilentPort]) -> list[str]:
+    """Return one line for each port that is worth one."""
+    return sorted(port.line for port in ports if port.line)

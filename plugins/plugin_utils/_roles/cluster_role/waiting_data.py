@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Services that wait for the lost node with their data. A new machine that meets their constraints would start them on empty data."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ....module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, ROLE, Constraint
+from ....module_utils._base.core.item import Item
+from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.values import labels
+from ....module_utils._cluster.nodes.model import read_node
+from ....module_utils._services.spec.placement import meets
+from ..._model.run import Run
+
+RESULT = "__cluster_machine"
+KNOWN_KEYS = (HOSTNAME, ROLE, NODE_LABELS)
+"""What constraints can ask about a host that has not joined yet."""
+
+
+def waiting_services(run: Run, live_manager: str) -> list[Json]:
+    """List the services with local data for which no ready node is suitable."""
+    info = run.info_of(live_manager) if live_manager else {}
+    waiting = []
+    for service in info.get("_data") or ():
+        states = {node["state"] for node in info["nodes"] if _suits(service, node)}
+        if "ready" not in states:
+            # with a constraint of its own, a service can also wait for its very first node
+            waiting.append({**service, "had_node": service["is_pinned"] or bool(states)})
+    return waiting
+
+
+def read_options(run: Run) -> Json | None:
+    """Return the options of cluster_info that look for this data on a host outside of the swarm."""
+    waiting = waiting_services(run, run.live_manager)
+    if not waiting or run.info["membership"]["state"] != "inactive":
+        return None
+    sources = {source for service in waiting for source in service["sources"]}
+    # without Docker, the role cluster asks again after its installation
+    return {"_sources": sorted(sources), "offline": True}
+
+
+def judge_joins(run: Run, roles: dict[str, str]) -> tuple[list[str], list[str]]:
+    """Return the problems and the warnings of the hosts that join with these `roles`."""
+    waiting = waiting_services(run, run.live_manager)
+    problems = []
+    warnings = []
+    for host, role in roles.items():
+        own = run.site[host]
+        machine = own.result(RESULT).get("_machine")
+        if not machine:
+            continue
+        node = {"hostname": machine["hostname"], "role": role, "labels": labels(own.nodes_labels)}
+        accepted = run.site[run.hosts.manager].value("nodes_accept_data_loss")
+        for service in waiting:
+            lacking = [source for source in service["sources"] if source in machine["empty"]]
+            if not lacking or not _suits(service, node) or service["name"] in accepted:
+                continue
+            if _loses_database(service, lacking):
+                problems.append(_problem(host, service["name"], lacking))
+            else:
+                warnings.append(_warning(host, service["name"], lacking))
+    return problems, warnings
+
+
+def _loses_database(service: Json, lacking: Sequence[str]) -> bool:
+    """Return whether the service would start without its database. One of several replicas can get its data from the others."""
+    lacks_database = any(source in service["databases"] for source in lacking)
+    return bool(lacks_database and service["had_node"] and service["replicas"] == 1)
+
+
+def _problem(host: str, service: str, lacking: Sequence[str]) -> str:
+    return (
+        f"{host}: after its join, service {service} would start there with an empty database, because the host has no data in "
+        f"{', '.join(lacking)}. If the data is on a share, mount it first. Otherwise restore it on another node: "
+        "`restore_volume -e restore_volume_backup=BACKUP -e restore_volume_node=NODE`. "
+        f"To start without the data, add {service} to nodes_accept_data_loss."
+    )
+
+
+def _warning(host: str, service: str, lacking: Sequence[str]) -> str:
+    return (
+        f"{host}: service {service} waits for such a node, and the host has no data in {', '.join(lacking)}. "
+        "If the service has had data on a lost node, run restore_volume."
+    )
+
+
+def _suits(service: Json, node: Json) -> bool:
+    constraints = [constraint for constraint in service["constraints"] if Constraint.parse(constraint).key in KNOWN_KEYS]
+    return all(meets(constraint, _as_item(node)) for constraint in constraints)
+
+
+def _as_item(node: Json) -> Item:
+    spec = {"Role": node["role"], "Labels": node["labels"]}
+    return read_node({"ID": "", "Version": {"Index": 0}, "Spec": spec, "Description": {"Hostname": node["hostname"]}})

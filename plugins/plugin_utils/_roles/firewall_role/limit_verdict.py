@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Whether a run may publish its limited ports, from the answers of the nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from ....module_utils._base.core.errors import sentence
+from ....module_utils._base.core.table import Document, Json
+from ....module_utils._base.core.wording import list_names
+from ....module_utils._firewall.limits import is_enforced
+from ....module_utils._firewall.rules.model import Published, parse_published
+from ..._model.run import Run
+from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
+from .closed_ports import closed_port_warnings
+from .limits import CHECKED, RUN_THE_ROLE, WAY_AROUND, Request, deploys_services, inventory_problems, new_limits
+
+UNLISTED = "the node is not in the inventory"
+
+
+@dataclass
+class _Findings:
+    """The hosts of each step and message."""
+
+    requests: list[Request] = field(default_factory=list)
+    steps: dict[str, list[str]] = field(default_factory=dict)
+    problems: dict[str, list[str]] = field(default_factory=dict)
+    warnings: dict[str, list[str]] = field(default_factory=dict)
+    of_absent_nodes: list[str] = field(default_factory=list)
+
+
+def verdict(run: Run) -> Json:
+    """Return the `requests` to apply, their `steps` for the plan, and the problems and warnings."""
+    answers = run.result(CHECKED).get("results", ()) if run.hosts.limits else ()
+    read = [answer for answer in answers if answer.get("_lacks") is not None]
+    lacked = {subject for answer in read for subject in answer["_lacks"]}
+    nodes = nodes_of(run, run.info_of(run.hosts.manager or run.host))
+    found = _Findings()
+    for answer in answers:
+        if answer.get("_lacks") is not None:
+            _judge_read(found, run, answer, lacked)
+        elif answer.get("_error"):
+            _judge_unread(found, answer, nodes, lacked if read else None)
+    if nodes.unlisted and deploys_services(run) and run.changes_swarm:
+        _judge_unlisted(found, run, nodes, lacked)
+    closed = closed_port_warnings(run, {answer["firewall_request"]["host"]: answer for answer in read})
+    problems = _messages(found.problems, f"First run {RUN_THE_ROLE}. {WAY_AROUND}")
+    return {
+        "requests": found.requests,
+        "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in found.steps.items()],
+        "problems": [*inventory_problems(run), *problems, *found.of_absent_nodes],
+        "warnings": [*_messages(found.warnings, f"Run {RUN_THE_ROLE}."), *closed],
+    }
+
+
+def _limits_of(request: Request) -> dict[str, Published]:
+    return {limit.subject: limit for limit in parse_published(request["limits"])}
+
+
+def _judge_read(found: _Findings, run: Run, answer: Document, lacked_by_others: Collection[str]) -> None:
+    request: Request = answer["firewall_request"]
+    host, lacks, limits = request["host"], answer["_lacks"], _limits_of(request)
+    obstacle = answer.get("_error")
+    may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
+    if lacks and not may_change:
+        obstacle = "--limit excludes the host"
+    if obstacle:
+        # an error can have ended the module before it compared the rules
+        missing = lacks or lacked_by_others
+        if request["without_swarm"]:
+            missing = lacks or limits
+        messages = found.problems if set(request["opens"]).intersection(missing) else found.warnings
+        messages.setdefault(_cannot_set(lacks or list(limits), obstacle), []).append(host)
+    elif lacks:
+        found.requests.append(request)
+        for subject in lacks:
+            clients = ", ".join(limits[subject].shown()["sources"]) or "the host itself"
+            found.steps.setdefault(f"limit {subject} to {clients}", []).append(host)
+
+
+def _judge_unread(found: _Findings, answer: Document, nodes: Nodes, lacked_by_others: Collection[str] | None) -> None:
+    request: Request = answer["firewall_request"]
+    host, opens, error = request["host"], request["opens"], answer["_error"]
+    if not request["without_swarm"]:
+        if host not in nodes.members:
+            return
+        # The user of a pipeline can lack a login on a node that is up. It probably has the limits that all others have.
+        if lacked_by_others is not None:
+            opens = [subject for subject in opens if subject in lacked_by_others]
+    elif opens and host in nodes.members:
+        found.of_absent_nodes.append(absent_problem([host], opens, " ".join(error.split())))
+        return
+    messages = found.problems if opens else found.warnings
+    messages.setdefault(_cannot_set(list(_limits_of(request)), error), []).append(host)
+
+
+def _judge_unlisted(found: _Findings, run: Run, nodes: Nodes, lacked: Collection[str]) -> None:
+    """Another inventory can manage these nodes. They lack a limit that is new to the manager."""
+    limits = new_limits(run, run.hosts.manager)
+    subjects = [limit.subject for limit in limits]
+    reported = run.info_of(run.hosts.manager).get("_limits")
+    is_new = any(subject in lacked for subject in subjects)
+    if reported is not None and _lacking(limits, reported):
+        is_new = True
+    reached = [name for name in nodes.unlisted if new_limits(run, run.hosts.manager, name, nodes.reported[name])]
+    refused = [name for name in reached if is_new or name in nodes.down]
+    reason = UNLISTED
+    if nodes.surplus < sum(len(nodes.reported[name]) for name in nodes.unlisted):
+        reason = f"the inventory has no host for {nodes.surplus} of the nodes {list_names(sorted(nodes.unlisted))}"
+    if subjects and refused:
+        found.of_absent_nodes.append(absent_problem(refused, subjects, reason, "Add its host to the inventory and run site"))
+    elif subjects:
+        found.warnings[_cannot_set(subjects, reason)] = list(nodes.unlisted)
+
+
+def failed_node_problems(run: Run) -> list[str]:
+    """Return a problem for each node that has failed in `site` before it got the limit of a new port. Ansible continues without it."""
+    if not run.in_site or "firewall" in run.skipped_tags:
+        return []
+    # the plan has judged these hosts, and a failure to set their limits ends the run
+    judged = [answer["firewall_request"]["host"] for answer in run.result(CHECKED).get("results", ())]
+    problems = []
+    for host, report in _failed_members(run).items():
+        applied = run.site[host].result("firewall_result")
+        has_rules = "rules" in applied and not applied.get("failed") and not applied.get("left")
+        if host in judged or has_rules:
+            continue
+        nodes = nodes_of(run, run.info_of(run.hosts.manager)).reported[host]
+        lacking = _lacking(new_limits(run, host, nodes=nodes), report.get("_limits") or ())
+        if lacking:
+            problems.append(absent_problem([host], lacking, "the host has failed in this run"))
+    return problems
+
+
+def _failed_members(run: Run) -> dict[str, Document]:
+    """Return the last report of each node that has left the run."""
+    failed = lost_hosts(run)
+    if not failed:
+        return {}
+    members = nodes_of(run, run.info_of(run.hosts.manager)).members
+    return {host: run.info_of(host) for host in failed if host in members}
+
+
+def _lacking(limits: Sequence[Published], reported: Sequence[Json]) -> list[str]:
+    current = parse_published(reported)
+    return [limit.subject for limit in limits if not is_enforced(limit, current)]
+
+
+def _cannot_set(subjects: Sequence[str], obstacle: str) -> str:
+    return sentence(f"swarm_published limits {list_names(subjects)}, but this run cannot set the limit: {obstacle}", capital=False)
+
+
+def _messages(hosts_by_text: Mapping[str, Sequence[str]], fix: str) -> list[str]:
+    return [f"{list_names(sorted(hosts))}: {text} {fix}" for text, hosts in hosts_by_text.items()]

@@ -1,0 +1,263 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A port of swarm_published gets its limit on each node before it opens there, also in a run without the role firewall.
+
+The run asks all nodes first, and changes none unless each one can get its limits.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NamedTuple, TypedDict
+
+from ....module_utils._base.core.errors import InvalidOption
+from ....module_utils._base.core.table import Document, Json
+from ....module_utils._firewall.limits import is_enforced, limit_of, without
+from ....module_utils._firewall.rules.model import Published, parse_published
+from ....module_utils._services.spec.ports import Port
+from ..._model.partial_entries import partial_entries
+from ..._model.run import Run
+from ..._model.variables import Variables
+from ..._model.without_effect import unapplied_limits
+from ..._runtime.messages import with_variables
+from ..services_role.ports import container_ports, listening_ports, ports_of, requested_ports, requested_services, swarm_ports
+from .absent_nodes import DOWN, absent_problem, is_down, lost_hosts, nodes_by_name, nodes_of, opening_on
+
+CHECKED = "__firewall_limits"
+"""The result of the task that asks the nodes."""
+RUN_THE_ROLE = "the playbook site with `--tags firewall`, or the role firewall, as root on all nodes"
+WAY_AROUND = "To continue without the limit, add `--skip-tags firewall`."
+
+
+class Request(TypedDict):
+    """The `limits` that a `host` needs. The run `opens` those of them whose port is not published yet."""
+
+    host: str
+    limits: list[Json]
+    opens: list[str]
+    without_swarm: bool
+    """Whether the host needs them even if it is no node now, or its Docker does not run."""
+
+
+class Need(NamedTuple):
+    """The `ports` whose limits a host can lack. The run must not open the `new` ones without them."""
+
+    ports: Sequence[Port] = ()
+    new: Sequence[Port] = ()
+
+
+def _mistakes(own: Variables) -> list[str]:
+    try:
+        problems = own.problems_of("firewall_published")
+        if not problems:
+            parse_published(own.value("firewall_published") or ())
+    except InvalidOption as error:
+        return [with_variables(str(error), own.source)]
+    return problems
+
+
+def requested_limits(own: Variables) -> Sequence[Published]:
+    """Return the limits that the inventory has for a host. A mistake in them stops only a run that opens a port."""
+    if not own.source("firewall_published") or own.value("firewall_state") == "absent" or _mistakes(own):
+        return ()
+    return parse_published(own.value("firewall_published") or ())
+
+
+def limits_for(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
+    """Return the limits that apply to any of these ports."""
+    return [limit for limit in limits if any(limit_of([limit], port.published, port.protocol) for port in ports)]
+
+
+def cut_to(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
+    """Return the parts of the limits for these ports. The other ports of a range can belong to other services."""
+    applying = limits_for(limits, ports)
+    own = [Published(port.protocol, port.published, {}) for port in ports]
+    return without(applying, without(applying, own))
+
+
+def _is_role(run: Run) -> bool:
+    return not run.selection and ("services" in run.roles or "stacks" in run.roles)
+
+
+def deploys_services(run: Run) -> bool:
+    """Return whether this run or role deploys services or stacks."""
+    if run.own_play:
+        return _is_role(run)
+    return bool(run.selection) or run.selects("services") or run.selects("stacks")
+
+
+def _hosts_without_role(run: Run, manager: str) -> list[str]:
+    """Return the nodes on which the run publishes ports without running the role firewall first."""
+    if "firewall" in run.skipped_tags:
+        return []
+    if run.selection or _is_role(run):
+        return list(run.site.groups.hosts or run.targeted)
+    if manager not in run.targeted or not (run.selects("services") or run.selects("stacks")):
+        return []
+    covered = set(run.active) if run.selects("firewall") else set()
+    return [name for name in run.site.groups.hosts if name not in covered]
+
+
+def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
+    """Return whether the manager can lack a limit of these ports."""
+    own = run.site[manager]
+    needed = cut_to(requested_limits(own), ports)
+    reported = run.info_of(manager).get("_limits")
+    # an earlier role of the play can have changed the rules since the report
+    if reported is None or own.result("firewall_result").get("changed"):
+        return bool(needed) and _is_role(run)
+    current = parse_published(reported)
+    return not all(is_enforced(limit, current) for limit in needed)
+
+
+def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:
+    """Return the needs by host. A host has none if no limited port is new, and the live `manager` lacks no limit."""
+    published = run.info_of(manager).get("_published") if manager else None
+    hosts = _hosts_without_role(run, manager)
+    if published is None or not hosts:
+        return {}
+    services = requested_services(run.site[manager])
+    requested = ports_of(services)
+    ports = list(requested.values())
+    new = [port for name, port in requested.items() if name not in published]
+    is_outdated = bool(ports) and _is_outdated(run, manager, ports)
+    if not new and not is_outdated:
+        return {}
+    nodes = nodes_of(run, run.info_of(manager))
+    needs = {}
+    for host in hosts:
+        own = run.site[host]
+        if is_outdated or _mistakes(own) or limits_for(requested_limits(own), new):
+            needs[host] = Need(ports, opening_on(run, host, nodes.reported.get(host, ()), services, new))
+    return needs
+
+
+def _limited_hosts(run: Run, role: str) -> list[str]:
+    """Return the hosts with limits on which this role runs, unless `site` runs the role firewall first."""
+    if run.selection or "firewall" in run.skipped_tags:
+        return []
+    in_site = run.selects(role) and not run.selects("firewall")
+    runs_alone = run.own_play.role == role if run.own_play else in_site
+    if not runs_alone:
+        return []
+    return [host for host in run.active if run.site[host].source("firewall_published")]
+
+
+def _needs_of_containers(run: Run) -> dict[str, Need]:
+    needs = {}
+    for host in _limited_hosts(run, "containers"):
+        entries = partial_entries(run.site[host], "containers_list", ("name", "state", "publish")).value
+        ports = container_ports(entries or ())
+        in_use = listening_ports(run.info_of(host))
+        if ports:
+            needs[host] = Need(list(ports.values()), [port for name, port in ports.items() if name not in in_use])
+    return needs
+
+
+def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
+    """Return the needs of the hosts that join. The ports of the swarm open there at once."""
+    hosts = [host for host in _limited_hosts(run, "cluster") if not run.info_of(host).get("membership", {}).get("node_id")]
+    if not hosts:
+        return {}
+    manager = manager or next(iter(run.site.groups.managers), run.host)
+    ports = list(swarm_ports(run.info_of(manager)).values())
+    if run.own_play:
+        # the role firewall can follow, so an obstacle is only a warning
+        return dict.fromkeys(hosts, Need(ports))
+    if run.selects("services") or run.selects("stacks"):
+        ports += requested_ports(run.site[manager]).values()
+    return dict.fromkeys(hosts, Need(ports, ports))
+
+
+def misplaced_limits(run: Run, manager: str) -> list[str]:
+    """Return a problem for each new port whose only limit is in a file that Ansible does not apply."""
+    if not (manager and deploys_services(run)) or "firewall" in run.skipped_tags:
+        return []
+    own, report = run.site[manager], run.info_of(manager)
+    return unapplied_limits(own, lambda: _new_open_ports(own, report).values())
+
+
+def _new_open_ports(own: Variables, report: Mapping[str, Any]) -> dict[str, Port]:
+    limits = [*requested_limits(own), *parse_published(report.get("_limits") or ())]
+    new = {name: port for name, port in requested_ports(own).items() if name not in report.get("_published", ())}
+    return {name: port for name, port in new.items() if not limits_for(limits, [port])}
+
+
+def _absent_members(run: Run, manager: str) -> set[str]:
+    nodes = nodes_of(run, run.info_of(manager))
+    return {*nodes.down, *(host for host in lost_hosts(run) if host in nodes.members)}
+
+
+def new_limits(run: Run, host: str, name: str = "", nodes: Sequence[Document] = ()) -> list[Published]:
+    """Return the limits of a host for the ports that the swarm does not publish yet. With `nodes`, only for those that open on them."""
+    limits = requested_limits(run.site[host])
+    published = run.info_of(run.hosts.manager).get("_published")
+    if not limits or published is None:
+        return []
+    services = requested_services(run.site[run.hosts.manager])
+    new = [port for subject, port in ports_of(services).items() if subject not in published]
+    return cut_to(limits, opening_on(run, name or host, nodes, services, new))
+
+
+def down_problems(run: Run, report: Document, limits: Sequence[Published], ports: Sequence[Port], services: Sequence[Json]) -> list[str]:
+    """Return the refusal of a run that asks only one manager, and opens these new `ports` of the `services`."""
+    if not limits_for(limits, ports):
+        return []
+    down = {name: list(filter(is_down, nodes)) for name, nodes in nodes_by_name(run, report).items()}
+    opened = {name: cut_to(limits, opening_on(run, name, nodes, services, ports)) for name, nodes in down.items() if nodes}
+    subjects = sorted({limit.subject for own in opened.values() for limit in own})
+    return [absent_problem([name for name, own in opened.items() if own], subjects, DOWN)] if subjects else []
+
+
+def inventory_problems(run: Run) -> list[str]:
+    """Return the mistakes that would leave a new port without its limit."""
+    mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
+    return [*mistakes, *misplaced_limits(run, run.hosts.manager)]
+
+
+def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
+    """Return what to ask of each host. `manager` is the live one. Only a run that `deploys` can read the entries of the services."""
+    of_services = _needs_of_services(run, manager) if deploys else {}
+    of_containers = _needs_of_containers(run)
+    of_new_nodes = _needs_of_new_nodes(run, manager)
+    absent = _absent_members(run, manager) if of_services else ()
+    requests = []
+    # The next run judges by the manager, so it comes last.
+    for host in sorted({**of_services, **of_containers, **of_new_nodes}, key=lambda name: name == manager):
+        needs = [by_host.get(host, Need()) for by_host in (of_services, of_containers, of_new_nodes)]
+        new = [port for need in needs for port in need.new]
+        limits = cut_to(requested_limits(run.site[host]), [port for need in needs for port in need.ports])
+        if limits or (new and _mistakes(run.site[host])):
+            request = Request(
+                host=host,
+                limits=[limit.shown() for limit in limits],
+                opens=[limit.subject for limit in limits_for(limits, new)],
+                without_swarm=host in of_containers or host in of_new_nodes or host in absent,
+            )
+            requests.append(request)
+    if deploys and not requests and _is_role(run) and misplaced_limits(run, manager):
+        # a role asks for the verdict only if it has a request
+        requests.append(Request(host=manager, limits=[], opens=[], without_swarm=False))
+    return requests
+
+
+def limit_options(run: Run) -> Json | None:
+    """Return the options of the module firewall. A host that has rules keeps its role and its peers."""
+    request: Request = run.variable("firewall_request")
+    is_planned = run.own.raw.get("ansible_check_mode") and run.own.result("firewall_result").get("changed")
+    if is_planned or not request["limits"]:
+        return None
+    peers = [*(run.own.firewall_peers or run.hosts.peers), *run.hosts.node_addresses]
+    given = run.own.options("firewall", "backend", "persistent", "confirm_within")
+    private = {"_only_limits": True, "_without_swarm": request["without_swarm"]}
+    return {**given, "role": "edge", "peers": peers, "published": request["limits"], **private}
+
+
+def after_check(_run: Run, result: Json) -> Json:
+    """Keep the error of a node for the verdict, which names all nodes at once."""
+    if not result.get("failed"):
+        return {**result, "changed": False, "diff": []}
+    error = str(result.get("module_stderr") or result.get("msg")).strip()
+    return {"changed": False, "_lacks": result.get("_lacks"), "_error": error}

@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the macvlan and ipvlan networks that cannot work. For those of the swarm, Docker shows it only when a container starts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import combinations
+from typing import NamedTuple
+
+from ....module_utils._base.core.engine_changes import SHARES_MACVLAN_PARENTS, EngineVersion
+from ....module_utils._base.core.table import Json
+from ....module_utils._networks.definitions.traits import ON_PARENT
+from ..._inventory.source import located, where
+from ..._model.run import Run
+from ..._model.variables import Variables
+from .tasks import present, requested_local
+
+CHOICES = {
+    "macvlan": {"macvlan_mode": ("bridge", "private", "vepa", "passthru")},
+    "ipvlan": {"ipvlan_mode": ("l2", "l3", "l3s"), "ipvlan_flag": ("bridge", "private", "vepa")},
+}
+
+
+class OnParent(NamedTuple):
+    """A network with the driver options that it has on one host."""
+
+    name: str
+    driver: str
+    options: Json
+    config_from: str
+    is_local: bool
+    """A node creates a network of the swarm only for its first container."""
+
+    def is_exclusive(self, version: EngineVersion) -> bool:
+        is_old = bool(version) and version < SHARES_MACVLAN_PARENTS
+        return self.driver == "ipvlan" or self.options.get("macvlan_mode") == "passthru" or is_old
+
+
+class Fault(NamedTuple):
+    network: str
+    text: str
+    fails_creation: bool = False
+
+
+def judge_parents(run: Run, manager: str) -> tuple[list[str], list[str]]:
+    """Return the problems and the warnings of all hosts. A network that Docker creates does no harm until a container uses it."""
+    own = run.site[manager]
+    of_swarm = present(own.networks_list)
+    fatal: dict[str, bool] = {}
+    for host in run.active:
+        lines = {**_lines(run.site[host], "swarm_host_local_networks", "networks_local"), **_lines(own, "networks_list")}
+        version = EngineVersion.parse(run.info_of(host).get("membership", {}).get("engine_version"))
+        for name, text, fails_creation in _of_host(present(requested_local(run.site[host])), of_swarm, version):
+            # a deploy creates no local network
+            fatal[located(lines.get(name, ""), f"network {name}: {text}")] = fails_creation and not run.selection
+    return [text for text in fatal if fatal[text]], [text for text in fatal if not fatal[text]]
+
+
+def _lines(own: Variables, *variables: str) -> dict[str, str]:
+    entries = [(name, index, entry) for name in variables for index, entry in enumerate(own.value(name) or ())]
+    return {entry["name"]: where(own.raw, own.source(name), index) for name, index, entry in entries}
+
+
+def _of_host(local: list[Json], of_swarm: list[Json], version: EngineVersion) -> Iterator[Fault]:
+    configs = {entry["name"]: entry for entry in local if entry.get("config_only")}
+    networks = []
+    for entry in (*local, *of_swarm):
+        source = configs.get(entry["config_from"]) if entry.get("config_from") else entry
+        if source and entry.get("driver") in ON_PARENT and not entry.get("config_only"):
+            options = source.get("driver_opts") or {}
+            networks.append(OnParent(entry["name"], entry["driver"], options, entry.get("config_from") or "", entry in local))
+            yield from _of_network(networks[-1])
+    for one, other in combinations(networks, 2):
+        parent = one.options.get("parent")
+        if one.config_from and one.config_from == other.config_from:
+            shared, fix = f"the subnet of {one.config_from}", "Give each its own config-only network."
+        elif parent and parent == other.options.get("parent") and (one.is_exclusive(version) or other.is_exclusive(version)):
+            shared, fix = f"the parent interface {parent}", "Give each its own interface or VLAN."
+        else:
+            continue
+        text = f"a host cannot run containers on it and on network {one.name}, which also needs {shared}. {fix}"
+        # the run can upgrade an old Engine first
+        always = one.is_exclusive(EngineVersion()) or other.is_exclusive(EngineVersion())
+        yield Fault(other.name, text, bool(parent) and always and one.is_local and other.is_local and one.driver == other.driver)
+
+
+def _of_network(network: OnParent) -> Iterator[Fault]:
+    if not network.is_local and not network.options.get("parent"):
+        fix = "Set `config_from` to a config-only network with `parent` in its driver_opts."
+        yield Fault(network.name, f"it has no parent interface, so its containers reach only those on their own node. {fix}")
+    for option, choices in CHOICES[network.driver].items():
+        value = network.options.get(option)
+        if value and value not in choices:
+            text = f"no container can start on it, because {option} is {value}. Use {', '.join(choices[:-1])} or {choices[-1]}."
+            # Engine 20.10 ignores the flag
+            yield Fault(network.name, text, network.is_local and option != "ipvlan_flag")

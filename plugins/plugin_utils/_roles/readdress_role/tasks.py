@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Turns the plan of readdress_plan.py into what the role readdress needs, with the variables and results of a run."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from ....module_utils._base.core.values import host_part
+from ....module_utils._cluster.membership.addresses import Addresses
+from ....module_utils._operations.swarm.node_addresses import key_problem
+from ..._model.node_names import named_nodes
+from ..._model.run import Run
+from ..cluster_role.tasks import addresses as addresses_of_site
+from ..maintenance_role.turns import detached
+from .data_paths import DataPath, interruptions, lasting_problems, source_routes
+from .moves import Move, Moves, plan_readdress, read_members, show_moves
+from .restarts_in_place import Member, Restart
+
+
+def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
+    """Return the addresses with which `site` would join a host, unless the role has its own variables for them. Empty ones are left out."""
+    own = run.site[host]
+    given = {name: own.value(f"{role}_{name}") for name in vars(Addresses()) if own.source(f"{role}_{name}")}
+    addresses = {**addresses_of_site(run, host), **given}
+    return {name: address for name, address in addresses.items() if address}
+
+
+def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPath]:
+    """Return the data paths of all nodes, those that change in the order of the plan."""
+    work: list[Restart | Move] = [*plan.restarts, *plan.moves]
+    planned = {step.host: step.addresses for step in work}
+    by_host = {member.host: member for member in members if member.host in planned or member.membership.state != "inactive"}
+    paths = []
+    for host in {**planned, **by_host}:
+        member = by_host[host]
+        found, wanted = member.membership, planned.get(member.host, Addresses())
+        old = host_part(found.data_path_addr or found.node_addr)
+        separate = "" if old == found.node_addr else old
+        new = host_part(wanted.data_path_addr or separate or wanted.advertise_addr or old)
+        sources = run.site[member.host].result("maintenance_found").get("sources", {})
+        paths.append(DataPath(member.host, old, new, member.interfaces, sources))
+    return paths
+
+
+def decide_moves(run: Run) -> dict[str, Any]:
+    """Return the plan for the role readdress, with the options that its tasks need."""
+    info = run.info_of(run.live_manager) if run.live_manager else {}
+    hosts = [{**run.info_of(host), "host": host, **requested_addresses(run, host, "readdress")} for host in run.active]
+    members = read_members(hosts)
+    networks = () if run.own.value("readdress_allow_unencrypted") else info.get("networks", ())
+    encrypted = [network["name"] for network in networks if network["encrypted"]]
+    plan = plan_readdress(members, named_nodes(run, info.get("nodes", ())), encrypted, run.own.value("readdress_allow_interruption"))
+    shown = show_moves(plan)
+    for planned, move in zip(plan.moves, shown["moves"]):
+        move["force"], move["demotes"] = planned.stranded, planned.in_raft
+        move["merge_labels"] = move["joins"] or not move["exact"]
+        move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
+        move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
+        move["old_nodes"] = [{"id": node_id, "state": "absent", "_away": "rejoin"} for node_id in move["old_ids"]]
+    never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
+    shown["problems"] += [
+        f"{restart.host}: {never}" for restart in plan.restarts if restart.impact and run.site[restart.host].engine_restart == "never"
+    ]
+    # the module refuses it too, but only after the firewalls have changed
+    manager = run.live_manager if any(restart.host == run.live_manager for restart in plan.restarts) else ""
+    if manager and info.get("swarm", {}).get("autolock_managers") and not run.site[manager].cluster_unlock_key:
+        shown["problems"].append(str(key_problem(manager, wrong=False)))
+    batches = [[move["node_id"]] for move in shown["moves"] if move["leaves"]]
+    restarted = {run.info_of(restart.host)["membership"]["node_id"] for restart in plan.restarts if restart.impact}
+    held = [{"id": node["id"], "_away": "restart"} for node in info.get("nodes", ()) if node["id"] in restarted]
+    unstable = [{"name": service["name"]} for service in info.get("services", ()) if not service["stable"]]
+    waits = {"held_nodes": held, "other_services": unstable}
+    shown["summary"] += detached(run, [move["host"] for move in shown["moves"] if move["leaves"]])
+    paths = _data_paths(run, members, plan)
+    routes = {path.host: found for path in paths if (found := source_routes(path, paths))}
+    split = list(interruptions(paths))
+    shown["problems"] += map(str, lasting_problems(paths))
+    shown["summary"] += split + [
+        f"{host}: routes to the other nodes make it send from its new address. A boot deletes them, so make this address "
+        "the first one of its interface in the network configuration of the host."
+        for host in routes
+    ]
+    # as on a drained node, a container on an overlay network does not start again after a move
+    compared = {step["host"]: "drain" for step in shown["restarts"] + shown["moves"]}
+    shown.update(_routes=routes, _split=bool(split), _compared=compared)
+    return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}

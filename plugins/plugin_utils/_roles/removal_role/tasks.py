@@ -1,0 +1,131 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which node the role removal removes, and which manager does it. It never takes the node of another host."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ....module_utils._base.core.errors import SwarmError
+from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.values import host_part
+from ....module_utils._cluster.membership.leftovers import leftovers
+from ....module_utils._cluster.nodes.stale import own_address
+from ....module_utils._operations.maintenance.data import REMOVAL
+from ..._members.old_nodes import has_lost_vote
+from ..._model.node_names import node_names
+from ..._model.run import Run
+from ..maintenance_role.turns import detached
+from .kept_addresses import kept_addresses
+
+UNCHANGED = "Nothing was changed."
+
+
+def named_node(run: Run) -> Json:
+    """Return the node as the user named it. Raises SwarmError."""
+    node = run.own.value("removal_node")
+    if not node:
+        raise SwarmError("removal_node is empty, so no node was removed. Set it to the node, for example -e removal_node=worker2.")
+    return {"node": node}
+
+
+def plan_removal(run: Run) -> Json:
+    """Return the manager, its entries for the module nodes before (`drain`) and after (`remove`) the leave, and the hosts that leave."""
+    name = named_node(run)["node"]
+    force = run.own.value("removal_force")
+    members = {host: run.info_of(host)["membership"] for host in run.names if "membership" in run.info_of(host)}
+    staying = (host for host in run.view["managers"] if not _is_named(name, host, members[host]))
+    manager = next(staying, "")
+    if not manager:
+        fix = "Start or promote another manager, and run again."
+        raise SwarmError(f"{name}: the inventory has no other live manager that could remove this node. {fix}")
+    nodes = run.info_of(manager)["nodes"]
+    is_host = name in run.own.raw["groups"]["all"]
+    ids = _find_for_host(run, name, members, nodes) if is_host else _find(nodes, name, [name])
+    has_left = members.get(name, {}).get("state") == "inactive"
+    if len(ids) > 1 or not (ids or has_left):
+        names = node_names(run, nodes)
+        known = ", ".join(f"{node['id']} {names[node['id']]} {node['address']} ({node['state']})" for node in nodes)
+        found = "several nodes" if ids else "no node"
+        raise SwarmError(f"removal_node: {name} matches {found} of the swarm. Use one of these IDs: {known}. {UNCHANGED}")
+    if is_host and name not in run.active and not (force and ids):
+        _check_lost(run, name, any(node["id"] in ids and node["state"] == "ready" for node in nodes))
+    leaving = [host for host in run.active if members[host]["node_id"] in ids]
+    availability = {node["id"]: node["availability"] for node in nodes if node["id"] not in ids}
+    remaining = [host for host in run.active if members[host]["node_id"] in availability]
+    headline = f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm."
+    kept = [warning for host in leaving for warning in kept_addresses(run, host)]
+    summary = [headline, *detached(run, leaving), *kept]
+    removed = [node for node in nodes if node["id"] in ids]
+    # HAProxy must keep the server of a host that is in the swarm again
+    hostnames = {members[host]["hostname"] for host in remaining}
+    servers = ids + [node["hostname"] for node in removed if leaving or node["hostname"] not in hostnames]
+    successors = [host for host in remaining for node in removed if not leaving and _has_replaced(members[host], node)]
+    if has_left and leftovers(run.info_of(name)["host"].get("_held")):
+        leaving.append(name)
+    drain = [{"id": node_id, "name": name, "availability": "drain", "role": "worker", "_away": REMOVAL} for node_id in ids]
+    if any(map(has_lost_vote, removed)):
+        # Docker cannot demote it ("can't find manager in raft memberlist"), but removes it as it is
+        del drain[0]["role"]
+    remove = [{"id": node_id, "name": name, "state": "absent", "force": force} for node_id in ids]
+    return {
+        "manager": manager,
+        "members": {host: availability[members[host]["node_id"]] for host in remaining},
+        "summary": summary,
+        "batches": [ids] if ids else [],
+        "away": REMOVAL,
+        "accept_data_loss": run.own.value("removal_accept_data_loss"),
+        "servers": servers or [members[name]["hostname"]],
+        "drain": drain,
+        "leaving": leaving,
+        "remove": remove,
+        "successors": successors,
+        "_kept_addresses": kept,
+    }
+
+
+def _has_replaced(membership: Json, node: Json) -> bool:
+    """Return whether a member is the host of an old node."""
+    return bool(membership["node_addr"] == own_address(node) or membership["hostname"] == node["hostname"])
+
+
+def _is_named(name: str, host: str, membership: Json) -> bool:
+    """Return whether `name` is the host, or the ID, hostname or address of its node."""
+    return name in (host, membership.get("node_id"), membership.get("hostname"), membership.get("node_addr"))
+
+
+def _find_for_host(run: Run, name: str, members: Mapping[str, Json], nodes: Sequence[Json]) -> list[str]:
+    """Return the IDs of the nodes of a host.
+
+    One that answers knows its node ID. The nodes of other hosts that answer are not its node. Raises SwarmError.
+    """
+    own = members.get(name, {})
+    others = {host: membership["node_id"] for host, membership in members.items() if host != name}
+    if own.get("node_id") and own["state"] != "inactive":
+        same = [host for host, node_id in others.items() if node_id == own["node_id"]]
+        if same:
+            fix = "Check the ansible_host of these hosts, or set removal_node to the ID of a node."
+            raise SwarmError(f"removal_node: {name} is the same node as {', '.join(same)}. {fix} {UNCHANGED}")
+        return [own["node_id"]]
+    addresses = [name, host_part(run.configured_address(name)), run.site[name].text("ansible_host")]
+    taken = set(others.values())
+    return _find([node for node in nodes if node["id"] not in taken], name, addresses)
+
+
+def _find(nodes: Sequence[Json], name: str, addresses: Sequence[str]) -> list[str]:
+    """Return the IDs of the matching nodes. An address is more reliable than a name, which can be the hostname of another node."""
+    searches = (("id", [name]), ("address", addresses), ("hostname", [name]))
+    return next(filter(None, ([node["id"] for node in nodes if node[key] in values] for key, values in searches)), [])
+
+
+def _check_lost(run: Run, name: str, ready: bool) -> None:
+    """Check that a host outside of the run is lost.
+
+    It cannot leave, which is only fine if it does not answer and its node is down. Raises SwarmError.
+    """
+    if name not in run.targeted or ready:
+        fix = "Make sure that Ansible reaches it." if name in run.targeted else "Add it to --limit."
+        lost = "If the host is lost, set removal_node to the ID of its node and removal_force=true."
+        raise SwarmError(f"{name}: this host is not in this run, so it cannot leave the swarm. {fix} {lost} {UNCHANGED}")

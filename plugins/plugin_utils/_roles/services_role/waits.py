@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A service whose tasks do not run, and that the run does not change, must not stop other changes. So the run waits for it last."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from ....module_utils._base.core.table import Json
+from ..._model.run import Run
+from ..._stacks.request import load_stacks
+from .options import services, stacks
+
+LATER = {"services": "await_services", "stacks": "await_stacks"}
+"""The phase that waits for the unchanged services of a phase."""
+
+
+def _awaited(run: Run, phase: str) -> list[str]:
+    found: list[str] = run.result("site_plan").get("_awaited", {}).get(phase, []) if run.in_site else []
+    return found
+
+
+def without_waits(phase: str, options_of: Callable[[Run], Json | None]) -> Callable[[Run], Json | None]:
+    """Return the options of a phase whose waits for unchanged services come later."""
+
+    def options(run: Run) -> Json | None:
+        found = options_of(run)
+        return {**found, "_only_changed": True} if found and _awaited(run, phase) else found
+
+    return options
+
+
+def await_services(run: Run) -> Json | None:
+    """Return the options of the module services with only the entries that the plan waits for."""
+    options, awaited = services(run) or {}, _awaited(run, "services")
+    entries = [service for service in options.get("services", ()) if service["name"] in awaited]
+    return {**options, "services": entries, "exclusive": False} if entries else None
+
+
+def await_stacks(run: Run) -> Json | None:
+    """Return the options as `await_services` does, for the services of stacks."""
+    options, awaited = stacks(run) or {"stacks": []}, _awaited(run, "stacks")
+    entries = [
+        service for stack in load_stacks(options, run.own.template).stacks for service in stack.services if service["name"] in awaited
+    ]
+    checks = {name: options[name] for name in ("_checks", "_skip_checks", "_noted", "_timeout_name") if name in options}
+    if not entries:
+        return None
+    return {"services": entries, **checks, **run.own.options("stacks", "registries", "wait_timeout")}

@@ -1,0 +1,100 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A deploy of selected objects needs one manager. It reads the other hosts only if their state can change its plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ....module_utils._base.core.table import Json
+from ..._model.run import Run
+from ..networks_role.tasks import names, networks, present, stack_networks
+from ..services_role.jobs import has_schedules
+from ..services_role.ports import requested_ports
+from .needs import NEW_NETWORK, Needs
+from .selection import Running
+
+
+def needed_hosts(run: Run) -> Json:
+    """Return the hosts that stay in the play, and those of them that it must still `read`.
+
+    The `first` runs the tasks for the manager, also if `--limit` excludes this one.
+    """
+    tried = dict(run.result("__stacks_first").get("reports", {}))
+    for report in run.result("__stacks_managers").get("results", ()):
+        tried[report["stacks_host"]] = report
+    manager = next((name for name, info in tried.items() if info.get("membership", {}).get("live_manager")), "")
+    first = manager if manager in run.active else run.active[0]
+    # a restart or a rollback needs nothing new on a host
+    is_deploy = "action" not in run.selection
+    reasons = []
+    if manager and is_deploy:
+        reasons = list(dict.fromkeys(_reasons(run, manager, tried[manager])))
+    unread = [name for name in run.active if name not in tried] if reasons else []
+    kept = [first]
+    # without a live manager, the message has the state of each one
+    if reasons or not manager:
+        kept += [name for name in run.active if "membership" in tried.get(name, {})]
+    kept += unread
+    # two plans at the same time would choose the same subnet
+    claims = ["free subnets"] if NEW_NETWORK in reasons else []
+    return {"first": first, "kept": kept, "read": unread, "all": bool(reasons), "reason": " and ".join(reasons), "claims": claims}
+
+
+def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> list[str]:
+    return [*inventory_reasons(run, manager), *deploy_needs(run, manager).unmet(info)]
+
+
+def inventory_reasons(run: Run, manager: str) -> Iterator[str]:
+    """Yield why a deploy needs the other hosts, whatever the swarm has."""
+    own = run.site[manager]
+    if own.source("swarm_images") and "images" not in run.skipped_tags:
+        yield "swarm_images is set"
+    if any(network.get("replace", "never") != "never" for network in stack_networks(own)):
+        yield NEW_NETWORK
+    if len(run.site.groups.managers) > 1 and has_schedules(own):
+        yield "each manager has the timer of a job"
+
+
+def deploy_needs(run: Run, manager: str) -> Needs:
+    """Return what the swarm must have already, so that a deploy needs no other host."""
+    own = run.site[manager]
+    ports = {name: port.mode for name, port in requested_ports(own).items()}
+    nodes = len(run.site.groups.hosts)
+    if not run.selection:
+        # site judges its networks and mounts by the plan
+        return Needs(ports=ports, nodes=nodes)
+    services = []
+    for service in present([*own.services_list, *own.stack_services]):
+        services.append({key: service[key] for key in ("name", "mounts", "placement", "pinned") if key in service})
+    return Needs(names([*own.networks_list, *stack_networks(own)]), services, ports, nodes)
+
+
+def swarm_networks(run: Run) -> Json | None:
+    """Return the options of the module networks. Other services share a network, so a deploy only creates those that are missing.
+
+    One with `config_from` needs local networks on all hosts, which only `site` creates.
+    """
+    options = networks(run)
+    if not (options and run.selection):
+        return options
+    existing = names(run.info_of(run.live_manager).get("networks", ()))
+    new = [network for network in options["networks"] if network["name"] not in existing and "config_from" not in network]
+    return {**options, "networks": new} if new else None
+
+
+def deploy_warnings(run: Run, hosts: Mapping[str, Any]) -> list[str]:
+    """Return for the plan what the run overrides, and the hosts that it did not see. `hosts` is the result of `needed_hosts`."""
+    own = run.site[run.live_manager or run.host]
+    warnings = list(run.selection["notes"])
+    if isinstance(own, Running):
+        warnings += own.entries.notes
+    if not hosts["all"]:
+        return warnings
+    unread = [name for name in run.targeted if name not in run.active or "membership" not in run.info_of(name)]
+    if unread:
+        warnings.append(f"{', '.join(unread)}: these hosts did not answer, so the plan does not cover them, although {hosts['reason']}.")
+    return warnings

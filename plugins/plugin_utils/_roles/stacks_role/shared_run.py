@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""In a deploy, the task of the services also runs the modules for their secrets and configs.
+
+This needs options that are known before the first module has run. The lock of a deploy keeps its plan true, so that plan lists which old
+secrets and configs there will be.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from ....module_utils._base.core.table import Json
+from ..._model.run import Run
+from ..checks_role.failed_checks import SERVICES
+from ..services_role.options import USERS
+
+SHARED = "_shared"
+"""The result of `site_plan` with the files of tasks that the run does not include, and the option of a task with their modules."""
+
+
+@dataclass(frozen=True)
+class Share:
+    """A `file` of tasks whose modules can run on one `side` of the module services. `tasks` has the task of each module."""
+
+    file: Json
+    side: str
+    tasks: Mapping[str, str]
+
+
+SHARES = (
+    Share({"role": "services", "tasks": "contents"}, "before", {kind: kind for kind in USERS}),
+    Share({"role": "services", "tasks": "old_contents"}, "after", {kind: f"old_{kind}" for kind in USERS}),
+)
+
+
+def shared_files(run: Run, files: Sequence[Json]) -> list[Json]:
+    """Return the files of tasks whose modules go with the services."""
+    if not run.selection or SERVICES not in files:
+        return []
+    included = [share.file for share in SHARES if share.file in files]
+    return [file for file in included if abs(files.index(file) - files.index(SERVICES)) == 1]
+
+
+def current_shares(run: Run) -> list[Share]:
+    """Return what goes with the file of tasks that the run has reached."""
+    if run.planning or not run.in_site or run.result("site_phase") != SERVICES:
+        return []
+    files = run.result("site_plan").get(SHARED, ())
+    return [share for share in SHARES if share.file in files]

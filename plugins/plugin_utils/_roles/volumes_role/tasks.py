@@ -1,0 +1,134 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the module for volumes and folders, with the mounts that it compares with its host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ....module_utils._base.core.plan import Problem
+from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.values import labels
+from ....module_utils._services.local_data.risks import LooseDatabase, rescue
+from ....module_utils._services.spec.local_data import ABANDON_LABEL, label_entries
+from ..._inventory.variables import parse_variable
+from ..._model.run import Run
+from ..._model.variables import Variables
+from ..networks_role.tasks import absent, availability, listed_node, names, present
+from .volume_users import volume_users
+
+OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement")
+
+
+def mounting_services(own: Variables) -> list[Json]:
+    """Return the services with mounts, also those of stacks. Each host needs them, so only their few options are parsed.
+
+    The manager reports the mistakes in them.
+    """
+    raw = own.raw.get(own.source("services_list")) or []
+    if isinstance(raw, list):
+        raw = _only_mounts(raw)
+    services = parse_variable("swarm_services", raw, own.template, only=own.only("services_list")).value or ()
+    return [service for service in present([*services, *own.stack_services]) if service.get("mounts")]
+
+
+def _only_mounts(entries: Iterable[object]) -> list[object]:
+    """Return the entries with mounts, without their other options. An entry that is a template stays as it is."""
+    kept: list[object] = []
+    for entry in entries:
+        if not isinstance(entry, Mapping):
+            kept.append(entry)
+        elif "mounts" in entry:
+            kept.append(_reduced(entry))
+    return kept
+
+
+def _reduced(entry: Mapping[str, object]) -> Json:
+    return {option: entry[option] for option in OF_USER if option in entry}
+
+
+def volumes(run: Run) -> Json | None:
+    """Return the volumes and folders that are created. The plan also has those that are removed, and all mounts."""
+    own = run.own
+    if not run.planning:
+        return _options(run, present(own.volumes_list), {})
+    entries = own.volumes_list if run.selects("volumes") else present(own.volumes_list)
+    deploys = run.hosts.mounts and any(map(run.selects, ("services", "stacks", "volumes"))) and availability(run, run.host) != "drain"
+    users = _users("service", mounting_services(run.site[run.hosts.manager])) if deploys else []
+    users += _users("container", present(own.containers_list))
+    site: Json = {"users": users, "node": _node(run)} if users else {}
+    stacks = run.site[run.hosts.manager].stacks if deploys else ()
+    if fixes := {source: fix for stack in stacks for source, fix in stack.source_fixes.items()}:
+        site["source_fixes"] = fixes
+    return _options(run, entries, site)
+
+
+def absent_volumes(run: Run) -> Json | None:
+    """Return the volumes that are removed, after their services and containers have changed."""
+    return _options(run, absent(run.own.volumes_list), {})
+
+
+def _options(run: Run, entries: list[Json], site: Json) -> Json | None:
+    if absent(entries):
+        changed = _changed_earlier(run) if run.planning or run.in_site else []
+        defined = mounting_services(run.site[run.hosts.manager]) if run.planning and run.hosts.mounts else []
+        site = {**site, "node": _node(run), "changed_earlier": changed, **volume_users(run, defined, changed)}
+    return {"volumes": entries, "_site": site, **run.own.options("volumes", "wait_timeout")} if entries or site else None
+
+
+def _users(kind: str, entries: Iterable[Json]) -> list[Json]:
+    return [{**_reduced(entry), "name": f"{kind} {entry['name']}"} for entry in entries if entry.get("mounts")]
+
+
+def _node(run: Run) -> Json:
+    """Return the node of this host, as the role `nodes` will leave it."""
+    own = run.own
+    kept = listed_node(run, run.host).get("labels", {}) if own.value("nodes_merge_labels") or not own.source("nodes_labels") else {}
+    return {
+        "role": own.nodes_role or ("manager" if run.host in run.site.groups.managers else "worker"),
+        "labels": labels({**kept, **own.nodes_labels}),
+    }
+
+
+def _changed_earlier(run: Run) -> list[str]:
+    """Return the services, stacks and containers that the run removes, or whose mounts it sets."""
+    acting = run.site[run.hosts.manager or run.host]
+
+    def decided(entries: list[Json]) -> list[str]:
+        return names(entry for entry in entries if entry.get("state") == "absent" or entry.get("mounts") is not None)
+
+    found = [f"container {name}" for name in decided(run.own.containers_list)] if run.selects("containers") else []
+    if run.changes_swarm and run.selects("services"):
+        found += [f"service {name}" for name in decided(acting.services_list)]
+    if run.changes_swarm and run.selects("stacks"):
+        found += [f"service {name}" for stack in acting.stacks for name in names(stack.services)]
+        found += [f"stack {entry['name']}" for entry in acting.stacks_list if entry.get("prune") or entry.get("state") == "absent"]
+    return found
+
+
+def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[str, list[str]]:
+    """Return the problems and warnings for databases that miss their volume, as only the hosts of their tasks can see."""
+    found: dict[str, list[str]] = {"problems": [], "warnings": []}
+    manager = run.hosts.manager
+    reports = [own.get("volumes", {}).get("results", {}) for host, own in plans.items() if host != manager]
+    databases = {entry["service"]: LooseDatabase(**entry) for report in reports for entry in report.get("_loose_databases", ())}
+    if not databases:
+        return found
+    steps = [step for plan in plans.get(manager, {}).values() for step in plan["steps"]]
+    replaced = {step["item"] for step in steps if (step.get("impact") or "").startswith("replaces")}
+    acting = run.site[manager]
+    for service in present([*acting.services_list, *acting.stack_services]):
+        database = databases.get(service["name"])
+        if not database or database.folder in label_entries({"Labels": labels(service.get("labels") or {})}, ABANDON_LABEL):
+            continue
+        where = f"service {database.service}"
+        reason = (
+            f"its storage is mounted at {', '.join(database.misplaced)}, but the database is in {database.folder}, on no named volume. "
+            "Each new task starts with an empty database"
+        )
+        problem = Problem(where, reason, rescue(database.folder, database.target))
+        kind = "problems" if where in replaced else "warnings"
+        found[kind].append(str(problem))
+    return found

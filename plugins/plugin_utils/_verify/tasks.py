@@ -1,0 +1,152 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The decisions of the role verify: what each host sends for the tests of isolation, and the report of all hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from itertools import islice
+from typing import Any
+
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.table import Json
+from ...module_utils._firewall.rules.model import is_address, parse_published
+from ...module_utils._networks.connectivity.model import CLOSED_PORTS, parse, skip
+from ...module_utils._services.http_checks.answers import read_answers
+from .._model.node_names import named_nodes
+from .._model.run import Run
+from .._roles.checks_role.answers import limited_ports
+from .._roles.firewall_role.tasks import firewall
+from .across_the_border import SWARM, Border
+from .between_containers import container_names, isolation
+from .checks import check_results
+from .members import Host, Members
+from .report import message, report
+from .traffic_tests import TrafficTest, attempts_by_host, judge
+
+ENDPOINTS = "_endpoints"
+VARIABLE = "verify_outside_hosts"
+NO_OUTSIDER = f"no host outside of the swarm has tried the ports of the swarm and those of swarm_published. Name one in {VARIABLE}"
+ICC_OPTION = "com.docker.network.bridge.enable_icc"
+SSH = ("", "ssh", "smart", "paramiko", "paramiko_ssh")
+CANDIDATES = 20
+"""Among how many hosts the role looks for one outside of the swarm. It must read the variables of each."""
+
+
+def plan(run: Run) -> Json:
+    """Return the attempts of each host. They are text, because Ansible would search lists for templates, once for each host."""
+    outsiders = _outsiders(run)
+    planned = attempts_by_host(_traffic_tests(run, outsiders))
+    texts = {}
+    for name in (*run.targeted, *outsiders):
+        keys = ",".join(attempt.key for attempt in planned.get(name, ()))
+        texts[name] = f"[{keys}]"
+    return {
+        "attempts": texts,
+        "limited_ports": {name: limited_ports(run.site[name].value("swarm_published")) for name in run.active},
+        "outside": [name for name in outsiders if name in planned],
+        "problems": run.own.problems_of(VARIABLE),
+    }
+
+
+def combine(run: Run) -> Json:
+    """Return the report. The tests follow from the same reports of the hosts as in `plan`."""
+    probed = {name: run.site[name].result("verify_probe") for name in run.active}
+    outside = {result["item"]: result for result in run.result("__verify_outside").get("results", ())}
+    outcomes = {name: result.get("_outcomes") or {} for name, result in (outside | probed).items()}
+    lost = {name: str(result.get("msg") or "no answer").strip() for name, result in outside.items() if "_outcomes" not in result}
+    outsiders = _outsiders(run)
+    judged: dict[str, list[Json]] = {
+        name: [skip(CLOSED_PORTS, SWARM, name, f"the module did not run on {name}: {reason.splitlines()[0]}").shown()]
+        for name, reason in lost.items()
+    }
+    for planned in _traffic_tests(run, outsiders):
+        if planned.host not in lost:
+            judged.setdefault(planned.host, []).append(judge(planned, outcomes))
+    nodes = []
+    for name, result in probed.items():
+        # the results call each node by its name in the inventory
+        node = {**result["node"], "hostname": name}
+        nodes.append({"node": node, "results": [*result["results"], *judged.pop(name, ())]})
+    others = [{"node": {"hostname": name}, "results": results} for name, results in judged.items() if name in outsiders]
+    answers = read_answers(run.result("checks_found").get("results", ()))
+    untested = [] if outsiders else [skip(CLOSED_PORTS, "from outside", run.live_manager, NO_OUTSIDER).shown()]
+    others.append({"node": {"hostname": run.live_manager}, "results": [*check_results(answers, run.live_manager), *untested]})
+    others += [{"node": {"hostname": test["to"] or run.live_manager}, "results": [test]} for test in _route_tests(run)]
+    swarm = run.info_of(run.live_manager)
+    facts = {**swarm, "nodes": named_nodes(run, swarm["nodes"])}
+    inactive = [name for name in run.targeted if name not in run.active]
+    return {"report": report(nodes + others, inactive, facts)}
+
+
+def _route_tests(run: Run) -> list[Json]:
+    return list(run.result("__edge_answers").get("tests", ()))
+
+
+def summarize(run: Run) -> Json:
+    """Return the last lines of a run."""
+    findings = run.result("doctor_diagnosis").get("findings", [])
+    return {"lines": message(run.result("verify_report"), run.view["hidden"], findings, bool(run.variable("ansible_verbosity")))}
+
+
+def _outsiders(run: Run) -> list[str]:
+    """Return the hosts in the variable.
+
+    Without it, the first host of the inventory that Ansible reaches with SSH and that is not in the swarm.
+    """
+    everyone, inside = run.own.raw["groups"]["all"], set(run.names)
+    named = run.own.value(VARIABLE)
+    for name in named or ():
+        if name not in everyone or name in inside:
+            reason = "is a host of the swarm" if name in inside else "is not in the inventory"
+            raise SwarmError(f"{VARIABLE}: {name} {reason}. Use a host of the inventory that is not in the swarm.")
+    if named is not None or run.limited:
+        return list(dict.fromkeys(named or ()))
+    others = islice((name for name in everyone if name not in inside and name not in ("localhost", "127.0.0.1")), CANDIDATES)
+    return list(islice((name for name in others if run.site[name].text("ansible_connection").rpartition(".")[2] in SSH), 1))
+
+
+def _traffic_tests(run: Run, outsiders: list[str]) -> Iterator[TrafficTest]:
+    cluster = parse(run.info_of(run.live_manager))
+    members, ready = Members(cluster), {node.id for node in cluster.nodes if node.state == "ready"}
+    reports = {name: run.info_of(name) for name in run.targeted}
+    hosts = [
+        _host(run, name, info, members) for name, info in reports.items() if ENDPOINTS in info and info["membership"]["node_id"] in ready
+    ]
+    names = []
+    for service in cluster.services:
+        names.append(service.name)
+        names += [alias for _network, alias in service.aliases]
+    # the managers come first, since they have more ports
+    border = Border(cluster, sorted(hosts, key=lambda host: not host.manager), outsiders)
+    yield from container_names(hosts, names)
+    yield from isolation(hosts, border.mesh_ports)
+    yield from border.traffic_tests()
+
+
+def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Host:
+    own, rules, membership = run.site[name], firewall(replace(run, host=name)), info["membership"]
+    peers, active = tuple(filter(is_address, rules["peers"])), rules.get("state") != "absent"
+    published = parse_published(rules.get("published") or ()) if active else ()
+    limited = {}
+    for entry in published:
+        allowed = (*entry.sources[4], *entry.sources[6])
+        if entry.peers:
+            allowed += peers
+        for port in entry.ports:
+            limited[entry.protocol, port] = allowed
+    bridge_options = (own.host_gwbridge or {}).get("driver_opts") or {}
+    return Host(
+        name=name,
+        address=membership["node_addr"],
+        manager=membership["role"] == "manager",
+        members=members.of(name, info[ENDPOINTS]),
+        ports=frozenset(info[ENDPOINTS]["ports"]),
+        limited=limited,
+        peers=peers if active and rules.get("block_others", True) else None,
+        ssh_port=int(own.text("ansible_port") or 22),
+        shares_gateway=str(bridge_options.get(ICC_OPTION)).lower() in ("true", "1", "t"),
+    )
