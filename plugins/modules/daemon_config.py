@@ -18,6 +18,8 @@ description:
   - Refuses settings that do not work in a swarm, such as C(live-restore). Docker accepts them, and then does not start again.
   - On a node of a swarm, refuses a change of C(data-root) or C(userns-remap) with which it would lose its identity or its volumes, and
     another image store while standalone containers run.
+  - "For C(firewall-backend: nftables), lets docker.service turn forwarding on, and replaces Docker's policy of the chain C(FORWARD).
+    Refuses the change if the rules or the program C(nft) of the host would not work with it."
   - Reloads the Engine if that is enough to apply the settings. Otherwise, RV(pending_restart) lists the keys that need a restart.
     The role C(meshwork.swarm.engine) restarts one node at a time.
 author:
@@ -177,12 +179,13 @@ steps:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply import DaemonWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_daemon import DaemonAndRules
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply import options
 
 
 def main() -> None:
     """Run the module."""
-    run(AnsibleModule(argument_spec=options(), supports_check_mode=True), DaemonWork)
+    run(AnsibleModule(argument_spec=options(), supports_check_mode=True), DaemonAndRules)
 
 
 if __name__ == "__main__":

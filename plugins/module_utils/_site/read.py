@@ -21,9 +21,10 @@ def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, An
 def site_module(name: str) -> Module:
     """Return the module with this name. Imports no others, since Python compiles everything that a module imports, on each run."""
     if name == "daemon_config":
+        from .._firewall.apply_daemon import DaemonAndRules
         from .._hosts.daemon import apply as daemon
 
-        return daemon.options(), daemon.DaemonWork
+        return daemon.options(), DaemonAndRules
     if name == "host":
         from .._hosts.settings import apply as host
 

@@ -15,6 +15,7 @@ from ..._base.core.private import mask
 from .config_file import DEFAULT_FILE, Settings, argument
 from .data_folder import Container, DataFolder, move_problem
 from .default_bridge import DefaultBridge
+from .firewall_backend import SETTING, BackendFacts, backend_warnings, obstacles, prepare_steps, return_steps, selects_nftables
 from .image_store import check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
@@ -113,6 +114,8 @@ class Daemon:
     trust: RegistryTrust = field(default_factory=RegistryTrust)
     zones: Zones = field(default_factory=Zones)
     """Read only if the Engine is about to start."""
+    backend: BackendFacts | None = None
+    """Read only if Docker is to use nftables, or has used it."""
 
 
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -141,14 +144,17 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     if found.has_previous and found.running and not waits and not restarts:
         description = "delete the saved previous settings, since the Engine runs with the current ones"
         steps.append(Step("delete_previous", requested.path, description, Work("delete the copy of the file")))
+    backend = _plan_backend(requested.path, found, after, SETTING in restart, waits)
+    # a restart that fails leaves the rules for nftables, which suit both backends
+    steps = [*backend.steps, *steps] if selects_nftables(after, found.arguments) else [*steps, *backend.steps]
     problems = [] if checking else _missing(requested, found)
     problems += _other_file(requested, found)
-    problems += _unfit_for_swarm(requested, found, after)
+    problems += _unfit_for_swarm(requested, found, after) or backend.problems
     problems += _set_twice(requested, found, after)
     refused, warnings = _check_state(requested.path, found, after, bool(differ or restart or restarts))
     problems += [*refused, *found.bridge.problems, *found.zones.problems()]
     warnings += found.bridge.warnings
-    warnings += _firewall_warnings(requested.path, found, after)
+    warnings += [*_firewall_warnings(requested.path, found, after), *backend.warnings]
     refused, slow = _check_overlay(requested, found, after)
     problems += refused
     warnings += slow
@@ -163,10 +169,25 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
         reload=(),
         restart=() if restarts else restart,
         objection="",
+        backend=None,
         has_previous=keeps_previous or saves_previous,
         restarted=found.restarted or restarts,
     )
     return Plan(found, outcome, tuple(steps), tuple(problems), tuple(warnings))
+
+
+def _plan_backend(path: str, found: Daemon, after: Settings, needs_restart: bool, waits: bool) -> Plan[Daemon]:
+    """Plan the host for Docker's firewall backend. An obstacle stops only a change: a host that has nftables gets no worse."""
+    facts = found.backend
+    if facts is None:
+        return Plan(found, found)
+    if not selects_nftables(after, found.arguments):
+        return Plan(found, found, () if needs_restart and waits else tuple(return_steps(facts)))
+    is_new = needs_restart or not selects_nftables(found.settings or {}, found.arguments)
+    problems, warnings = tuple(obstacles(path, facts)), tuple(backend_warnings(path, facts, after))
+    if not is_new:
+        problems, warnings = (), (*map(str, problems), *warnings)
+    return Plan(found, found, tuple(prepare_steps(facts, after, is_new)), problems, warnings)
 
 
 def write_step(path: str, before: Settings, after: Settings) -> Step:

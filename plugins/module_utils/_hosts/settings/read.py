@@ -22,6 +22,7 @@ from ..._base.system.distribution import is_container, lacks_extra_modules, lack
 from ..._base.system.host import Host
 from ..daemon.config_file import DEFAULT_FILE
 from ..daemon.config_file import read_settings as daemon_settings
+from ..daemon.firewall_backend import DROP_IN
 from . import blocked_modules
 from .disk import logs_unlimited
 from .files import (
@@ -116,10 +117,10 @@ def with_docker(host: Host) -> tuple[str, ...]:
 def _docker_forwards(host: Host) -> bool:
     """Return whether dockerd turns on ip_forward when it starts.
 
-    With its backend nftables, it only checks it (moby: checkIPv4Forwarding).
+    With its backend nftables, it only checks it (moby: checkIPv4Forwarding). Then the role engine lets docker.service turn it on.
     """
     settings = read_daemon_settings(host)
-    return settings.get("firewall-backend") != "nftables" and settings.get("ip-forward") is not False
+    return (settings.get("firewall-backend") != "nftables" or host.exists(DROP_IN)) and settings.get("ip-forward") is not False
 
 
 def read_daemon_settings(host: Host) -> Mapping[str, Any]:
