@@ -39,6 +39,9 @@ def balance(host: HostState, name: str, service: Document, to: str, mark: int | 
     namespace, state = found
     for problem in _balancer_problems(state):
         yield ends(host.name, "balancer", f"{problem} in {namespace}", BALANCER, RESTART_FIX, network=name)
+    if state.get("nftables"):
+        yield Hop(host.name, "balancer", f"{namespace} chooses a task for packets to {to} with nftables")
+        return list(service["tasks"])
     if mark is None and state.get("marks") is not None:
         yield ends(host.name, "balancer", f"no rule in {namespace} marks packets to {to}", BALANCER, RESTART_FIX, network=name)
     mark = mark or service["mark"]

@@ -92,7 +92,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["listening"] = [*listening()]
     evidence["unrepaired"] = read_unrepaired(host).get(OF_MEND, [])
     evidence["floating"] = read_floating(host)
-    rules = read_host_rules(host, _uses_iptables(host, evidence), netlink.nftables_chains())._replace(installed=read_installed(host))
+    rules = read_host_rules(host, host.has("iptables-save"), netlink.nftables_chains())._replace(installed=read_installed(host))
     evidence.update(_from_kernel(host, evidence, rules, kinds_of(mounted, evidence["networks"]), params["peers"]))
     evidence.update(_from_requests(evidence))
     evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped
@@ -137,10 +137,6 @@ def _without_engine(error: SwarmError) -> Shown:
     return {**read_cluster_files(error), "engine": {"error": str(error)}, "addresses": None}
 
 
-def _uses_iptables(host: Host, evidence: Shown) -> bool:
-    return not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
-
-
 def _from_kernel(host: Host, evidence: Shown, rules: HostRules, kinds: Mapping[str, str], inventory_peers: Sequence[str]) -> Shown:
     """Return the state of the kernel, and the answers of the other nodes."""
     membership, networks = evidence["membership"], evidence["networks"]
@@ -154,13 +150,14 @@ def _from_kernel(host: Host, evidence: Shown, rules: HostRules, kinds: Mapping[s
     peers = next_peers(known - {membership.get("node_addr")} - windows, own)
     sent = send_esp(peers) if own else None
     overlay_addresses = {address for network in networks.values() if network["driver"] == "overlay" for address in network["endpoints"]}
-    uses_iptables = _uses_iptables(host, evidence)
-    namespaces = read_namespaces(host, kinds, overlay_addresses, uses_iptables)
+    has_iptables = host.has("iptables-save")
+    uses_nftables = str(evidence["engine"].get("firewall") or "").startswith("nftables")
+    namespaces = read_namespaces(host, kinds, overlay_addresses, has_iptables, uses_nftables)
     kernel = {**read_kernel(peers), "rules": read_rules(evidence["unread"])}
     overlays = {name: network for name, network in networks.items() if network["driver"] == "overlay"}
     records = resolve_services(overlays, namespaces, evidence["swarm"])
     pings = ping_networks(overlays, namespaces)
-    if uses_iptables:
+    if has_iptables:
         # Docker has no rules there, so they are read only if packets are lost
         lossy = dict.fromkeys(ping["network"] for ping in pings if not ping["full"])
         for network_name in lossy:

@@ -16,7 +16,7 @@ from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
 from ..._firewall.encryption.docker_encryption import MARKING
 from ..._firewall.encryption.encryption_order import Table, Tunnel, better_position, sent_packets, worst_marking
-from ..._firewall.ruleset.docker_rules import has_jumps, marks_unknown_network, port_chains
+from ..._firewall.ruleset.docker_rules import has_jumps, marks_in_nftables, marks_unknown_network, port_chains
 from ..._firewall.ruleset.iptables import from_iptables
 from ..._firewall.ruleset.model import DENIED, NFT, Chain, Place, Rule, Ruleset
 from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
@@ -97,9 +97,9 @@ class HostRules(NamedTuple):
     installed: Installed = Installed()
 
 
-def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> Shown:
+def read_firewall(host: Host, swarm: Swarm, has_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> Shown:
     """Return what the rules of the host do with the packets of the swarm."""
-    return judge_firewall(read_host_rules(host, uses_iptables, chains), swarm)
+    return judge_firewall(read_host_rules(host, has_iptables, chains), swarm)
 
 
 def read_installed(host: Host) -> Installed:
@@ -108,15 +108,13 @@ def read_installed(host: Host) -> Installed:
     return Installed(list(filter(host.has, PROGRAMS)), files)
 
 
-def read_host_rules(host: Host, uses_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> HostRules:
+def read_host_rules(host: Host, has_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> HostRules:
     """Read the rules. `chains` are those of nftables in the kernel."""
     unread: dict[str, str] = {}
     saved: dict[str, str] = {}
     sets = ""
-    if uses_iptables:
+    if has_iptables:
         saved, sets = _iptables(host, unread)
-    elif host.has("iptables-save"):
-        unread[IPTABLES] = "Docker uses nftables"
     else:
         unread[IPTABLES] = "the program iptables-save is missing"
     of_iptables = [from_iptables(text, sets, program) for program, text in saved.items()]
@@ -132,7 +130,7 @@ def read_ipv6_rules(host: Host, rules: HostRules, unread: dict[str, str]) -> Rul
 
 
 def judge_firewall(rules: HostRules, swarm: Swarm) -> Shown:
-    """Return the closed ports between the nodes. If Docker uses iptables, also which of its own rules apply."""
+    """Return the closed ports between the nodes. If iptables was read, also which rules of Docker apply."""
     ruleset, saved, unread = rules.ruleset, rules.saved, dict(rules.unread)
     if ":" in swarm.address:
         unread["firewall rules for IPv6"] = "between the nodes, only those for IPv4 are checked"
@@ -290,7 +288,7 @@ def _encryption(ruleset: Ruleset, tables: Sequence[Table], swarm: Swarm, vni: in
     tunnels = [Tunnel(swarm.address, peer, swarm.interface) for peer in peers]
     packets = sent_packets(tables[0], tunnels, swarm.data_path_port, vni)
     markings = [worst_marking(table, table.lines, packets) for table in tables]
-    marked = any(marking.is_marked for marking in markings) or marks_unknown_network(ruleset)
+    marked = any(marking.is_marked for marking in markings) or marks_unknown_network(ruleset) or marks_in_nftables(ruleset, packets)
     cleartext = Packet("udp", swarm.data_path_port, peers[0], swarm.address, swarm.interface, vni=vni, sent_by_program=False)
     received = walk(ruleset, cleartext, INCOMING)
     # a later Docker can select the network in a way that is not known

@@ -17,9 +17,13 @@ from ..._base.core.overlay_links import Links, is_overlay
 from ..._base.kernel import host_network, ipvs, netlink
 from ..._base.kernel.namespaces import in_namespace
 from ..._base.system.host import Host
-from ..._firewall.ruleset.docker_rules import mark_of, mesh_ports, of_one_port
+from ..._firewall.backends.read_nftables_listing import JSON, list_ruleset
+from ..._firewall.ruleset.docker_rules import MESH_MAP, TARGET_MAP, mark_of, mesh_ports, of_one_port
 from ..._firewall.ruleset.iptables import denying, from_iptables
 from ..._firewall.ruleset.model import Ruleset
+from ..._firewall.ruleset.nftables import from_nft
+from ..._firewall.ruleset.nftables_parse import Ruleset as Tables
+from ..._firewall.ruleset.nftables_parse import Table, read_ruleset
 from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ..._firewall.ruleset.walk import translate, walk
 from ..._hosts.settings.read import read_parameter
@@ -41,15 +45,17 @@ def kinds_of(namespaces: Mapping[str, Links], networks: Mapping[str, Shown]) -> 
     return kinds | dict.fromkeys(balancers & namespaces.keys(), BALANCER)
 
 
-def read_namespaces(host: Host, kinds: Mapping[str, str], overlay_addresses: Collection[str], iptables: bool) -> dict[str, Shown]:
+def read_namespaces(
+    host: Host, kinds: Mapping[str, str], overlay_addresses: Collection[str], iptables: bool, nftables: bool = False
+) -> dict[str, Shown]:
     """Return the state of each namespace. Containers without one of the `overlay_addresses` are left out.
 
-    Without `iptables`, the rules are not read: Docker uses nftables, or the host does not have the program.
+    Without the program `iptables`, the rules are not read. `nftables` is true if that is the firewall backend of Docker.
     """
     found = {}
     for name, kind in kinds.items():
         try:
-            state = _read_namespace(host, name, kind, overlay_addresses, iptables)
+            state = _read_namespace(host, name, kind, overlay_addresses, iptables, nftables)
         except (SwarmError, OSError):
             # usually the container has stopped in the meantime
             continue
@@ -58,17 +64,19 @@ def read_namespaces(host: Host, kinds: Mapping[str, str], overlay_addresses: Col
     return found
 
 
-def _read_namespace(host: Host, name: str, kind: str, overlay_addresses: Collection[str], iptables: bool) -> Shown | None:
+def _read_namespace(host: Host, name: str, kind: str, overlay_addresses: Collection[str], iptables: bool, nftables: bool) -> Shown | None:
     with in_namespace(name):
         state = {**_interfaces(), "neighbors": netlink.neighbors()}
         if kind == NETWORK:
             state["forwarding"] = netlink.forwarding()
         elif kind == BALANCER:
-            state.update(_balancer(host, iptables))
+            state.update(_balancer(host, iptables, nftables))
         elif not _has_address(state, overlay_addresses):
             return None
         else:
-            state.update(_container_rules(_ruleset(host), state) if iptables else {}, listening=program_ports())
+            state.update(
+                _container_rules(_ruleset(host), state, _tables(host) if nftables else {}) if iptables else {}, listening=program_ports()
+            )
         return {"kind": kind, **state}
 
 
@@ -94,12 +102,15 @@ def _has_address(state: Mapping[str, Any], addresses: Collection[str]) -> bool:
     return any(own.partition("/")[0] in addresses for link in state["links"].values() for own in link["addresses"])
 
 
-def _balancer(host: Host, iptables: bool) -> Shown:
+def _balancer(host: Host, iptables: bool, nftables: bool) -> Shown:
     """Return the load balancer of a network: its IPVS services, and the rules that select them. `None` if it cannot be read."""
     found = {name: read_parameter(f"net/ipv4/{name}") for name in BALANCER_PARAMETERS}
     state: Shown = {"parameters": {name: value for name, value in found.items() if value is not None}, "ipvs": None}
     # with nftables, Docker does not use IPVS, but the file exists if the kernel module is loaded
-    if iptables:
+    if nftables:
+        ports = {f"{port}/{protocol}": 0 for (protocol, port, _share), _task in _elements(_tables(host), *MESH_MAP)}
+        state.update(nftables=True, ports=ports, denied=denying(_ruleset(host) or Ruleset()))
+    elif iptables:
         with suppress(OSError):
             state["ipvs"] = {str(mark): backends for mark, backends in ipvs.services().items()}
         state.update(_balancer_rules(_ruleset(host)))
@@ -111,6 +122,18 @@ def _ruleset(host: Host) -> Ruleset | None:
         return from_iptables(host.output(Command(("iptables-save",))))
     except CommandFailed:
         return None
+
+
+def _tables(host: Host) -> Tables:
+    """Return the tables of nftables. Raises CommandFailed."""
+    return read_ruleset(list_ruleset(host, JSON))
+
+
+def _elements(tables: Tables, table: str, name: str) -> list[tuple[list[Any], Any]]:
+    """Return the parts of each key in a map of Docker, with its value."""
+    found = tables.get(("ip", table), Table("ip", table)).sets.get(name)
+    # an element with a counter is wrapped
+    return [(key.get("elem", {"val": key})["val"]["concat"], value) for key, value in (found.elements if found else ())]
 
 
 def _balancer_rules(rules: Ruleset | None) -> Shown:
@@ -125,12 +148,13 @@ def _balancer_rules(rules: Ruleset | None) -> Shown:
     return {"marks": marks, "ports": ports, "translated": translated, "denied": denying(rules)}
 
 
-def _container_rules(rules: Ruleset | None, state: Shown) -> Shown:
+def _container_rules(rules: Ruleset | None, state: Shown, tables: Tables) -> Shown:
     """Return whether a container reaches its embedded DNS server, the target port of each published port, and rules that close ports."""
     if rules is None:
         return {}
     query = Packet("udp", 53, destination=EMBEDDED_DNS, from_host=True)
-    redirected = {}
+    rules += from_nft(tables)
+    redirected = {f"{port}/{protocol}": target for (_address, protocol, port), target in _elements(tables, *TARGET_MAP)}
     for port, protocol, rule in of_one_port(rules.select("nat", "PREROUTING", "REDIRECT")):
         redirected[f"{port}/{protocol}"] = int(rule.to.port) if rule.to.port.isdigit() else 0
     has_dns = bool(translate(rules, query, "OUTPUT").plain.translated_by)

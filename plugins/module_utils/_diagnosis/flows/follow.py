@@ -142,7 +142,7 @@ class Journey:
         way = outcome.ways[-1]
         if is_ours(place):
             raise self._end(Stop(LIMITED, packet, "the role firewall closes the port for this client", place))
-        if is_default_denial(place):
+        if is_default_denial(rules, place):
             raise self._end(Stop(LOST, packet, f"no rule of Docker accepts {_noun(packet)}", place, hook))
         effect = f"a rule drops {_noun(packet)}" if place.rule else f"no rule accepts {_noun(packet)}"
         entry = entry_of(place.rule, way.packet, rules.sets, self._routing)

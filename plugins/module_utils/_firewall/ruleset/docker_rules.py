@@ -9,7 +9,7 @@ Docker documents only DOCKER-USER as an interface. So a rule also counts as Dock
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ..._base.core.bridge_subnets import GWBRIDGE
@@ -18,7 +18,7 @@ from .changes import SetMark
 from .matches import inside
 from .model import Chain, Place, Rule, Ruleset
 from .packet import Packet
-from .walk import translate
+from .walk import translate, walk
 
 USER_CHAIN = "DOCKER-USER"
 PREFIX = "DOCKER"
@@ -26,6 +26,10 @@ PORT_CHAINS = ("DOCKER", "DOCKER-INGRESS")
 ISOLATION_CHAIN = "DOCKER-ISOLATION-STAGE-2"
 DOCKER_TABLE = "docker-bridges"
 """The table, for each address family, with the published ports of Engines with `firewall-backend: nftables` (29.0.0 and newer)."""
+OVERLAY_TABLE = "docker-overlay"
+"""The table in which these Engines have the rules of encrypted networks."""
+MESH_MAP, TARGET_MAP = ("docker-lb-nat", "nat-publish-port"), ("docker-container-ingress", "published-ports")
+"""Their tables and maps with the ports of the routing mesh, in its namespace and in that of a task."""
 BRIDGES = ("docker", "br-")
 """The first letters of the bridges of Docker."""
 
@@ -79,8 +83,16 @@ def marks_unknown_network(ruleset: Ruleset) -> bool:
     return any(mark_of(rule) == IPSEC_MARK and rule.on("unknown") for rule in rules)
 
 
+def marks_in_nftables(ruleset: Ruleset, packets: Iterable[Packet]) -> bool:
+    """Return whether Docker's table of nftables marks these packets for IPsec."""
+    own = ruleset.without(lambda chain: not chain.table.endswith(f" {OVERLAY_TABLE}"))
+    return {walk(own, packet, ["OUTPUT"]).plain.packet.mark for packet in packets} == {IPSEC_MARK}
+
+
 def has_jumps(ruleset: Ruleset) -> bool:
-    """Return whether the tables nat and filter both lead to the rules of Docker."""
+    """Return whether the tables nat and filter both lead to the rules of Docker, or its table of nftables does."""
+    if ruleset.select(f"ip {DOCKER_TABLE}", "nat-PREROUTING", "JUMP"):
+        return True
     in_nat = _calls_docker(ruleset.select("nat", "PREROUTING")) or bool(_chains_for_host(ruleset) and _bridge_subnets(ruleset))
     return in_nat and _calls_docker(ruleset.select("filter", "FORWARD"))
 
@@ -99,9 +111,11 @@ def isolates(ruleset: Ruleset) -> bool | None:
     return any(rule.target != "RETURN" for rule in ruleset.select("filter", ISOLATION_CHAIN))
 
 
-def is_default_denial(place: Place) -> bool:
-    """Return whether Docker drops here what none of its rules has accepted."""
+def is_default_denial(ruleset: Ruleset, place: Place) -> bool:
+    """Return whether Docker drops here what none of its rules has accepted. With nftables, it accepts nothing in iptables."""
     chain, rule = place.chain, place.rule
+    if ruleset.find(f"* {DOCKER_TABLE}"):
+        return chain.table.endswith(f" {DOCKER_TABLE}") and bool(rule and "UNPUBLISHED PORT DROP" in rule.text)
     if (chain.program, chain.table) != ("iptables", "filter"):
         return False
     if not rule:

@@ -39,6 +39,7 @@ FIELDS = {
     **dict.fromkeys(("meta ipsec", "meta secpath"), "policy"),
     **dict.fromkeys(("meta skuid", "meta skgid"), "owner"),
     **dict.fromkeys(("ct original ip daddr", "ct original ip6 daddr"), "original_destination"),
+    "@th,96,24": "vni",
     "ct original proto-dst": "original_port",
     "ct direction": "direction",
     "ct mark": "connmark",
@@ -140,6 +141,8 @@ def _name(expression: Any) -> str:
     if not isinstance(expression, dict):
         return ""
     ((kind, details),) = expression.items()
+    if kind == "payload" and "base" in details:
+        return "@{base},{offset},{len}".format(**details)
     if kind == "payload":
         return f"{details.get('protocol')} {details.get('field')}"
     if kind in ("meta", "ct"):

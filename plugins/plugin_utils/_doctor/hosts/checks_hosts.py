@@ -287,6 +287,10 @@ def _host_mode(host: HostState) -> Iterator[Missing]:
                 yield Missing(f"the one that forwards port {port} of {container['name'].partition('.')[0]}", commands)
 
 
+def _uses_nftables(host: HostState) -> bool:
+    return str(host.evidence["engine"].get("firewall")).startswith("nftables")
+
+
 def _new_tasks(service: str) -> tuple[Command, ...]:
     return run_playbook("restart", "-e", f"service={service}")
 
@@ -297,7 +301,9 @@ def _egress(host: HostState) -> Iterator[Missing]:
     if found and not found["translated"] and bridge.get("masquerade") and _is_lost(passages):
         subnets = [subnet for subnet in bridge["subnets"] if ":" not in subnet]
         rules = [f"iptables -t nat -A POSTROUTING -s {subnet} ! -o {GWBRIDGE} -j MASQUERADE".split() for subnet in subnets]
-        yield Missing("the one that translates the addresses of containers (MASQUERADE)", run_on(host.name, *rules))
+        yield Missing(
+            "the one that translates the addresses of containers (MASQUERADE)", () if _uses_nftables(host) else run_on(host.name, *rules)
+        )
 
 
 def _accepting(host: HostState) -> Iterator[Missing]:
@@ -326,7 +332,9 @@ def _missing_rules(cluster: Cluster, host: HostState, missing: Sequence[str], en
     unmarked = {int(vni): found.get("number") or 0 for vni, found in states.items() if not found["marked"]}
     unguarded = [int(vni) for vni, found in states.items() if not found["guarded"]]
     overruling = next((found["overruled"] for found in states.values() if found.get("overruled")), "")
-    change = encryption_rules(data_path_port, unmarked, unguarded, host.version) if encryption and ":" not in host.vtep else RESTART
+    backend = "nftables" if _uses_nftables(host) else "iptables"
+    can_add = encryption and ":" not in host.vtep and backend == "iptables"
+    change = encryption_rules(data_path_port, unmarked, unguarded, host.version) if can_add else RESTART
     impacts = [] if encryption else ["published ports do not answer on this node, and containers do not reach other networks"]
     is_overruled = overruling and not own_rules(host).get("drops_cleartext")
     if is_overruled or set(unmarked) - set(own_rules(host).get("marked_vnis", ())):
@@ -339,10 +347,10 @@ def _missing_rules(cluster: Cluster, host: HostState, missing: Sequence[str], en
     finding = Finding(
         id="F71" if encryption else "F61",
         host=host.name,
-        subject="rules of Docker in iptables",
+        subject=f"rules of Docker in {backend}",
         seen=f"{len(missing)} rule{' is' if len(missing) == 1 else 's are'} missing: {'; '.join(missing)}",
         expected="dockerd creates them when it starts",
-        cause=observed("these packets reach no such rule in iptables"),
+        cause=observed(f"these packets reach no such rule in {backend}"),
         impact="; ".join(impacts),
         fix=text(change, restart),
         repair=change,

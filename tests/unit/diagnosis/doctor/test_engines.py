@@ -46,7 +46,7 @@ def swarm(engine: str, without: str = "\n") -> Hosts:
         rules = Saved("\n".join(line for line in lines if name != "node2" or without not in line))
         own, peers = evidence["membership"]["node_addr"], evidence["esp"]["to"]
         needs = read._swarm(evidence, evidence["kernel"], evidence["namespaces"], own, peers)
-        evidence["firewall"] = read_firewall(cast(Host, rules), needs, uses_iptables=True)
+        evidence["firewall"] = read_firewall(cast(Host, rules), needs, has_iptables=True)
     return hosts
 
 

@@ -41,5 +41,5 @@ def test_a_load_balancer_has_marks_for_addresses_and_ports():
 
 @pytest.mark.parametrize("denied", [[], ["-A INPUT -p tcp -m tcp --dport 80 -j DROP"], ["-A OUTPUT -p tcp -m tcp --sport 80 -j DROP"]])
 def test_a_container_can_close_the_target_of_a_port_in_both_directions(denied):
-    found = _container_rules(from_iptables(CONTAINER.format("".join(denied))), {"links": {"eth0": {"addresses": ["10.0.0.5/24"]}}})
+    found = _container_rules(from_iptables(CONTAINER.format("".join(denied))), {"links": {"eth0": {"addresses": ["10.0.0.5/24"]}}}, {})
     assert found == {"dns": True, "redirected": {"8080/tcp": 80}, "denied": denied}

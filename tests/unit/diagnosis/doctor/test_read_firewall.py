@@ -37,7 +37,7 @@ class Rules:
 
 
 def read(rules: Rules) -> dict[str, Any]:
-    return read_firewall(cast(Host, rules), SWARM, uses_iptables=True)
+    return read_firewall(cast(Host, rules), SWARM, has_iptables=True)
 
 
 def test_the_rules_of_docker_close_nothing() -> None:

@@ -142,7 +142,7 @@ def test_the_module_warns_if_no_position_helps(node: Any, options: dict[str, Any
 def test_the_evidence_has_the_rule_that_overrules(host: Any, rules: list[str], expected: dict[str, Any]) -> None:
     host.tables[4].mangle["OUTPUT"] = rules
     swarm = Swarm("10.9.0.11", "eth0", ["10.9.0.12", "10.9.1.12"], 4789, manager=True, encrypted=[4099])
-    assert read_firewall(host, swarm, uses_iptables=True)["encryption"] == {"4099": {**expected, "guarded": False}}
+    assert read_firewall(host, swarm, has_iptables=True)["encryption"] == {"4099": {**expected, "guarded": False}}
 
 
 MAY_ACCEPT = "-m set --match-set lan dst -j ACCEPT"
@@ -173,7 +173,7 @@ def test_a_healthy_host_has_no_correction_and_no_finding(host: Any, rules: list[
     assert list(plan_corrections(host.tables[4].save(), 4, TUNNELS, {})) == []
     host.programs.discard("ipset")
     swarm = Swarm("10.9.0.11", "eth0", ["10.9.0.12"], 4789, manager=True, encrypted=[4099])
-    assert read_firewall(host, swarm, uses_iptables=True)["encryption"]["4099"]["marked"]
+    assert read_firewall(host, swarm, has_iptables=True)["encryption"]["4099"]["marked"]
 
 
 def test_the_marking_rule_moves_behind_any_number_of_possible_marks(host: Any) -> None:
