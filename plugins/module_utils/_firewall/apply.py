@@ -239,11 +239,8 @@ class FirewallWork(Reconciliation[Observed]):
         warnings = []
         if found.guard.unprotected and (self._guard_started or not found.guard.can_mark):
             warnings.append(guard.unprotected_message(found.guard.unprotected, guard.JOURNAL_FIX))
-        if self._guard and any(rule.subject == ESP for rule in self._desired.rules):
-            if not found.guard.can_mark:
-                warnings.append(guard.NO_MARKS_WARNING)
-            if self._active.docker:
-                warnings.append(guard.DOCKER_NFTABLES_WARNING)
+        if self._guard and not found.guard.can_mark and any(rule.subject == ESP for rule in self._desired.rules):
+            warnings.append(guard.NO_MARKS_WARNING)
         return tuple(warnings)
 
     def final_results(self, found: Observed) -> Mapping[str, Any]:

@@ -175,7 +175,8 @@ def main() -> None:
     encryption = Encryption(host, can_mark)
 
     def block() -> bool:
-        return _logged(INFO, block_cleartext(host, encryption.encrypted, has_tables))
+        is_blocked = _logged(INFO, block_cleartext(host, encryption.encrypted, has_tables))
+        return _logged(WARNING, encryption.keep_table(), HINT) and is_blocked
 
     _logged(INFO, encryption.mark())
     block()
@@ -198,7 +199,7 @@ def main() -> None:
             is_clean = marked and blocked and complete and not encryption.needs_check
             schedule.checked(is_clean, time.monotonic())
         elif schedule.is_settling:
-            # This rule disturbs no script, so it does not wait for one.
+            # These tables disturb no script, so they do not wait for one.
             block()
         fcntl.flock(lock, fcntl.LOCK_UN)
     _logged(WARNING, stop(host, encryption))

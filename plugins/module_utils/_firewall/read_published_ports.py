@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -16,7 +16,7 @@ from .._base.core.docker_names import INGRESS_SANDBOX
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
 from .._base.engine.balancers import find_balancer
-from .._base.kernel import netlink
+from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired
 from .._base.system.host import Host
@@ -24,7 +24,7 @@ from .._cluster.membership.ports import IPSEC_MARK
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
-from .guard_service.read_overlays import read_lost_tunnels, read_overlays, read_tunnels
+from .guard_service.read_overlays import read_ends, read_lost_tunnels, read_overlays, read_tunnels
 from .read_stale_targets import Misdirected, read_misdirected
 from .read_taken_ports import read_taken
 from .rules import guard
@@ -89,11 +89,23 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
     found = replace(found, runs=_docker_arguments(host) is not None)
     if found.runs and _has_lost_ipsec(host):
         found = replace(found, missing=(*found.missing, IPSEC))
+    if found.runs and nftables:
+        found = replace(found, missing=(*found.missing, *_lost_tables()))
     if found.missing and set(found.missing) <= set(read_unrepaired(host).get(OF_FIREWALL, ())):
         warning = f"These rules of Docker were not found: {', '.join(found.missing)}. {IN_VAIN}."
         found = replace(found, missing=(), warnings=(*found.warnings, warning))
     ipv4, ipv6 = (_read_nftables(host, family) if family in nftables else frozenset() for family in ("ip", "ip6"))
     return replace(found, published=found.published | ipv4, published_in_ipv6=found.published_in_ipv6 | ipv6)
+
+
+def _lost_tables() -> Iterator[str]:
+    """Yield what Docker lacks with its backend nftables. After a flush, it restores each table only when it changes that one."""
+    if nf_tables.family_with_rules(docker_rules.DOCKER_TABLE) != "ip":
+        yield FORWARDING
+    with suppress(SwarmError):
+        # a task can bring the first encrypted network during the request
+        if read_ends() and read_encrypted_vnis() and not nf_tables.family_with_rules(docker_rules.OVERLAY_TABLE):
+            yield ENCRYPTION
 
 
 def _read_nftables(host: Host, family: str) -> Ports:

@@ -242,18 +242,21 @@ def test_policies_that_an_old_engine_has_left_need_no_rule(node: Any, monkeypatc
 
 
 @pytest.mark.parametrize(
-    ("files", "nftables"),
-    [
-        ({"/etc/docker/daemon.json": '{"iptables": false}'}, ()),
-        ({"/proc/7/cmdline": "dockerd\0--iptables=false\0"}, ()),
-        ({"/run/docker.pid": "8"}, ()),
-        ({}, ("ip",)),
-    ],
-    ids=["daemon.json", "option", "stopped", "nftables"],
+    "files",
+    [{"/etc/docker/daemon.json": '{"iptables": false}'}, {"/proc/7/cmdline": "dockerd\0--iptables=false\0"}, {"/run/docker.pid": "8"}],
+    ids=["daemon.json", "option", "stopped"],
 )
-def test_no_rule_is_missing_that_a_restart_would_not_create(node: Any, files: dict[str, str], nftables: tuple[str, ...]) -> None:
+def test_no_rule_is_missing_that_a_restart_would_not_create(node: Any, files: dict[str, str]) -> None:
     node.files |= files
-    assert read_docker_rules(node, False, nftables).missing == ()
+    assert read_docker_rules(node, False).missing == ()
+
+
+@pytest.mark.parametrize(("bridges", "overlay", "missing"), [("ip", "ip", ()), ("ip", "", ("encryption",)), ("ip6", "ip", ("forwarding",))])
+def test_docker_with_nftables_needs_only_its_tables(
+    node: Any, monkeypatch: pytest.MonkeyPatch, bridges: str, overlay: str, missing: tuple[str, ...]
+) -> None:
+    monkeypatch.setattr(read_published_ports.nf_tables, "family_with_rules", {"docker-bridges": bridges, "docker-overlay": overlay}.get)
+    assert read_docker_rules(node, False, ("ip",)).missing == missing
 
 
 @pytest.mark.parametrize(

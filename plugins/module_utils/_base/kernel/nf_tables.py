@@ -25,6 +25,7 @@ NEW_TABLE, DELETE_TABLE, NEW_CHAIN, NEW_RULE, GET_RULE = 0xA00, 0xA02, 0xA03, 0x
 BATCH_BEGIN, BATCH_END, NFTABLES = 0x10, 0x11, 10
 CREATE, APPEND = 0x400, 0x800
 INET, BRIDGE = 1, 7
+IP_FAMILIES = {"ip": 2, "ip6": 10}
 OUTPUT, POSTROUTING = 3, 4
 META_PRIORITY, META_MARK, META_OIFNAME, META_L4PROTO = 2, 3, 7, 16
 RT_XFRM = 4
@@ -93,6 +94,11 @@ def read_rules(table: Table) -> list[str]:
     except OSError:
         return []
     return [_text(_attributes(rule[4:])[2]) for rule in rules]
+
+
+def family_with_rules(name: str) -> str:
+    """Return the first of the families ip and ip6 in which a table has rules. "" if it has none."""
+    return next((family for family, number in IP_FAMILIES.items() if read_rules(Table(number, name, ()))), "")
 
 
 def is_complete(table: Table) -> bool:

@@ -26,6 +26,8 @@ from ..backends.apply_iptables_boot import restore_command
 from ..encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from ..encryption.encryption_order import plan_corrections
 from ..rules.guard import ENCRYPTION_TABLE, SEEN_RULES, hidden_message
+from ..ruleset.docker_rules import OVERLAY_TABLE
+from .apply_guard_overlay_table import OverlayTable
 from .read_guard_tables import OF_NETWORK, network_table
 from .read_lost_rules import StoredRules
 from .read_networks import Network, Networks
@@ -42,6 +44,7 @@ class Encryption:
         self._host = host
         self._can_mark = can_mark
         self._seen = _read_seen(host)
+        self._table = OverlayTable(host)
         self._restored: set[RuleKey] = set()
         self._rule_vnis: set[int] = set()
         self._hidden: set[str] = set()
@@ -95,6 +98,11 @@ class Encryption:
         if errors:
             raise SwarmError("; ".join(errors))
 
+    def keep_table(self) -> Iterator[str]:
+        """Restore the table of a Docker that uses nftables. Raises SwarmError."""
+        hidden = [vni for network in self.networks.hidden if network.encrypted for vni in network.vnis]
+        return self._table.keep({*hidden, *(vni for overlay in self.encrypted for vni in overlay.vnis)})
+
     def remember(self, saved: Mapping[int, str]) -> dict[RuleKey, str]:
         """Note the text of Docker's rules, and return the current ones. `saved` is the output of iptables-save by address family."""
         current = _current(saved)
@@ -138,8 +146,9 @@ class Encryption:
     def release(self, saved: Mapping[int, str]) -> Iterator[str]:
         """Remove the tables, except where the network would then send cleartext, and forget the rules of Docker."""
         marked_by_docker = {key.vni for key in _current(saved) if key.table == MARKING}
+        has_table = bool(nf_tables.family_with_rules(OVERLAY_TABLE))
         for overlay in self.watch.read():
-            if overlay.marked and overlay.vnis <= marked_by_docker:
+            if overlay.marked and (has_table or overlay.vnis <= marked_by_docker):
                 with in_namespace(overlay.namespace):
                     nf_tables.delete_table(OF_NETWORK)
             elif overlay.marked:

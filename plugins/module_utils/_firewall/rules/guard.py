@@ -41,10 +41,6 @@ NO_DROP_WARNING = (
     "The kernel refuses the table that drops cleartext. Encrypted networks send cleartext for up to 2 s after `ip xfrm policy flush`, "
     "and while a rule overrules the mark of Docker. Use Linux 5.2 or newer, with CONFIG_NF_TABLES_INET."
 )
-DOCKER_NFTABLES_WARNING = (
-    f"Docker uses nftables on this host, and {NAME} restores only its rules in iptables. After `nft flush ruleset`, encrypted networks "
-    "accept cleartext until Docker restarts. Let your tools replace only their own tables."
-)
 JOURNAL_FIX = f"`journalctl -u {NAME}` on this host shows the cause"
 UNPROTECTED_FIX = f"Run the playbook site or the role firewall. If that does not help, {JOURNAL_FIX}"
 NO_SYSTEMD_WARNING = (

@@ -285,11 +285,10 @@ def test_an_update_keeps_the_rules_of_the_old_guard(guarded: Any, options: dict[
     assert commands == ["enable", "kill --kill-who=main --signal=SIGKILL", "restart"]
 
 
-def test_docker_with_nftables_gets_a_warning(host: Any, options: dict[str, Any]) -> None:
+def test_docker_with_nftables_gets_no_warning(host: Any, options: dict[str, Any]) -> None:
     host.programs.add("nft")
     host.ruleset = (Path(__file__).parents[1] / "nft" / "docker.json").read_text()
-    assert planned(host, options, keep_rules=True).warnings == (guard.DOCKER_NFTABLES_WARNING,)
-    assert planned(host, options, keep_rules=True, encrypted=False).warnings == ()
+    assert planned(host, options, keep_rules=True).warnings == ()
 
 
 @pytest.mark.parametrize("lost", ["PREROUTING", "own rule"])

@@ -1,0 +1,41 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Restores the table in which Docker with its firewall backend nftables marks packets for IPsec, and drops cleartext."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator
+
+from ..._base.core.commands import Command
+from ..._base.kernel import nf_tables
+from ..._base.system.docker_process import docker_pid
+from ..._base.system.host import Host
+from ..ruleset.docker_rules import DOCKER_TABLE, OVERLAY_TABLE
+
+
+class OverlayTable:
+    """The table as the guard has seen it, without the VNIs: a later network can get the VNI of a removed one."""
+
+    def __init__(self, host: Host) -> None:
+        self._host = host
+        self._process = self._name = self._text = ""
+
+    def keep(self, vnis: Collection[int]) -> Iterator[str]:
+        """Note the table, or restore it for the encrypted networks in use. Raises CommandFailed."""
+        process = docker_pid(self._host) if vnis else ""
+        if not process:
+            return
+        family = nf_tables.family_with_rules(OVERLAY_TABLE)
+        # A Docker that has returned to iptables removes both tables before it has a network.
+        if family and process != self._process and nf_tables.family_with_rules(DOCKER_TABLE):
+            self._text = self._host.output(Command(("nft", "--terse", "--stateless", "list", "table", family, OVERLAY_TABLE)))
+            self._process, self._name = process, f"{family} {OVERLAY_TABLE}"
+        elif not family and process == self._process:
+            elements = ", ".join(map(str, sorted(vnis)))
+            additions = [f"add element {self._name} {name} {{ {elements} }}" for name in re.findall(r"\bset (\S+) \{", self._text)]
+            lines = (f"add table {self._name}", f"delete table {self._name}", self._text, *additions, "")
+            self._host.output(Command(("nft", "-f", "-"), "\n".join(lines)))
+            yield f"restored table {self._name} of Docker, which drops arriving cleartext of encrypted networks"
