@@ -17,6 +17,7 @@
     error: >-
       {{ maintenance_host }}: this node is ready, but {{ __maintenance_silent | join(', and ') }}. Its tasks would fail, so it does not return to service.
       Run the playbook doctor, and correct the cause. The playbook mend then restarts Docker, and returns the node.
+      If its settings have changed, you can instead set the earlier values in engine_daemon (null removes one), and run the playbook site.
   run_once: true
   when:
     - maintenance_mesh.results | map(attribute='lacks_mesh', default=false) is any

@@ -29,7 +29,8 @@ def get(path, query=None):
     [
         ("docker_gwbridge", True, [80], (0, False, False)),
         ("docker_gwbridge", False, [80], (0, False, False)),
-        ("docker_gwbridge", True, [], (1, False, False)),
+        ("docker_gwbridge", True, [81], (1, False, False)),
+        ("docker_gwbridge", True, [], (1, True, False)),
         ("docker_gwbridge", False, [], (1, True, False)),
         ("docker0", False, [], (1, True, True)),
     ],
@@ -39,7 +40,8 @@ def test_traffic_counts_more_than_a_sandbox(interface, has_sandbox, answers, ver
     for module in (send_mesh, send_traffic):
         monkeypatch.setattr(module, "has_ingress_sandbox", lambda _engine: has_sandbox)
         monkeypatch.setattr(module, "answering", lambda _engine, _ports: answers)
-    found = send_mesh.wait_for_mesh(SimpleNamespace(get=get, on_this_host=True), {"ingress": True, "ports": [80], "peers": []}, [80], 0)
+    expected = {"ingress": True, "ports": [80, 81], "peers": []}
+    found = send_mesh.wait_for_mesh(SimpleNamespace(get=get, on_this_host=True), expected, [80], 0)
     assert (len(found.problems), found.lacks_mesh, found.lacks_gwbridge) == verdict
 
 

@@ -168,6 +168,7 @@ def test_a_node_without_its_mesh_stays_drained(play: Play) -> None:
     answer = {"nodes": NODES, "steps_by_name": {"mesh": {"problems": ["it has no ingress sandbox"], "lacks_mesh": True}}}
     done, output = play([role("maintenance", "finish")], answer, **VARIABLES, maintenance_require_traffic=False)
     assert done == BACK[:2] and "so it does not return to service" in text(output), output
+    assert "set the earlier values in engine_daemon" in text(output)
 
 
 def test_a_lost_gwbridge_is_recreated_once_before_the_node_returns(play: Play) -> None:

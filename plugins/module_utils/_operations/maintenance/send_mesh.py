@@ -15,16 +15,18 @@ from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.core.waiting import look_until
 from ..._base.engine.balancers import has_ingress_sandbox
 from ..._base.engine.client import Engine
+from ..._base.system.host import Host
 from ..._networks.gwbridge.read import has_lost_bridge
 from .send_traffic import answering, mesh_problems
 
 SLOW_FACTOR = 3
 """A node without any mesh gets this many further timeouts, because it stops the run."""
+NFTABLES = "Docker uses nftables there (its default is firewall-backend: iptables)"
 
 
 @dataclass(frozen=True)
 class Mesh:
-    """What does not answer on this node, and whether it `lacks_mesh` as a whole."""
+    """What does not answer on this node, and whether it `lacks_mesh` as a whole: none of its ports answers."""
 
     problems: Sequence[str] = ()
     lacks_mesh: bool = False
@@ -46,4 +48,17 @@ def _look(engine: Engine, expected: Mapping[str, Any], ports: Sequence[int]) -> 
     is_unseen = bool(expected["ingress"]) and not has_ingress_sandbox(engine)
     # one answer shows a routing mesh, wherever Docker keeps it
     lacks_mesh = is_unseen and not answering(engine, expected["ports"])
-    return Mesh(mesh_problems(engine, {**expected, "ingress": lacks_mesh, "ports": ports}), lacks_mesh)
+    problems = mesh_problems(engine, {**expected, "ingress": lacks_mesh, "ports": ports})
+    is_dead = bool(problems and ports) and not answering(engine, expected["ports"])
+    if not (engine.on_this_host and str((engine.get("/info").get("FirewallBackend") or {}).get("Driver")).startswith("nftables")):
+        return Mesh(problems, lacks_mesh or is_dead)
+    from ..._firewall.forwarding import closing_rule
+    from ..._firewall.read_forwarding import read_all_rules
+
+    # a connection from the node itself does not pass the chain FORWARD
+    closing = closing_rule(read_all_rules(Host(), 4), GWBRIDGE)
+    if closing:
+        problems.append(f"it forwards no connection to its published ports: {closing}")
+    if closing or is_dead:
+        return Mesh([*problems, NFTABLES], lacks_mesh=True)
+    return Mesh(problems, lacks_mesh)
