@@ -21,6 +21,7 @@ from changes.rows import Json
 from stock_hosts.hosts import FOUNDERS, HOSTS
 from stock_hosts.judge import website
 from stock_hosts.steps import STEPS, UNTOUCHED, Step, Swarm, prepare_founders
+from stories.docker_nftables import by_node
 from stories.earlier_release import Release
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
 from stories.playing import LOGS, Ansible, Run
@@ -30,6 +31,8 @@ NAME = f"{LAB_NAME}-hosts"
 FROM = os.environ.get("HOSTS_FROM")
 # six nodes share the cores of one machine
 SETTINGS = {"swarm_wait_timeout": 900, "firewall_confirm_within": 300, "swarm_settings": {"dispatcher_heartbeat_period": "30s"}}
+if any(host.daemon for host in HOSTS.values()):
+    SETTINGS |= by_node({node: host.daemon for node, host in HOSTS.items()})
 RECOVERY = 180
 """The seconds that Docker gets after an interruption."""
 Play = Callable[[str, Json], Run]

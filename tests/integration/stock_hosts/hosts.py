@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
+from stories.docker_nftables import BACKEND, CURRENT_NFT, NFTABLES, has_swarm_with_nftables
 from stories.firewalld import RELOAD
 from stories.machines import Machines
 
@@ -33,6 +34,8 @@ class Host:
     """Whether the reload removes the rules of Docker and of other programs, also on a host without the collection."""
     open_swarm: str = "true"
     """Opens the ports of the swarm without the collection."""
+    daemon: Mapping[str, str] = field(default_factory=dict)
+    """Its engine_daemon."""
 
 
 FIREWALLD = Host(
@@ -71,8 +74,18 @@ FOUNDERS = {
         flushes=True,
     ),
 }
+DOCKER_NFTABLES = Host(
+    "Docker's nftables",
+    enable=CURRENT_NFT,
+    check=f"{BACKEND} | grep nftables",
+    reload="nft flush ruleset",
+    flushes=True,
+    daemon=NFTABLES,
+)
+if has_swarm_with_nftables():
+    FOUNDERS["node6"] = DOCKER_NFTABLES
 # Until its reload, the host with netfilter-persistent is like this one. So this one can miss the first steps.
-NEWCOMERS = {"node6": Host("no firewall", enable="true", check="iptables --version | grep nf_tables")}
+NEWCOMERS = {f"node{len(FOUNDERS) + 1}": Host("no firewall", enable="true", check="iptables --version | grep nf_tables")}
 HOSTS = FOUNDERS | NEWCOMERS
 
 

@@ -14,6 +14,7 @@ from pathlib import Path
 from changes import probe
 from changes.judge import FOLDER
 from changes.rows import CLIENT, INGRESS, NETWORKS, QUICKLY, Json, on, port, service
+from stories.docker_nftables import ENGINE_TABLE, offer_current_nft
 from stories.machines import LAB, Machines, eventually, run
 from stories.packages import offer
 from stories.playing import Run
@@ -74,6 +75,8 @@ def _failure(done: Run) -> Iterator[str]:
 
 def prepare_founders(swarm: Swarm) -> None:
     offer(swarm.machines, "iptables-persistent")
+    if hosts.DOCKER_NFTABLES in FOUNDERS.values():
+        offer_current_nft(swarm.machines)
     swarm.prepare(FOUNDERS)
 
 
@@ -154,7 +157,7 @@ def remove_firewall(swarm: Swarm, variables: Json) -> Iterator[str]:
     files = "grep -rs --exclude '*.old' '' /etc/firewalld /etc/iptables; ls /etc/systemd/system"
     for node, text in swarm.machines.everywhere(f"iptables-save; ip6tables-save; ipset list -n; nft list ruleset; {files}").items():
         for line in re.findall(r"(?im)^.*meshwork.*", text):
-            if not EMPTY_IN_FIREWALLD.search(line):
+            if not (EMPTY_IN_FIREWALLD.search(line) or ENGINE_TABLE in line):
                 yield f"{node} still has: {line}"
 
 
