@@ -21,5 +21,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: backup
+        outcome: backup_outcome
       run_once: true

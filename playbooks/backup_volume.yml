@@ -11,7 +11,7 @@
   tasks:
     - name: Choose the backups
       meshwork.swarm._decide:
-        what: backup_volume
+        what: choose_backups
       register: __backup_volume_choice
       run_once: true
 
@@ -27,7 +27,7 @@
       block:
         - name: Collect the results
           meshwork.swarm._decide:
-            what: backup_volume_result
+            what: judge_backups
           register: __backup_volume_result
 
         - name: Show the snapshots

@@ -21,7 +21,7 @@
 
     - name: Choose a task
       meshwork.swarm._decide:
-        what: exec
+        what: choose_exec_task
       register: __exec_choice
       run_once: true
 

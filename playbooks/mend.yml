@@ -21,6 +21,6 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: mend
+        outcome: mend_outcome
       run_once: true
       tags: [mend]

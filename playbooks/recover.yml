@@ -24,5 +24,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: recover
+        outcome: recover_outcome
       run_once: true

@@ -21,5 +21,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: remove_node
+        outcome: remove_node_outcome
       run_once: true

@@ -24,5 +24,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: reset
+        outcome: reset_outcome
       run_once: true

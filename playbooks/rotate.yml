@@ -11,7 +11,7 @@
   tasks:
     - name: Check rotate_secrets
       meshwork.swarm._decide:
-        what: rotate
+        what: plan_rotation
       register: rotate_plan
       run_once: true
 
@@ -35,5 +35,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: rotate
+        outcome: rotate_outcome
       run_once: true

@@ -11,7 +11,7 @@
   tasks:
     - name: Check scale_services
       meshwork.swarm._decide:
-        what: scale
+        what: plan_scaling
       register: scale_plan
       run_once: true
 
@@ -35,5 +35,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: scale
+        outcome: scale_outcome
       run_once: true

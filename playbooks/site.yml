@@ -45,6 +45,6 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: site
+        outcome: site_outcome
       run_once: true
       when: site_plan._includes | length > 0

@@ -22,5 +22,5 @@
 
     - name: Show the result
       meshwork.swarm._show:
-        playbook: upgrade
+        outcome: upgrade_outcome
       run_once: true

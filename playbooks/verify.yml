@@ -14,6 +14,6 @@
   tasks:
     - name: Show the result
       meshwork.swarm._show:
-        playbook: verify
+        outcome: verify_outcome
       run_once: true
       tags: [verify]

@@ -11,9 +11,11 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import Decision
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import find_skipping, inventory_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
@@ -36,34 +38,34 @@ class ActionModule(ActionBase):
         variables = task_vars or {}
         if incomplete := role_refusal(variables):
             return refusal(self, [incomplete])
-        what = self._task.args["what"]
+        what = DECISIONS[self._task.args["what"]]
         run = current_run(self, variables)
         result = self._decide(what, run, variables)
         warnings = list(result.pop("warnings", ()))
         problems = list(result.pop("problems", ()))
-        if what not in BEFORE_PLAN and what not in IN_ANY_PLAY:
+        if not (what.before_plan or what.in_any_play):
             warnings += variable_warnings(run)
             problems = [*run.site.problems, *problems]
-        if what == "role":
+        if what is compare_for_role:
             warnings += inventory_warnings(run)
-        if what in ("role", "view"):
+        if what in (compare_for_role, compare_reports):
             result.update(find_skipping(variables))
         warn_once(warnings)
         if problems:
             return refusal(self, problems)
         return {**result, "_ansible_verbose_override": True}
 
-    def _decide(self, what: str, run: Run, variables: dict[str, Any]) -> dict[str, Any]:
-        if what not in IN_ANY_PLAY:
+    def _decide(self, what: Decision[Any], run: Run, variables: dict[str, Any]) -> dict[str, Any]:
+        if not what.in_any_play:
             serial = len(variables["ansible_play_batch"]) < len(variables["ansible_play_hosts"])
-            unsupported = play_problems(run, str(self._task.get_play().strategy), serial, what == "view")
+            unsupported = play_problems(run, str(self._task.get_play().strategy), serial, what is compare_reports)
             if unsupported:
                 return {"problems": unsupported}
-        if what == "role" and (problem := read_gate(run).problem):
+        if what is compare_for_role and (problem := read_gate(run).problem):
             return {"problems": [problem]}
         try:
-            result = DECISIONS[what](run)
-            return self._with_work(run, result, variables) if what == "role" else result
+            result = dict(what(run))
+            return self._with_work(run, result, variables) if what is compare_for_role else result
         except SwarmError as error:
             return {"problems": [str(error)]}
 

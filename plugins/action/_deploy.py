@@ -15,7 +15,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import needed_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import choose_needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import HOSTS, SELECTION, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.object_plans import plan_objects
@@ -66,7 +66,7 @@ class ActionModule(ActionBase):
 
         result["untried"] = []
         variables.update({"live_manager_info": report, "__stacks_first": result})
-        needed = decide(self, variables, needed_hosts)
+        needed = decide(self, variables, choose_needed_hosts)
         if needed["all"]:
             return result
 

@@ -10,8 +10,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import leave_out, readable, show_result
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 
@@ -24,7 +25,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("msg", "error", "result", "omitted", "next", "playbook"))
+    _VALID_ARGS = frozenset(("msg", "error", "result", "omitted", "next", "outcome"))
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
@@ -34,8 +35,8 @@ class ActionModule(ActionBase):
         if "error" in options:
             error = options["error"]
             return refusal(self, [error] if isinstance(error, str) else error)
-        if "playbook" in options:
-            outcome = outcome_of(options["playbook"], current_run(self, task_vars or {}))
+        if "outcome" in options:
+            outcome = outcome_of(LAST_LINES[options["outcome"]], current_run(self, task_vars or {}))
             options = {"result": outcome.done, "omitted": outcome.omitted, "next": outcome.following}
         lines = _lines(options.get("msg"))
         done = _lines(options.get("result"))

@@ -26,7 +26,7 @@ options:
 EXAMPLES = r"""
 - name: Compare the hosts
   meshwork.swarm._decide:
-    what: view
+    what: compare_reports
   run_once: true
 """
 

@@ -21,8 +21,8 @@ options:
     description: Fail with this text or list of lines, in place of the other options.
     type: raw
     version_added: 1.6.0
-  playbook:
-    description: Print the result of this playbook, in place of the other options.
+  outcome:
+    description: Print what the function of this name returns, in place of the other options.
     type: str
   msg:
     description: A text or a list of lines, such as a plan.

@@ -42,7 +42,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switch_steps import Operation
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switches import next_step
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role import tasks as data
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import restore_volume
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import begin_restore
 
 from .module import Runner
 from .scheduling import SchedulingEngine
@@ -262,7 +262,7 @@ class DataSwarm:
         for host, node in self.ids.items():
             hosts[host] = {**variables, "live_manager_info": {"membership": {"state": "active", "node_id": node}}}
             hosts[host]["__move_volume_stored"] = self.call("_data_node", {"step": "read"}, host)
-        decide = restore_volume if playbook == "first_start" else getattr(data, playbook)
+        decide = begin_restore if playbook == "first_start" else getattr(data, playbook)
         decision = decide(Run(site(hosts), host="node1", targeted=HOSTS, active=HOSTS, check_mode=check))
         return read_record(Operation, json.loads(json.dumps(decision["operation"])))
 

@@ -8,15 +8,24 @@ from __future__ import annotations
 
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
+from .._model.tasks import Outcome, decision, last_lines
 from .mend import mend_state
 
 
-def before_tests(run: Run) -> Json:
+@decision(in_any_play=True)
+def collect_findings(run: Run) -> Json:
     """Return the state from the findings alone."""
     return {"state": mend_state(run.result("doctor_diagnosis")["findings"])}
 
 
-def after_tests(run: Run) -> Json:
+@decision(in_any_play=True)
+def combine_mend_results(run: Run) -> Json:
     """Return the state with the tests and the repairs of all hosts."""
     hosts = [run.site[name].raw for name in run.variable("ansible_play_hosts")]
     return {"state": mend_state(run.result("doctor_diagnosis")["findings"], hosts)}
+
+
+@last_lines()
+def mend_outcome(_run: Run) -> Outcome:
+    """Return the result. The role has failed if a problem remains."""
+    return Outcome(["No problem remains."])

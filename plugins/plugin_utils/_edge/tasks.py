@@ -9,16 +9,19 @@ from __future__ import annotations
 from ...module_utils._base.core.table import Document, Json
 from .._model.node_names import node_names
 from .._model.run import Run
+from .._model.tasks import decision
 from .role import idle_endpoints, plan_host, refusal
 
 
-def plan(run: Run) -> Json:
+@decision(in_any_play=True)
+def plan_haproxy(run: Run) -> Json:
     """Return the files and the ports of HAProxy on this host, or the problems."""
     swarm = with_names(run, run.result("edge_swarm"))
     return plan_host(run.variable("__edge_variables"), swarm, run.result("edge_node"), run.result("edge_host"))
 
 
-def list_idle(run: Run) -> Json:
+@decision(in_any_play=True)
+def list_idle_endpoints(run: Run) -> Json:
     """Return the `endpoints` at which only another program can answer."""
     return {"endpoints": idle_endpoints(run.variable("__edge_variables"), with_names(run, run.result("edge_swarm")))}
 
@@ -37,6 +40,13 @@ def with_names(run: Run, swarm: Document) -> Document:
     return {**swarm, "nodes": nodes}
 
 
-def explain_refusal(run: Run) -> Json:
+@decision(in_any_play=True)
+def explain_haproxy_refusal(run: Run) -> Json:
     """Return why the configuration was not written, as a problem."""
     return {"problems": [refusal(run.result("edge_config_file"))]}
+
+
+@decision(in_any_play=True)
+def check_whole_inventory(_run: Run) -> Json:
+    """Return nothing. Each decision first checks that the inventory is complete."""
+    return {}

@@ -24,17 +24,19 @@ from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
 from .._model.run import HOSTS_RESULT, Run
 from .._model.without_effect import variables_without_effect
-from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept, nodes, nodes_manager
-from .._roles.cluster_role.tasks import states as cluster_states
+from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
+from .._roles.cluster_role.tasks import judge_member_states as cluster_states
 from .._roles.engine_role.restarts import planned_restarts
+from .._roles.entries import absent
 from .._roles.firewall_role.hidden_clients import client_warnings
 from .._roles.firewall_role.missed_limits import missed_limits
 from .._roles.firewall_role.moved_ports import old_limits, plan_limits
-from .._roles.firewall_role.tasks import preflight_messages
 from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
-from .._roles.networks_role.tasks import absent, judge_local_networks, uses_local_networks
+from .._roles.networks_role.tasks import judge_local_networks, uses_local_networks
+from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
 from .._roles.preflight_role.hosts import REGISTERED
+from .._roles.preflight_role.tasks import collect_preflight_messages
 from .._roles.stacks_role.one_manager import deploy_warnings
 from .._roles.stacks_role.selection import HOSTS
 from .._roles.volumes_role.tasks import loose_databases
@@ -177,7 +179,7 @@ def _preflight(run: Run) -> tuple[list[str], list[str]]:
     if not any(file["role"] == "preflight" for file in run.result(HOSTS_RESULT).get("before_plan", ())):
         return [], []
     try:
-        found = preflight_messages(run)
+        found = collect_preflight_messages(run)
     except SwarmError as error:
         return [str(error)], []
     return found["problems"], found["warnings"]
@@ -225,14 +227,14 @@ def _plan_nodes(run: Run, plans: Plans) -> Json:
     """Add the demotion of the manager that changes the other nodes, and their plan if `--limit` excludes it. Return the problems."""
     if not run.selects("nodes"):
         return {}
-    choice = nodes_manager(run)
+    choice = choose_nodes_manager(run)
     if choice["demoted_last"]:
         plans[choice["manager"]]["last_demotion"] = planned([("demote", "demote this manager to a worker")])
     if run.live_manager and run.live_manager not in plans:
         listed = run.info_of(run.live_manager)["nodes"]
         names = node_names(run, listed)
         named = [{**node, "hostname": names[node["id"]]} for node in listed]
-        plans[run.active[0]]["nodes"] = plan_listed_nodes(nodes(run)["nodes"], named)
+        plans[run.active[0]]["nodes"] = plan_listed_nodes(update_nodes(run)["nodes"], named)
     return choice
 
 

@@ -22,7 +22,7 @@ from .._roles.services_role.jobs import omitted_timers
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
-from .phases import PHASES, TASKS, Phase, selected
+from .phases import PHASES, Phase, selected
 
 LISTS = {
     "firewall": ("firewall_published",),
@@ -59,7 +59,7 @@ def requested_plans(run: Run) -> HostPlans:
     found, acts = HostPlans(), _plans_swarm(run)
     for phase in PHASES:
         if phase.module and selected(run, phase) and (acts or not phase.manager):
-            found.problems += TASKS[phase.name].problems(run)
+            found.problems += phase.options.problems(run)
             if phase.name in exclusive.ROLES:
                 found.warnings += exclusive.exclusive_warnings(run, phase.name)
             for entry in _entries(run, phase, found):
@@ -87,7 +87,7 @@ def _plans_swarm(run: Run) -> bool:
 
 
 def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
-    options = TASKS[phase.name].options(run)
+    options = phase.options(run)
     lacks_address = run.hosts.address_problems or (run.hosts.join_problems and run.selects("cluster"))
     if options is None or (lacks_address and phase.name in ("firewall", "cluster")):
         return

@@ -11,11 +11,13 @@ from ...module_utils._backups.schedules.report import Attempt
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
-from .._roles.networks_role.tasks import present
+from .._model.tasks import decision
+from .._roles.entries import present
 
 CHOSEN_BACKUP = "backup_volume_backup"
 
 
+@decision()
 def choose_backups(run: Run) -> Json:
     """Return the names of the backups of each host, and the service of each backup. Raises SwarmError."""
     wanted = run.own.text(CHOSEN_BACKUP)
@@ -40,6 +42,7 @@ def choose_backups(run: Run) -> Json:
     return {"backups": backups, "services": services}
 
 
+@decision()
 def judge_backups(run: Run) -> Json:
     """Sum up the attempts of all hosts. `failures` has each backup that has failed, or that no host has made."""
     missing = dict(run.result("__backup_volume_choice")["services"])

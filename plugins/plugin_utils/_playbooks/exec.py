@@ -14,6 +14,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
+from .._model.tasks import decision
 from .._model.variables import Variables
 
 EXAMPLE = """-e "exec_command='ls -l /data'\""""
@@ -49,7 +50,8 @@ def timeout(own: Variables) -> int:
     return int(text)
 
 
-def choose_task(run: Run) -> Json:
+@decision()
+def choose_exec_task(run: Run) -> Json:
     """Return the task for the command, from what the hosts have reported."""
     reports = {}
     for host in run.active:

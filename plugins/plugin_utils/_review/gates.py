@@ -124,7 +124,7 @@ def reviewed_plan(run: Run) -> SitePlan:
         plan = replace(plan, unplanned=tuple(host for host in run.targeted if host not in run.active))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
     parts = [part for result in host_results(run).values() for part in result.get("plans", {}).values()]
-    closed = paths.verdict(run)
+    closed = paths.judge_paths(run)
     plan = replace(plan, problems=(*plan.problems, *closed["problems"]))
     warnings = (
         *plan.warnings,

@@ -15,7 +15,8 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.variables import Variables
-from .networks_role.tasks import absent, defined_network, names, present
+from .entries import absent, names, present
+from .networks_role.requested import defined_network
 
 REGISTERED = {
     "networks": "networks_result",
@@ -24,31 +25,30 @@ REGISTERED = {
     "services": "__services_result",
     "stacks": "__stacks_result",
 }
-TASKS = (*REGISTERED, "absent_secrets", "absent_configs", "containers", "stack_containers", "attachments")
 CREATED = ("networks", "secrets", "configs")
 
 
-def recorded(run: Run, task: str, result: Json) -> Json:
+def recorded(run: Run, subject: str, result: Json) -> Json:
     """Return the result of a task, with what it would change."""
-    if not run.check_mode or task not in REGISTERED:
+    if not run.check_mode:
         return result
-    earlier = run.result(REGISTERED[task]).get("_planned", ())
-    return {**result, "_planned": [*earlier, *_planned(run.own, task)]}
+    earlier = run.result(REGISTERED[subject]).get("_planned", ())
+    return {**result, "_planned": [*earlier, *_planned(run.own, subject)]}
 
 
-def _entries_by_kind(own: Variables, task: str) -> dict[str, Sequence[Json]]:
-    if task in ("networks", "services"):
-        return {task: own.value(f"{task}_list")}
-    if task != "stacks":
-        return {task: own.value(f"services_{task}")}
+def _entries_by_kind(own: Variables, subject: str) -> dict[str, Sequence[Json]]:
+    if subject in ("networks", "services"):
+        return {subject: own.value(f"{subject}_list")}
+    if subject != "stacks":
+        return {subject: own.value(f"services_{subject}")}
     lists: dict[str, Sequence[Json]] = {}
     for kind in (*CREATED, "services"):
         lists[kind] = [entry for stack in own.stacks for entry in getattr(stack, kind)]
     return lists
 
 
-def _planned(own: Variables, task: str) -> Iterator[Json]:
-    lists = _entries_by_kind(own, task)
+def _planned(own: Variables, subject: str) -> Iterator[Json]:
+    lists = _entries_by_kind(own, subject)
     for kind in CREATED:
         for entry in present(lists.get(kind, ())):
             record = {"kind": kind, "name": entry["name"]}
@@ -71,21 +71,21 @@ def _uses(service: Json) -> Json:
     return uses
 
 
-def with_planned(run: Run, task: str, options: Json | None) -> Json | None:
+def with_planned(run: Run, subject: str, options: Json | None) -> Json | None:
     """Return the options of a task, with what the earlier roles would have changed."""
     found = [record for name in REGISTERED.values() for record in run.result(name).get("_planned", ())]
     if not (options and found and run.check_mode) or run.planning:
         return options
     created = {kind: names(record for record in found if record["kind"] == kind) for kind in CREATED}
-    if task in ("services", "stacks"):
-        key = "planned" if task == "services" else "_planned"
+    if subject in ("services", "stacks"):
+        key = "planned" if subject == "services" else "_planned"
         joined = {kind: _joined(options[key][kind], created[kind]) for kind in CREATED}
         return {**options, key: {**options[key], **joined}}
     if "planned_networks" in options:
         attachable = {record["name"]: record["attachable"] for record in found if "attachable" in record}
         defined = {**attachable, **options.get("_swarm_networks", {})}
         return {**options, "planned_networks": _joined(options["planned_networks"], attachable), "_swarm_networks": defined}
-    return _with_earlier_services(task.removeprefix("absent_"), options, found)
+    return _with_earlier_services(subject, options, found)
 
 
 def _with_earlier_services(kind: str, options: Json, found: Sequence[Any]) -> Json:

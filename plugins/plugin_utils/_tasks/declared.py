@@ -16,8 +16,8 @@ from .._model.partial_entries import partial_entries
 from .._model.run import Declared, Run
 from .._model.variables import Variables
 from .._model.without_effect import inventory_gaps, unread_limits
+from .._roles.entries import names, present
 from .._roles.exclusive import KEYS, entry_name
-from .._roles.networks_role.tasks import names, present
 from .._runtime.output import recall, remember, warn
 from .._runtime.role_calls import other_calls
 

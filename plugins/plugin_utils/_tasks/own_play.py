@@ -13,8 +13,10 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from .._model.call_variables import hidden_entries
 from .._model.run import HOSTS_RESULT, SWARM_ROLES, OwnPlay, Run
+from .._model.tasks import ModuleTask
 from .._model.without_effect import variables_without_effect
 from .._plan.across_hosts import no_manager_warning
+from .._plan.phases import PHASES
 from .._roles import exclusive
 from .._roles.firewall_role.missed_limits import missed_limits
 from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
@@ -62,13 +64,14 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
 
 
-def play_warnings(task: Any, run: Run, phase: str) -> list[str]:
+def play_warnings(task: Any, run: Run, declared: ModuleTask) -> list[str]:
     """Return a warning for each input that a role does not use."""
     play = run.own_play
     if not play:
         return []
     hosts = dict.fromkeys([run.caller, run.host])
     warnings = [*run.site.unknown_variables(hosts), *hidden_entries(run.own, play.role, call_of(task))]
+    phase = next((phase.name for phase in PHASES if phase.options is declared), "")
     if run.changes_swarm:
         if phase in exclusive.ROLES:
             warnings += exclusive.exclusive_warnings(run, phase)

@@ -22,7 +22,7 @@ from .._model.run import HOSTS_RESULT, Run
 from .._plan.on_each_host import HostPlans, explained, requested_plans
 from .._review.gates import compared_kinds
 from .._roles.checks_role.early_checks import baseline_option, keep_baseline
-from .._roles.live_manager_role.tasks import compare_reports, read_options
+from .._roles.live_manager_role.tasks import compare_reports, read_membership
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
 from .._runtime.repeated_warnings import warn_once
@@ -49,7 +49,7 @@ def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], 
 
 def read_host(action: Any, variables: Mapping[str, Any]) -> Json:
     """Return what `cluster_info` returns on the host of the task, or the reason why it cannot."""
-    options = {**read_options(current_run(action, variables)), "offline": True}
+    options = {**read_membership(current_run(action, variables)), "offline": True}
     try:
         result: Json = execute_module(action, DEPLOY, DeployRequest(read=options), variables)
     except AnsibleError as error:

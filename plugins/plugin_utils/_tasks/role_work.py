@@ -14,22 +14,14 @@ from dataclasses import replace
 
 from ...module_utils._base.core.table import Json
 from .._model.run import HOSTS_RESULT, Run
-from .._roles.cluster_role.tasks import joining_hosts, prepare
-from .._roles.engine_role.restarts import waiting
-from .._roles.firewall_role.tasks import gwbridge
+from .._roles.cluster_role.tasks import joining_hosts, prepare_cluster
+from .._roles.host_role.tasks import configure_gwbridge
 from .._roles.networks_role.tasks import uses_local_networks
 from .._roles.services_role.role_timers import role_schedules
 
 
-def engine_work(run: Run) -> Json:
-    """Return whether `any` host needs packages or a restart. All hosts take part in a restart."""
-    results = [run.site[name].result("engine_config") for name in run.active]
-    installs = any(result.get("_ask") or result.get("_install") for result in results)
-    return {"any": installs or waiting(run)["any"]}
-
-
 def _host(run: Run) -> Json:
-    has_options = any(gwbridge(replace(run, host=name)) for name in run.active)
+    has_options = any(configure_gwbridge(replace(run, host=name)) for name in run.active)
     return {"has_gwbridge": has_options or bool(run.site.problems)}
 
 
@@ -42,7 +34,7 @@ def _firewall(run: Run) -> Json:
 def _cluster(run: Run) -> Json:
     if _must_read(run) or run.hosts.limits or joining_hosts(run):
         return {"prepares": True}
-    states = prepare(run)
+    states = prepare_cluster(run)
     if states["tasks"] != ["swarm.yml"] or states["problems"] or run.site.problems:
         return {"prepares": True}
     return {"prepares": False, "warnings": [*states["warnings"], *run.site.warnings]}

@@ -20,8 +20,8 @@ from .._inventory.module_options import long_forms
 from .._model.call_variables import with_own_entries, with_those_of_play
 from .._model.run import SWARM_ROLES, Run
 from .._model.site import Site
+from .._model.tasks import ModuleTask
 from .._model.variables import Variables, role_variables
-from .._plan.phases import TASKS, Task
 from .._plan.scope import with_play_tags
 from .._review.gates import GUARDS
 from .._roles.engine_role.restarts import planned_drains
@@ -34,6 +34,7 @@ from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
 from .._runtime.repeated_warnings import is_printed, warn_once
 from .before_install import run_or_plan
+from .by_name import MODULE_TASKS
 from .declared import find_declared, keep_unread_entries, record_entries
 from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
@@ -174,7 +175,7 @@ def _with_long_forms(action: Any, run_module: Callable[[], Json]) -> Json:
 
 
 def with_phase(run_module: ActionRun) -> ActionRun:
-    """Wrap the method `run` of an action plugin: a task with the private option `_phase` gets its options from `TASKS`."""
+    """Wrap the method `run` of an action plugin: the private option `_phase` names the function that returns the options."""
 
     @functools.wraps(run_module)
     def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
@@ -213,16 +214,16 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
 def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     """Run the module of a task with the options of its phase."""
     given = action._task.args
-    task = TASKS[given[PHASE]]
-    gate = RoleGate() if task.reads else read_gate(run)
+    task = MODULE_TASKS[given[PHASE]]
+    gate = RoleGate() if task.only_reads else read_gate(run)
     if gate.problem:
         return refusal(action, [gate.problem])
     if gate.refusal:
         action._task.check_mode = True
         run = replace(run, check_mode=True)
     options, problems = _phase_options(task, run)
-    if not task.reads:
-        warn_once(filter(None, [gate.warning, *play_warnings(action._task, run, given[PHASE])]))
+    if not task.only_reads:
+        warn_once(filter(None, [gate.warning, *play_warnings(action._task, run, task)]))
     if problems:
         return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
     # module_defaults can add options, such as docker_host
@@ -236,20 +237,20 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     result = _for_output(action, run, gate.judge(result))
     for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
         Display().display(f"{run.host}: {note}")
-    if not task.reads:
+    if not task.only_reads:
         warn_once(variable_warnings(run))
     return result
 
 
-def _phase_options(task: Task, run: Run) -> tuple[Json | None, list[str]]:
+def _phase_options(task: ModuleTask, run: Run) -> tuple[Json | None, list[str]]:
     """Return the options of the module, None if it has nothing to do, and why it must not run."""
     options = None
     problems: list[str] = []
-    if run.changes_swarm or not task.swarm:
-        options = task.options(run)
+    if run.changes_swarm or not task.on_manager:
+        options = task(run)
         problems += run.site.differences(run.host, run.active, task.variables)
         problems += task.problems(run)
-    if not task.reads:
+    if not task.only_reads:
         problems += run.site.problems
     return options, problems
 

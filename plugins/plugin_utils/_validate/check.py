@@ -29,13 +29,14 @@ from .._model.site import OF_MANAGER, Site
 from .._model.variables import variables_by_role
 from .._model.without_effect import files_for_no_host, variables_without_effect
 from .._plan.on_each_host import LISTS
-from .._plan.phases import PHASES, TASKS, Phase
+from .._plan.phases import PHASES, Phase
 from .._roles.checks_role.answers import plan_warnings
 from .._roles.cluster_role.same_machine import same_machines
 from .._roles.firewall_role.limits import misplaced_limits
 from .._roles.firewall_role.missed_limits import missed_limits
+from .._roles.networks_role.addresses import host_addresses
 from .._roles.networks_role.parents import judge_parents
-from .._roles.networks_role.tasks import host_addresses, requested_local
+from .._roles.networks_role.requested import requested_local
 from .._roles.services_role.ports import listeners_option
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.loaded_inventory import inventory_of_task
@@ -180,12 +181,12 @@ class _PhaseCheck:
         run, name, module = self._run, self._phase.name, self._phase.module
         if not module:
             return
-        for message in TASKS[name].problems(run):
+        for message in self._phase.options.problems(run):
             self._refuse("", message)
         if module == "stacks":
             self._check_stacks()
             return
-        options = TASKS[name].options(run) if module in MODULES else None
+        options = self._phase.options(run) if module in MODULES else None
         if options is None:
             return
         if name in LISTS:

@@ -18,8 +18,9 @@ from ...module_utils._networks.connectivity.model import CLOSED_PORTS, parse, sk
 from ...module_utils._services.http_checks.answers import read_answers
 from .._model.node_names import named_nodes
 from .._model.run import Run
+from .._model.tasks import Outcome, decision, last_lines
 from .._roles.checks_role.answers import limited_ports
-from .._roles.firewall_role.tasks import firewall
+from .._roles.firewall_role.tasks import rule_options
 from .across_the_border import SWARM, Border
 from .between_containers import container_names, isolation
 from .checks import check_results
@@ -36,7 +37,8 @@ CANDIDATES = 20
 """Among how many hosts the role looks for one outside of the swarm. It must read the variables of each."""
 
 
-def plan(run: Run) -> Json:
+@decision(before_plan=True)
+def plan_isolation_tests(run: Run) -> Json:
     """Return the attempts of each host. They are text, because Ansible would search lists for templates, once for each host."""
     outsiders = _outsiders(run)
     planned = attempts_by_host(_traffic_tests(run, outsiders))
@@ -52,7 +54,8 @@ def plan(run: Run) -> Json:
     }
 
 
-def combine(run: Run) -> Json:
+@decision(before_plan=True)
+def combine_test_results(run: Run) -> Json:
     """Return the report. The tests follow from the same reports of the hosts as in `plan`."""
     probed = {name: run.site[name].result("verify_probe") for name in run.active}
     outside = {result["item"]: result for result in run.result("__verify_outside").get("results", ())}
@@ -86,7 +89,8 @@ def _route_tests(run: Run) -> list[Json]:
     return list(run.result("__edge_answers").get("tests", ()))
 
 
-def summarize(run: Run) -> Json:
+@decision(in_any_play=True)
+def summarize_tests(run: Run) -> Json:
     """Return the last lines of a run."""
     findings = run.result("doctor_diagnosis").get("findings", [])
     return {"lines": message(run.result("verify_report"), run.view["hidden"], findings, bool(run.variable("ansible_verbosity")))}
@@ -128,7 +132,7 @@ def _traffic_tests(run: Run, outsiders: list[str]) -> Iterator[TrafficTest]:
 
 
 def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Host:
-    own, rules, membership = run.site[name], firewall(replace(run, host=name)), info["membership"]
+    own, rules, membership = run.site[name], rule_options(replace(run, host=name)), info["membership"]
     peers, active = tuple(filter(is_address, rules["peers"])), rules.get("state") != "absent"
     published = parse_published(rules.get("published") or ()) if active else ()
     limited = {}
@@ -150,3 +154,10 @@ def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Hos
         ssh_port=int(own.text("ansible_port") or 22),
         shares_gateway=str(bridge_options.get(ICC_OPTION)).lower() in ("true", "1", "t"),
     )
+
+
+@last_lines(only_reads=True)
+def verify_outcome(run: Run) -> Outcome:
+    """Count the tests that were left out."""
+    skipped = len(run.result("verify_report")["skipped"])
+    return Outcome(["No test has failed."], [f"{skipped} of the tests. See the lines `not tested` above."] if skipped else [])

@@ -7,4 +7,4 @@
 
 - name: Connect containers to networks
   meshwork.swarm.attachments:
-    _phase: attachments
+    _phase: attach_containers

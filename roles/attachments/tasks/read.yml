@@ -4,7 +4,7 @@
 ---
 - name: Read the networks of the swarm and their containers
   meshwork.swarm.cluster_info:
-    _phase: swarm_containers
+    _phase: read_swarm_containers
   register: attachments_info
   run_once: true
   delegate_to: "{{ attachments_manager }}"

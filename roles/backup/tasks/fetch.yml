@@ -4,7 +4,7 @@
 ---
 - name: Name the archive after the swarm and the time
   meshwork.swarm._decide:
-    what: backup_path
+    what: name_archive
   register: __backup_archive
 
 - name: Record the path of the archive

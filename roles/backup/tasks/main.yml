@@ -4,7 +4,7 @@
 ---
 - name: Check that the archive outlasts this run
   meshwork.swarm._decide:
-    what: backup_folder
+    what: check_backup_folder
   vars:
     __backup_job: "{{ awx_job_id | default(tower_job_id) | default('') }}"
     __backup_job_folder: "{{ lookup('ansible.builtin.env', 'AWX_PRIVATE_DATA_DIR') }}"
@@ -26,7 +26,7 @@
 
 - name: Choose the manager for the backup
   meshwork.swarm._decide:
-    what: backup_manager
+    what: choose_backup_manager
   register: backup_choice
   run_once: true
 
@@ -67,5 +67,5 @@
     name: meshwork.swarm.maintenance
     tasks_from: operation
   vars:
-    __maintenance_operation: backup_restart
+    __maintenance_operation: plan_backup_restart
     __maintenance_returns_after_failure: true

@@ -4,7 +4,7 @@
 ---
 - name: Check the state of all hosts
   meshwork.swarm._decide:
-    what: cluster_prepare
+    what: prepare_cluster
   register: cluster_states
   run_once: true
 

@@ -4,7 +4,7 @@
 ---
 - name: Check the play, the variables and the state of all hosts
   meshwork.swarm._decide:
-    what: role
+    what: compare_for_role
   register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
   run_once: true
 

@@ -27,7 +27,7 @@
 
 - name: List the nodes that still have no routing mesh
   meshwork.swarm._decide:
-    what: mesh_restarts
+    what: list_mesh_restarts
   register: cluster_without_mesh
   run_once: true
 

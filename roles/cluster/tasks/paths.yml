@@ -8,5 +8,5 @@
 
 - name: Check that the ports are open
   meshwork.swarm._decide:
-    what: closed_paths
+    what: judge_paths
   run_once: true

@@ -10,7 +10,7 @@
 
 - name: Check the state of all hosts again
   meshwork.swarm._decide:
-    what: cluster_states
+    what: judge_member_states
   register: cluster_states
   run_once: true
 

@@ -4,5 +4,5 @@
 ---
 - name: Look for the data of the services that wait for a lost node
   meshwork.swarm.cluster_info:
-    _phase: waiting_data
+    _phase: read_waiting_data
   register: __cluster_machine

@@ -4,7 +4,7 @@
 ---
 - name: List the ports that a join, a promotion or an encrypted network needs
   meshwork.swarm._decide:
-    what: paths
+    what: list_needed_paths
   register: __cluster_paths
   run_once: true
 

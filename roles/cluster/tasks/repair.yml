@@ -4,7 +4,7 @@
 ---
 - name: Check whether a node cannot create networks, or has no routing mesh
   meshwork.swarm._decide:
-    what: cluster_repairs
+    what: list_node_repairs
   register: cluster_repairs
   run_once: true
 

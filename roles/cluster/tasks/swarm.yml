@@ -5,7 +5,7 @@
 # With run_once, a failure ends the play: no host joins a swarm with wrong settings.
 - name: Create the swarm, or update its settings
   meshwork.swarm.cluster:
-    _phase: cluster
+    _phase: configure_swarm
   register: cluster_result
   run_once: true
   delegate_to: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname) }}"

@@ -13,7 +13,7 @@
 
 - name: Unlock this manager
   meshwork.swarm.membership:
-    _phase: unlock
+    _phase: unlock_manager
 
 - name: Delete the unlock key from the facts
   ansible.builtin.set_fact:
@@ -25,5 +25,5 @@
 
 - name: Check the state of all hosts again
   meshwork.swarm._decide:
-    what: cluster_states
+    what: judge_member_states
   run_once: true

@@ -10,4 +10,4 @@
 
 - name: Create or update containers on the networks of stacks
   meshwork.swarm.containers:
-    _phase: stack_containers
+    _phase: create_stack_containers

@@ -10,4 +10,4 @@
 
 - name: Create or update containers
   meshwork.swarm.containers:
-    _phase: containers
+    _phase: create_containers

@@ -4,7 +4,7 @@
 ---
 - name: Report that this role is deprecated
   meshwork.swarm._decide:
-    what: drain_deprecation
+    what: deprecate_drain
   run_once: true
 
 - name: Run the role maintenance

@@ -4,7 +4,7 @@
 ---
 - name: Check that the inventory is complete
   meshwork.swarm._decide:
-    what: whole_inventory
+    what: check_whole_inventory
 
 - name: Check whether the HAProxy unit exists
   ansible.builtin.stat:

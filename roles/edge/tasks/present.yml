@@ -17,7 +17,7 @@
 
 - name: Plan the search for other programs on the ports of the services
   meshwork.swarm._decide:
-    what: edge_idle
+    what: list_idle_endpoints
   register: __edge_idle
 
 - name: Read the certificates and the listening sockets
@@ -28,7 +28,7 @@
 
 - name: Plan the configuration from the labels of the services
   meshwork.swarm._decide:
-    what: edge_plan
+    what: plan_haproxy
   register: __edge_plan
 
 - name: Install HAProxy
@@ -98,7 +98,7 @@
   rescue:
     - name: Show why HAProxy refuses the configuration
       meshwork.swarm._decide:
-        what: edge_refusal
+        what: explain_haproxy_refusal
 
 - name: Announce the restart of HAProxy
   meshwork.swarm._show:

@@ -20,6 +20,6 @@
 
 - name: Find out what is missing for this swarm
   meshwork.swarm.daemon_config:
-    _phase: engine
+    _phase: configure_engine
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

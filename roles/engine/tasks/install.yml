@@ -23,7 +23,7 @@
 
 - name: Configure the Engine after the installation
   meshwork.swarm.daemon_config:
-    _phase: engine
+    _phase: configure_engine
     _installed: "{{ 'up_to_date' if __engine_install.upgrade and engine_upgrade_check is not changed else 'done' }}"
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

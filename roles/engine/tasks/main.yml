@@ -4,7 +4,7 @@
 ---
 - name: Check the play and the variables
   meshwork.swarm._decide:
-    what: role
+    what: compare_for_role
   register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
   run_once: true
 
@@ -15,13 +15,13 @@
 # If nothing is missing, this is the only module that runs. It needs neither facts nor the package manager.
 - name: Configure the Engine, or find out what is missing
   meshwork.swarm.daemon_config:
-    _phase: engine
+    _phase: configure_engine
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config
 
 - name: Check whether a host needs packages or a restart
   meshwork.swarm._decide:
-    what: engine_work
+    what: find_engine_work
   # Plays of users read this name. If there is work, restart.yml replaces the result.
   register: engine_waiting
   run_once: true

@@ -51,6 +51,6 @@
 
 - name: Find the requested versions in the repository
   meshwork.swarm.daemon_config:
-    _phase: engine
+    _phase: configure_engine
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

@@ -4,7 +4,7 @@
 ---
 - name: Check whether a node of the swarm must restart
   meshwork.swarm._decide:
-    what: engine_waiting
+    what: find_waiting_engines
   register: engine_waiting
   run_once: true
 
@@ -20,7 +20,7 @@
     name: meshwork.swarm.maintenance
     tasks_from: operation
   vars:
-    __maintenance_operation: engine_restarts
+    __maintenance_operation: plan_engine_restarts
     # After a rollback, the Engine runs with its previous settings. If it does not run, the next run returns the node to service.
     __maintenance_returns_after_failure: "{{ ansible_failed_result.rolled_back | default(ansible_failed_task.action != 'meshwork.swarm.daemon_config') }}"
   when: engine_waiting.any

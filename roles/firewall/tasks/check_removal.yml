@@ -4,7 +4,7 @@
 ---
 - name: Check that the remaining firewall allows the swarm
   meshwork.swarm.firewall:
-    _phase: firewall
+    _phase: apply_firewall_rules
   check_mode: true
   diff: false
   # this only plans: the next task reports the changes

@@ -19,7 +19,7 @@
         name: meshwork.swarm.maintenance
         tasks_from: operation
       vars:
-        __maintenance_operation: firewall_restart
+        __maintenance_operation: plan_firewall_restart
       when: __firewall_in_swarm
 
     - name: Restart Docker on another host
@@ -33,7 +33,7 @@
 
         - name: Check that Docker can start again
           meshwork.swarm._decide:
-            what: firewall_restart
+            what: plan_firewall_restart
 
         - name: Restart Docker
           ansible.builtin.include_tasks: restart.yml

@@ -18,7 +18,7 @@
 
 - name: Wait until Docker has restored its rules after a reload of the firewall
   meshwork.swarm.firewall:
-    _phase: docker_rules
+    _phase: await_docker_rules
   check_mode: true
   register: firewall_docker
   # New Engines restore their rules one by one. A restart would interrupt more than this wait.

@@ -8,13 +8,13 @@
 
 - name: Check that each node can get its limits
   meshwork.swarm._decide:
-    what: limits
+    what: judge_limits
   run_once: true
   register: __firewall_lacking
 
 - name: Limit the clients before the ports open
   meshwork.swarm.firewall:
-    _phase: limits
+    _phase: apply_limits
   loop: "{{ __firewall_lacking.requests }}"
   loop_control:
     loop_var: firewall_request

@@ -4,5 +4,5 @@
 ---
 - name: Apply the firewall rules
   meshwork.swarm.firewall:
-    _phase: firewall
+    _phase: apply_firewall_rules
   register: firewall_result

@@ -5,7 +5,7 @@
 # A new host that started first would take an address, because its holder does not send VRRP to it yet.
 - name: Write the configuration of the floating addresses
   meshwork.swarm._floating:
-    _phase: floating
+    _phase: configure_floating_addresses
     start: false
   register: floating_result
 
@@ -21,5 +21,5 @@
 
 - name: Start keepalived, one host at a time
   meshwork.swarm._floating:
-    _phase: floating
+    _phase: configure_floating_addresses
   throttle: 1

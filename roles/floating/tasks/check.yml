@@ -4,10 +4,10 @@
 ---
 - name: Wait until a host has taken each floating address
   meshwork.swarm._floating:
-    _phase: floating_state
+    _phase: await_floating_addresses
   register: floating_state
 
 - name: Check that each floating address is on one host
   meshwork.swarm._decide:
-    what: floating_holders
+    what: check_floating_holders
   run_once: true

@@ -15,7 +15,7 @@
 
     - name: Read which packages the firewall needs
       meshwork.swarm.firewall:
-        _phase: floating_firewall
+        _phase: allow_vrrp
       check_mode: true
       # this only plans: the later tasks report the changes
       changed_when: false
@@ -31,7 +31,7 @@
 
     - name: Apply the firewall rules for VRRP
       meshwork.swarm.firewall:
-        _phase: floating_firewall
+        _phase: allow_vrrp
 
 - name: Configure keepalived
   ansible.builtin.import_tasks: apply.yml

@@ -5,12 +5,12 @@
 # Best before a host joins a swarm. On a member, the role must drain the node first, one node at a time.
 - name: Configure docker_gwbridge
   meshwork.swarm.gwbridge:
-    _phase: gwbridge
+    _phase: configure_gwbridge
   register: host_gwbridge_result
 
 - name: List the nodes on which docker_gwbridge must be recreated
   meshwork.swarm._decide:
-    what: gwbridge_members
+    what: list_gwbridge_members
   register: host_differing
   run_once: true
 
@@ -31,6 +31,6 @@
     apply:
       tags: [host]
   vars:
-    __maintenance_operation: gwbridge_replacements
+    __maintenance_operation: plan_gwbridge_replacements
     __maintenance_returns_after_failure: true
   when: host_differing.hosts | length > 0

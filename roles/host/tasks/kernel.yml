@@ -4,4 +4,4 @@
 ---
 - name: Configure kernel modules and sysctls
   meshwork.swarm.host:
-    _phase: host
+    _phase: configure_kernel

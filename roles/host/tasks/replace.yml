@@ -5,7 +5,7 @@
 # The work on a node that the role maintenance has drained.
 - name: Recreate docker_gwbridge and restart Docker
   meshwork.swarm.gwbridge:
-    _phase: drained_gwbridge
+    _phase: replace_gwbridge
   register: host_member_result
   # Docker disconnects a container from the bridge some seconds after its task has ended. After the restart, a manager can be locked: the
   # module fails then, and succeeds the next time, since the bridge is complete.

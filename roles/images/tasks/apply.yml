@@ -4,7 +4,7 @@
 ---
 - name: Find missing images
   meshwork.swarm.images:
-    _phase: images
+    _phase: find_missing_images
   check_mode: true
   register: images_found
   # this only plans: the later tasks report the changes
@@ -12,7 +12,7 @@
 
 - name: Check that --limit excludes no host that needs the new images
   meshwork.swarm._decide:
-    what: missing_images
+    what: list_missing_images
   register: images_missing
   run_once: true
 

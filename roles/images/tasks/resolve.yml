@@ -4,7 +4,7 @@
 ---
 - name: Find the host from which images are copied
   meshwork.swarm._decide:
-    what: images_source
+    what: choose_image_source
   register: images_from
   run_once: true
 
@@ -23,7 +23,7 @@
 
 - name: Resolve the images
   meshwork.swarm.image_references:
-    _phase: image_references
+    _phase: resolve_images
   register: images_references
   run_once: true
   delegate_to: "{{ images_manager }}"

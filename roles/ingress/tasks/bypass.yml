@@ -12,7 +12,7 @@
 
     - name: Replace the ingress network
       meshwork.swarm.ingress_network:
-        _phase: ingress
+        _phase: configure_ingress
         _stage: replace
       run_once: true
       delegate_to: "{{ ingress_manager }}"
@@ -23,7 +23,7 @@
 
     - name: Remove the networks of the bypass
       meshwork.swarm.ingress_network:
-        _phase: ingress
+        _phase: configure_ingress
         _stage: finish
       run_once: true
       delegate_to: "{{ ingress_manager }}"

@@ -4,7 +4,7 @@
 ---
 - name: Configure the ingress network, or complete an interrupted replacement
   meshwork.swarm.ingress_network:
-    _phase: ingress
+    _phase: configure_ingress
   run_once: true
   delegate_to: "{{ ingress_manager }}"
   register: ingress_result

@@ -4,6 +4,6 @@
 ---
 - name: Clear stale conntrack entries for new UDP ports
   meshwork.swarm._udp_flows:
-    _phase: udp_flows
+    _phase: clear_udp_flows
   register: __ingress_flows
   changed_when: __ingress_flows.deleted | default(0) > 0

@@ -5,7 +5,7 @@
 # For playbooks that install Docker and its Python SDK. On a host without them, the module reads the swarm from files.
 - name: Read the swarm membership of this host
   meshwork.swarm.cluster_info:
-    _phase: read
+    _phase: read_membership
     offline: true
   register: live_manager_info
 

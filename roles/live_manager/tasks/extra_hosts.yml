@@ -9,7 +9,7 @@
 
 - name: Read the managers outside of this run
   meshwork.swarm.cluster_info:
-    _phase: read
+    _phase: read_membership
     offline: true
   loop: "{{ live_manager_extra_hosts }}"
   loop_control:

@@ -5,7 +5,7 @@
 # The first tasks of other roles. They refuse `serial` and the strategy free where the role does not support them.
 - name: Check the play and the variables
   meshwork.swarm._decide:
-    what: role
+    what: compare_for_role
   register: __live_manager_hosts
   run_once: true
 

@@ -5,7 +5,7 @@
 # For roles that need each host of their play. main.yml can also continue without a lost one.
 - name: Read the swarm membership of this host
   meshwork.swarm.cluster_info:
-    _phase: read
+    _phase: read_membership
   register: live_manager_info
 
 - name: Compare the hosts and choose a live manager

@@ -11,7 +11,7 @@
 
 - name: Compare the hosts
   meshwork.swarm._decide:
-    what: view
+    what: compare_reports
   register: __live_manager_hosts
   run_once: true
 

@@ -11,7 +11,7 @@
 
 - name: Collect what the hosts know about their mounts
   meshwork.swarm._decide:
-    what: storage
+    what: collect_storage
   register: maintenance_mounts
   run_once: true
 

@@ -7,7 +7,7 @@
   block:
     - name: Choose the availability of the node
       meshwork.swarm._decide:
-        what: maintenance_leave
+        what: choose_leaving_availability
       register: __maintenance_leaving
       run_once: true
 
@@ -32,7 +32,7 @@
     # a manager can fail during the drain
     - name: Stop if tasks are missing, or if the managers would lose their majority
       meshwork.swarm._decide:
-        what: maintenance_after_drain
+        what: check_after_drain
       run_once: true
 
     - name: Record that the node is out of service

@@ -5,7 +5,7 @@
 # Leaves what does not run again in `__maintenance_missing`.
 - name: Choose the availability with which the node returns
   meshwork.swarm._decide:
-    what: maintenance_resume
+    what: choose_returning_availability
   register: __maintenance_returning
   run_once: true
 

@@ -15,7 +15,7 @@
 
 - name: Stop if the managers would lose their majority, or if another operation is not complete
   meshwork.swarm._decide:
-    what: maintenance_before_drain
+    what: check_before_drain
   run_once: true
 
 # before the first change, so that the next run can return the node to service after an interruption

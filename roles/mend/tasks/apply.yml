@@ -4,7 +4,7 @@
 ---
 - name: Collect the findings
   meshwork.swarm._decide:
-    what: mend_before_tests
+    what: collect_findings
   register: __mend_collected
   run_once: true
 

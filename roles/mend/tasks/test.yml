@@ -20,7 +20,7 @@
 
 - name: Combine the results of all hosts
   meshwork.swarm._decide:
-    what: mend_after_tests
+    what: combine_mend_results
   register: __mend_collected
   run_once: true
 

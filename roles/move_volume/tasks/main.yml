@@ -11,7 +11,7 @@
 
 - name: Check the variables
   meshwork.swarm._decide:
-    what: move_volume
+    what: begin_move
   register: __move_volume_next
   run_once: true
 

@@ -4,7 +4,7 @@
   block:
     - name: "{{ __move_volume_next.step.title }}"
       meshwork.swarm._data_manager:
-        _phase: data_step
+        _phase: run_data_step
       register: __move_volume_done
       delegate_to: "{{ __move_volume_next.step.host }}"
       changed_when: __move_volume_next.step.changes and __move_volume_done is changed

@@ -2,7 +2,7 @@
 # plugin_utils/_operations/switches.py knows the order. The file of each step ends with these tasks again.
 - name: Choose the next step
   meshwork.swarm._decide:
-    what: data_step
+    what: choose_data_step
   register: __move_volume_next
   run_once: true
 

@@ -1,7 +1,7 @@
 ---
 - name: "{{ __move_volume_next.step.title }}"
   meshwork.swarm._data_manager:
-    _phase: data_step
+    _phase: run_data_step
   register: __move_volume_done
   delegate_to: "{{ __move_volume_next.step.host }}"
   run_once: true

@@ -4,6 +4,6 @@
 ---
 - name: Remove networks that services no longer use
   meshwork.swarm.networks:
-    _phase: absent_networks
+    _phase: remove_swarm_networks
   run_once: true
   delegate_to: "{{ networks_manager }}"

@@ -4,4 +4,4 @@
 ---
 - name: Remove local networks
   meshwork.swarm.networks:
-    _phase: absent_local_networks
+    _phase: remove_local_networks

@@ -9,5 +9,5 @@
 
 - name: Check that the local networks of all hosts fit together
   meshwork.swarm._decide:
-    what: local_networks
+    what: compare_local_networks
   run_once: true

@@ -7,4 +7,4 @@
 
 - name: Remove local networks
   meshwork.swarm.networks:
-    _phase: unused_local_networks
+    _phase: remove_unused_local_networks

@@ -13,7 +13,7 @@
 
     - name: Create local networks
       meshwork.swarm.networks:
-        _phase: local_networks
+        _phase: create_local_networks
   always:
     - name: Start the stopped services
       meshwork.swarm._config_users:

@@ -17,7 +17,7 @@
 
 - name: Check if any host has local networks
   meshwork.swarm._decide:
-    what: local_networks_used
+    what: find_local_networks
   register: networks_local_use
   run_once: true
 

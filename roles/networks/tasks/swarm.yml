@@ -4,7 +4,7 @@
 ---
 - name: Create or update the networks of the swarm
   meshwork.swarm.networks:
-    _phase: networks
+    _phase: create_swarm_networks
   run_once: true
   delegate_to: "{{ networks_manager }}"
   register: networks_result

@@ -4,31 +4,31 @@
 ---
 - name: Start a temporary container on the parallel network
   meshwork.swarm._network_test:
-    _phase: network_test
+    _phase: run_network_test
     stage: start
   register: __networks_started
 
 - name: Collect the addresses of the containers
   meshwork.swarm._decide:
-    what: network_test_addresses
+    what: collect_test_addresses
   register: __networks_containers
   run_once: true
 
 - name: Ping the containers of the other nodes
   meshwork.swarm._network_test:
-    _phase: network_test
+    _phase: run_network_test
     stage: ping
     addresses: "{{ __networks_containers.addresses }}"
   register: __networks_pinged
 
 - name: Remove the temporary container
   meshwork.swarm._network_test:
-    _phase: network_test
+    _phase: run_network_test
     stage: remove
 
 - name: Compare the answers
   meshwork.swarm._decide:
-    what: network_test_verdict
+    what: judge_network_test
   register: __networks_verdict
   run_once: true
 
@@ -38,7 +38,7 @@
   block:
     - name: Remove the parallel network
       meshwork.swarm._network_test:
-        _phase: discard_network
+        _phase: discard_parallel_network
         stage: discard
       delegate_to: "{{ networks_manager }}"
   always:

@@ -4,7 +4,7 @@
 ---
 - name: Choose the manager that changes the nodes
   meshwork.swarm._decide:
-    what: nodes_manager
+    what: choose_nodes_manager
   register: nodes_choice
   run_once: true
 
@@ -21,7 +21,7 @@
 
 - name: Set the role, availability and labels of the nodes
   meshwork.swarm.nodes:
-    _phase: nodes
+    _phase: update_nodes
   register: nodes_result
   run_once: true
   delegate_to: "{{ nodes_choice.manager }}"

@@ -18,12 +18,12 @@
 
     - name: Choose one that stays a manager
       meshwork.swarm._decide:
-        what: successor
+        what: choose_successor
       register: nodes_successor
       run_once: true
 
     - name: Demote the manager from another one
       meshwork.swarm.nodes:
-        _phase: last_demotion
+        _phase: demote_last_manager
       run_once: true
       delegate_to: "{{ nodes_successor.manager }}"

@@ -12,7 +12,7 @@
 
 - name: Check whether a demoted node cannot create networks of the swarm
   meshwork.swarm._decide:
-    what: demoted_restarts
+    what: list_demoted_restarts
   register: nodes_repairs
   run_once: true
 

@@ -12,7 +12,7 @@
   block:
     - name: Read each host, and exchange test packets with the others
       meshwork.swarm.preflight_host:
-        _phase: preflight_host
+        _phase: exchange_test_packets
       async: "{{ preflight_seconds | int + 60 }}"
       poll: 0
       register: preflight_host

@@ -9,7 +9,7 @@
 
 - name: Check that ESP has arrived
   meshwork.swarm._decide:
-    what: preflight_messages
+    what: collect_preflight_messages
   run_once: true
 
 - name: Read whether the nodes outside of this run accept ESP

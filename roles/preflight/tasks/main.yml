@@ -13,5 +13,5 @@
 
 - name: Show the results of all checks
   meshwork.swarm.preflight:
-    _phase: preflight
+    _phase: judge_preflight
   run_once: true

@@ -21,7 +21,7 @@
 
 - name: Plan the moves
   meshwork.swarm._decide:
-    what: readdress
+    what: plan_address_moves
   register: readdress_plan
   run_once: true
 

@@ -7,7 +7,7 @@
     name: meshwork.swarm.upgrade
     tasks_from: hosts
   vars:
-    __upgrade_role: reboot
+    __upgrade_plan: plan_reboot
     __upgrade_work:
       scope: none
       reboot: always

@@ -4,7 +4,7 @@
 ---
 - name: Check the confirmation and the remaining manager
   meshwork.swarm._decide:
-    what: recover_confirmation
+    what: confirm_recovery
   register: recover_waits
   run_once: true
 
@@ -28,7 +28,7 @@
 
 - name: Check that no other managers can continue
   meshwork.swarm._decide:
-    what: recover
+    what: plan_recovery
   register: recover_plan
   run_once: true
 

@@ -13,7 +13,7 @@
 
 - name: Check that the swarm has these nodes, and that they are down
   meshwork.swarm._decide:
-    what: recover_lost_nodes
+    what: list_lost_nodes
   register: recover_lost
 
 - name: Remove the lost nodes from the swarm

@@ -4,7 +4,7 @@
 ---
 - name: Check that removal_node is set
   meshwork.swarm._decide:
-    what: removal_node
+    what: check_removal_node
   run_once: true
 
 - name: Find a live manager
@@ -21,7 +21,7 @@
 
 - name: Find the node, and a manager that stays
   meshwork.swarm._decide:
-    what: removal
+    what: plan_removal
   register: removal_plan
   run_once: true
 

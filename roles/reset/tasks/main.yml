@@ -4,7 +4,7 @@
 ---
 - name: Check the confirmation
   meshwork.swarm._decide:
-    what: reset_confirmation
+    what: confirm_reset
   run_once: true
 
 - name: Find a live manager
@@ -26,7 +26,7 @@
   block:
     - name: List the services
       meshwork.swarm._decide:
-        what: reset_services
+        what: list_services_to_remove
       register: reset_plan
 
     - name: Remove all services

@@ -4,7 +4,7 @@
 ---
 - name: Find the archive on the controller
   meshwork.swarm._decide:
-    what: restore_path
+    what: find_archive
   vars:
     __restore_current: "{{ lookup('ansible.builtin.env', 'PWD') }}"
   register: __restore_source
@@ -116,7 +116,7 @@
 
 - name: Choose the next steps
   meshwork.swarm._decide:
-    what: restored_services
+    what: list_steps_after_restore
   register: restore_following
 
 - name: Show the result

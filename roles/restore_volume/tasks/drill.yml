@@ -8,7 +8,7 @@
 
 - name: Check the variables  # noqa: var-naming[no-role-prefix]
   meshwork.swarm._decide:
-    what: drill
+    what: begin_drill
   register: __move_volume_next
   run_once: true
 

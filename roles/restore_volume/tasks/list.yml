@@ -9,7 +9,7 @@
 
 - name: Choose a host for each backup
   meshwork.swarm._decide:
-    what: list_snapshots
+    what: choose_snapshot_hosts
   register: restore_volume_listing
   run_once: true
 

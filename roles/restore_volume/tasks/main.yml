@@ -15,7 +15,7 @@
 
 - name: Check the variables  # noqa: var-naming[no-role-prefix]
   meshwork.swarm._decide:
-    what: restore_volume
+    what: begin_restore
   register: __move_volume_next
   run_once: true
 

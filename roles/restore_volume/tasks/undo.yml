@@ -14,7 +14,7 @@
 
 - name: Check the variables  # noqa: var-naming[no-role-prefix]
   meshwork.swarm._decide:
-    what: undo_restore
+    what: begin_undo
   register: __move_volume_next
   run_once: true
 

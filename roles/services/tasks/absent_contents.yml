@@ -4,12 +4,12 @@
 ---
 - name: Remove secrets
   meshwork.swarm.secrets:
-    _phase: absent_secrets
+    _phase: remove_secrets
   run_once: true
   delegate_to: "{{ services_manager }}"
 
 - name: Remove configs
   meshwork.swarm.configs:
-    _phase: absent_configs
+    _phase: remove_configs
   run_once: true
   delegate_to: "{{ services_manager }}"

@@ -9,6 +9,6 @@
 
 - name: Check the play and the variables
   meshwork.swarm._decide:
-    what: role
+    what: compare_for_role
   register: __live_manager_hosts  # noqa: var-naming[no-role-prefix]
   run_once: true

@@ -4,14 +4,14 @@
 ---
 - name: Create or update secrets
   meshwork.swarm.secrets:
-    _phase: secrets
+    _phase: create_secrets
   register: services_secrets_result
   run_once: true
   delegate_to: "{{ services_manager }}"
 
 - name: Create or update configs
   meshwork.swarm.configs:
-    _phase: configs
+    _phase: create_configs
   register: services_configs_result
   run_once: true
   delegate_to: "{{ services_manager }}"

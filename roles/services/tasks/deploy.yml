@@ -4,7 +4,7 @@
 ---
 - name: Create, update or remove services
   meshwork.swarm.services:
-    _phase: services
+    _phase: deploy_services
   register: __services_result
   run_once: true
   delegate_to: "{{ services_manager }}"

@@ -4,12 +4,12 @@
 ---
 - name: Remove old objects of secrets
   meshwork.swarm.secrets:
-    _phase: old_secrets
+    _phase: remove_old_secrets
   run_once: true
   delegate_to: "{{ services_manager }}"
 
 - name: Remove old objects of configs
   meshwork.swarm.configs:
-    _phase: old_configs
+    _phase: remove_old_configs
   run_once: true
   delegate_to: "{{ services_manager }}"

@@ -5,13 +5,13 @@
 # The roles run these tasks before the deploy, so that a wrong schedule stops it. They run them again if it has removed services.
 - name: List the managers whose timers can change
   meshwork.swarm._decide:
-    what: timer_managers
+    what: choose_timer_managers
   register: __services_timers
   run_once: true
 
 - name: Create, update or remove the timers of jobs
   meshwork.swarm._job_timers:
-    _phase: role_timers
+    _phase: install_role_timers
   loop: "{{ __services_timers.managers }}"
   loop_control:
     loop_var: __services_timer_host

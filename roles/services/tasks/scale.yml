@@ -19,7 +19,7 @@
 
     - name: Find the nodes with the volumes of stopped services
       meshwork.swarm._decide:
-        what: scaled_volumes
+        what: find_scaled_volumes
       register: __services_volumes
       run_once: true
 

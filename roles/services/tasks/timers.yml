@@ -4,4 +4,4 @@
 ---
 - name: Create, update or remove the timers of jobs
   meshwork.swarm._job_timers:
-    _phase: job_timers
+    _phase: install_job_timers

@@ -10,7 +10,7 @@
 
 - name: Decide which hosts the plan needs
   meshwork.swarm._decide:
-    what: needed_hosts
+    what: choose_needed_hosts
   register: __stacks_hosts
   run_once: true
 

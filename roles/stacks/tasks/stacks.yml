@@ -6,7 +6,7 @@
   block:
     - name: Deploy the Compose files
       meshwork.swarm.stacks:
-        _phase: stacks
+        _phase: deploy_stacks
       register: __stacks_result
       run_once: true
       delegate_to: "{{ stacks_manager }}"

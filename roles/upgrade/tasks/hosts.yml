@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The roles reboot and upgrade. `__upgrade_role` is the name of the role, and `__upgrade_work` has its options for the module _upgrade.
+# The roles reboot and upgrade. `__upgrade_plan` names the decision that plans, and `__upgrade_work` has its options for the module _upgrade.
 - name: Upgrade or reboot the hosts, and stop at the first failure
   any_errors_fatal: true
   block:
@@ -36,7 +36,7 @@
         name: meshwork.swarm.maintenance
         tasks_from: operation
       vars:
-        __maintenance_operation: "{{ __upgrade_role }}"
+        __maintenance_operation: "{{ __upgrade_plan }}"
 
     - name: Delete the record of the reboot
       ansible.builtin.file:

@@ -5,7 +5,7 @@
 - name: Upgrade the hosts in turn
   ansible.builtin.import_tasks: hosts.yml
   vars:
-    __upgrade_role: upgrade
+    __upgrade_plan: plan_upgrade
     __upgrade_work:
       scope: "{{ upgrade_scope }}"
       reboot: "{{ upgrade_reboot_policy }}"

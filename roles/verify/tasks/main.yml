@@ -18,7 +18,7 @@
   block:
     - name: Summarize the results
       meshwork.swarm._decide:
-        what: verify_summary
+        what: summarize_tests
       register: __verify_summary
 
     - name: Fail if a test failed

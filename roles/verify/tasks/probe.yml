@@ -12,7 +12,7 @@
 
 - name: Plan the tests of isolation
   meshwork.swarm._decide:
-    what: verify_plan
+    what: plan_isolation_tests
   register: __verify_plan
   run_once: true
 

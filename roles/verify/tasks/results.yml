@@ -37,7 +37,7 @@
 
 - name: Combine the results of all hosts
   meshwork.swarm._decide:
-    what: verify_report
+    what: combine_test_results
   register: __verify_combined
   run_once: true
 

@@ -13,7 +13,7 @@
     - name: Find the backups of new services
       meshwork.swarm._data_manager:
         step: first_start
-        _phase: first_start
+        _phase: find_first_starts
       check_mode: true
       changed_when: false
       register: volume_backups_new
@@ -26,19 +26,19 @@
 
     - name: Create the networks of their stacks
       meshwork.swarm.networks:
-        _phase: awaiting_networks
+        _phase: create_awaiting_networks
 
     - name: Create the secrets of their stacks
       meshwork.swarm.secrets:
-        _phase: awaiting_secrets
+        _phase: create_awaiting_secrets
 
     - name: Create the configs of their stacks
       meshwork.swarm.configs:
-        _phase: awaiting_configs
+        _phase: create_awaiting_configs
 
     - name: Create the services without replicas
       meshwork.swarm.services:
-        _phase: awaiting_services
+        _phase: create_awaiting_services
 
 - name: Restore the backups
   ansible.builtin.include_role:
@@ -51,6 +51,6 @@
 - name: Start the restored services
   meshwork.swarm._data_manager:
     step: first_start
-    _phase: restored_start
+    _phase: start_restored_services
   run_once: true
   delegate_to: "{{ live_manager_host }}"

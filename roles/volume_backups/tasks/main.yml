@@ -4,7 +4,7 @@
 ---
 - name: Plan the backups
   meshwork.swarm._volume_backups:
-    _phase: volume_backups
+    _phase: install_backup_timers
   check_mode: true
   diff: false
   # this only plans: the later tasks report the changes
@@ -22,6 +22,6 @@
 # two hosts that create a repository at the same time damage it
 - name: Create or update the backups
   meshwork.swarm._volume_backups:
-    _phase: volume_backups
+    _phase: install_backup_timers
   throttle: 1
   when: volume_backups_plan.steps | default([]) | length > 0

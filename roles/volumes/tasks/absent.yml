@@ -7,4 +7,4 @@
 
 - name: Remove volumes
   meshwork.swarm.volumes:
-    _phase: absent_volumes
+    _phase: remove_volumes

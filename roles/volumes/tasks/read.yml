@@ -4,7 +4,7 @@
 ---
 - name: Read the services that can mount a volume
   meshwork.swarm.cluster_info:
-    _phase: volume_users
+    _phase: read_volume_users
   register: __volumes_services
   run_once: true
   delegate_to: "{{ live_manager_host | default(groups.swarm_managers[0] | default(inventory_hostname), true) }}"

@@ -4,4 +4,4 @@
 ---
 - name: Create volumes and folders
   meshwork.swarm.volumes:
-    _phase: volumes
+    _phase: create_volumes

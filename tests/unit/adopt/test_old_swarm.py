@@ -13,8 +13,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_add
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import Storage, local_data
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import adopt
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.recorded_swarm import RecordedEngine
 from fakes.site import run_of
 

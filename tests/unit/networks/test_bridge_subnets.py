@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role 
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.plan import GatewayBridge, parse_bridge, plan_bridge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import across_hosts as site_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.host_role import bridges
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import ingress
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.ingress_role.tasks import ingress_options
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -159,7 +159,7 @@ def test_the_plan_of_the_site_has_the_bridge_once(variables, first):
 
 def test_the_first_ingress_network_avoids_the_ssh_client():
     run = run_of({"m1": host(1, local=LocalAddresses("10.0.0.200"))}, planning=True)
-    assert ingress(run)["subnets"] == [{"subnet": "10.0.1.0/24"}]
+    assert ingress_options(run)["subnets"] == [{"subnet": "10.0.1.0/24"}]
 
 
 def test_the_addresses_of_the_inventory():

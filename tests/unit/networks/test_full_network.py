@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import swarm_network_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from fakes.engine import FakeEngine
 from fakes.site import run_of
@@ -106,7 +106,7 @@ def test_tasks_without_an_address_get_no_advice_about_the_order_of_updates(run_m
 
 def test_the_consent_reaches_the_networks_of_the_inventory_and_of_stacks(tmp_path):
     run = run_of({"node1": {"swarm_networks": LARGER["networks"], "swarm_allow_interruption": True}})
-    assert networks(run)["allow_interruption"]
+    assert swarm_network_options(run)["allow_interruption"]
     path = tmp_path / "shop.yml"
     path.write_text("services: {web: {image: app}}")
     request = load_stacks({"stacks": [{"name": "shop", "files": [str(path)]}], "allow_interruption": True})

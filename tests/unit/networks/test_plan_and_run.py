@@ -16,8 +16,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import read_network, subnets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import ingress, networks
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.ingress_role.tasks import ingress_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import swarm_network_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import stacks_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from fakes.engine import FakeEngine
 from fakes.module import INTERFACES, Runner, simulate_host
@@ -79,10 +80,10 @@ CASES = {
 
 def entries(run: Run, *names: str) -> list[dict[str, Any]]:
     """The modules that create networks, with their options."""
-    stack = [each for each in load_stacks(stacks(run)).entries if each["module"] == "networks"]
+    stack = [each for each in load_stacks(stacks_options(run)).entries if each["module"] == "networks"]
     found = {
-        "ingress": [{"name": "ingress", "module": "ingress_network", "options": ingress(run)}],
-        "networks": [{"name": "networks", "module": "networks", "options": networks(run)}],
+        "ingress": [{"name": "ingress", "module": "ingress_network", "options": ingress_options(run)}],
+        "networks": [{"name": "networks", "module": "networks", "options": swarm_network_options(run)}],
         "stacks": stack,
     }
     return [entry for name in names or found for entry in found[name] if entry["options"]]

@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import changes_of, read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import host_addresses
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.addresses import host_addresses
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 

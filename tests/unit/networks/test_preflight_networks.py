@@ -9,15 +9,15 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import expected, read_peers
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import preflight
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.hosts import check_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.tasks import judge_preflight
 from fakes.site import report, run_of
 
 
 def problems(check: str, overlays: dict[str, Any] | None, mtu: int = 1500, **variables: Any) -> list[str]:
     """The problems of a check for a new worker. Its manager has these `overlays`, or is new, too. No ESP packet arrives."""
     manager = report(1) if overlays is None else {**report(1, "manager"), "overlays": overlays}
-    options = preflight(run_of({"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": report(2)}}, common=variables))
+    options = judge_preflight(run_of({"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": report(2)}}, common=variables))
     first, second = read_peers(options["peers"])
     registered = {}
     for own, other in ((first, second), (second, first)):

@@ -12,8 +12,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_networks import check_node_local_networks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import plan_scaling
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.reset_role.tasks import scale
 from fakes.engine import Json
 from fakes.site import report, run_of
 
@@ -74,8 +74,8 @@ def test_a_second_task_for_the_address_is_refused(services: list[Json], words: s
 
 
 def test_scale_gives_the_address_no_second_task() -> None:
-    assert "service dns has 2 replicas" in scale(site(FIXED, service("dns"), scale_services={"dns": 2}))["problems"][0]
-    assert scale(site(FIXED, service("dns"), scale_services={"dns": 0}))["services"] == [{"name": "dns", "replicas": 0}]
+    assert "service dns has 2 replicas" in plan_scaling(site(FIXED, service("dns"), scale_services={"dns": 2}))["problems"][0]
+    assert plan_scaling(site(FIXED, service("dns"), scale_services={"dns": 0}))["services"] == [{"name": "dns", "replicas": 0}]
 
 
 @pytest.mark.parametrize(("ip_range", "replicas", "found"), [("/32", 1, []), ("/32", 2, ["F81"]), ("/31", 1, ["F81"])])

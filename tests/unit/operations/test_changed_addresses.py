@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import across_hosts as site_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import states
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import decide_moves
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.recover_role.tasks import lost_nodes, plan_recovery
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.recover_role.tasks import list_lost_nodes, plan_recovery
 from fakes.site import report, run_of
 
 PENDING, NO_LEADER = {"state": "pending"}, {"error": "The swarm does not have a leader", "live_manager": False}
@@ -47,7 +47,7 @@ def moved(number: int, **membership: Any) -> dict[str, Any]:
 
 
 def work(run: Run) -> list[str]:
-    plan = decide_moves(run)
+    plan = plan_address_moves(run)
     assert plan["problems"] == []
     return [f"restart {each['host']} {each['manager_addr']}".strip() for each in plan["restarts"]] + [
         f"move {each['host']} via {each['remote_addr']}" for each in plan["moves"]
@@ -77,21 +77,21 @@ REPAIRED = {
 def test_site_names_readdress_and_readdress_accepts(name: str) -> None:
     names, changes, expected = REPAIRED[name]
     run = swarm(names, changes)
-    problems = states(run)["problems"]
+    problems = judge_member_states(run)["problems"]
     assert problems and all(problem.lower().endswith("run the playbook readdress.") for problem in problems), problems
     assert work(run) == expected
 
 
 def test_the_only_manager_moves_with_the_option_that_site_names() -> None:
     changes = {"m1": {"has": ["10.0.0.1", "10.0.0.21"]}}
-    for message in (*states(swarm("m1 w2", changes))["problems"], *decide_moves(swarm("m1 w2", changes))["problems"]):
+    for message in (*judge_member_states(swarm("m1 w2", changes))["problems"], *plan_address_moves(swarm("m1 w2", changes))["problems"]):
         assert "`-e readdress_allow_interruption=true`" in message
     assert work(swarm("m1 w2", changes, readdress_allow_interruption="true")) == WHOLE_SWARM
 
 
 def test_one_of_two_managers_is_demoted_first() -> None:
     changes = {"m2": {"has": ["10.0.0.2", "10.0.0.22"]}}
-    (first,), (second,) = states(swarm("m1 m2", changes))["problems"], decide_moves(swarm("m1 m2", changes))["problems"]
+    (first,), (second,) = judge_member_states(swarm("m1 m2", changes))["problems"], plan_address_moves(swarm("m1 m2", changes))["problems"]
     assert "run the playbook site with `--tags nodes`" in first and "run the playbook site with `--tags nodes`" in second
     assert not site_plans.whole_plan(swarm("m1 m2", changes, {"tags": ["nodes"], "planning": True})).problems
     assert work(swarm("m1 w2", {"w2": changes["m2"]})) == ["move w2 via 10.0.0.1:2377"]
@@ -99,7 +99,7 @@ def test_one_of_two_managers_is_demoted_first() -> None:
 
 def test_a_swarm_without_a_majority_is_recovered_first() -> None:
     run = swarm("m1 m2 m3", {f"m{n}": moved(n, **NO_LEADER, answering_managers=[f"10.0.0.{n}:2377"]) for n in (1, 2, 3)}, **RECOVER)
-    for message in (*states(run)["problems"], *decide_moves(run)["problems"]):
+    for message in (*judge_member_states(run)["problems"], *plan_address_moves(run)["problems"]):
         assert "run the playbook recover for one manager, and then the playbook readdress" in message
     plan = plan_recovery(run)
     assert plan["problems"] == [] and "Run the playbook readdress next" in plan["warnings"][0]
@@ -118,20 +118,20 @@ def test_recover_accepts_the_address_that_it_asks_for() -> None:
     former_leader = {"id": "n9", "hostname": "m9", "address": "0.0.0.0", "state": "down"}
     run = swarm("m1", changes, recover_remove=["10.0.0.9"], recover_listed={"nodes": [former_leader]}, **RECOVER)
     assert plan_recovery(run)["problems"] == []
-    assert "remove it with the playbook remove_node" in lost_nodes(run)["warnings"][0]
+    assert "remove it with the playbook remove_node" in list_lost_nodes(run)["warnings"][0]
 
 
 def test_the_only_manager_with_an_expired_certificate_is_recovered() -> None:
     run = swarm("m1 w2", {"m1": {"state": "error", "error": "x509: certificate has expired", "live_manager": False}}, **RECOVER)
     run.info_of("m1")["host"]["clock"] = 10.0
-    (problem,) = states(run)["problems"]
+    (problem,) = judge_member_states(run)["problems"]
     assert "run the playbook recover" in problem and "make the host leave" not in problem
     assert plan_recovery(run)["problems"] == []
 
 
 def test_a_member_that_reconnects_is_not_told_to_leave() -> None:
     changes = {"w2": PENDING}
-    (problem,) = states(swarm("m1 w2", changes))["problems"]
+    (problem,) = judge_member_states(swarm("m1 w2", changes))["problems"]
     assert problem.endswith("run the playbook site with `--tags firewall`.")
     assert not site_plans.whole_plan(swarm("m1 w2", changes, {"tags": ["firewall"], "planning": True})).problems
 
@@ -139,10 +139,10 @@ def test_a_member_that_reconnects_is_not_told_to_leave() -> None:
 def test_an_inventory_with_the_old_address_is_refused() -> None:
     run = swarm("m1 w2", {"w2": moved(2, **PENDING)}, swarm_address="")
     run.site["w2"].raw["ansible_host"] = "10.0.0.2"
-    assert "Set the new address as its swarm_address" in decide_moves(run)["problems"][0]
+    assert "Set the new address as its swarm_address" in plan_address_moves(run)["problems"][0]
 
 
 def test_docker_does_not_restart_against_the_inventory() -> None:
-    (problem,) = decide_moves(swarm("m1 w2", {"w2": moved(2)}, engine_restart="never"))["problems"]
+    (problem,) = plan_address_moves(swarm("m1 w2", {"w2": moved(2)}, engine_restart="never"))["problems"]
     assert "`-e engine_restart=direct`" in problem
     assert work(swarm("m1 w2", {"w2": moved(2)}, engine_restart="direct")) == ["restart w2"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import decide_moves
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves
 from fakes.site import report, run_of
 
 NAMES = {"m1": 1, "w2": 2, "w3": 3}
@@ -27,7 +27,7 @@ def plan(wanted: dict[str, str], second: str = "", **sources: dict[str, str]) ->
         found = {"sources": {**routed, **sources.get(name, {})}}
         hosts[name] = {"ansible_host": f"10.0.0.{number}", "live_manager_info": info, "maintenance_found": found}
         hosts[name].update({"swarm_data_path_addr": wanted[name]} if name in wanted else {})
-    return decide_moves(run_of(hosts, common={"readdress_allow_interruption": True}))
+    return plan_address_moves(run_of(hosts, common={"readdress_allow_interruption": True}))
 
 
 def test_one_node_cannot_move_to_another_network() -> None:

@@ -13,15 +13,16 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.site import Site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import decide_moves, requested_addresses
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.recover_role.tasks import confirm, lost_nodes, plan_recovery
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.reset_role.tasks import (
-    all_services_absent,
-    confirm_reset,
-    rotate,
-    scale,
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.rotate import plan_rotation
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import plan_scaling
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves, requested_addresses
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.recover_role.tasks import (
+    confirm_recovery,
+    list_lost_nodes,
+    plan_recovery,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.reset_role.tasks import confirm_reset, list_services_to_remove
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 
 ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.12", "w1": "10.0.0.13"}
@@ -97,7 +98,7 @@ def test_a_manager_outside_the_inventory_must_be_named_as_lost(removed: Any, ref
 
 def test_the_old_name_of_the_timeout_works_with_one_warning() -> None:
     task = run(recover_patience="31", **RECOVERY)
-    assert confirm(task)["attempts"] == 8
+    assert confirm_recovery(task)["attempts"] == 8
     assert ["recover_leader_timeout" in warning for warning in task.site.warnings] == [True]
 
 
@@ -110,14 +111,14 @@ LISTED = {"nodes": [node("m1"), node("m2", "down"), node("w1", "down")]}
 )
 def test_only_the_named_lost_nodes_are_removed(requested: Any, removed: list[str]) -> None:
     task = run(recover_remove=requested, recover_listed=LISTED)
-    assert [each["id"] for each in lost_nodes(task)["nodes"]] == removed
+    assert [each["id"] for each in list_lost_nodes(task)["nodes"]] == removed
     assert not task.site.problems
 
 
 @pytest.mark.parametrize(("requested", "message"), [(["m2", "m9"], "the swarm has no node m9"), (["m1"], "these nodes are up: m1")])
 def test_an_unknown_or_running_node_is_not_lost(requested: list[str], message: str) -> None:
     with pytest.raises(SwarmError, match=message):
-        lost_nodes(run(recover_remove=requested, recover_listed=LISTED))
+        list_lost_nodes(run(recover_remove=requested, recover_listed=LISTED))
 
 
 @pytest.mark.parametrize(
@@ -138,7 +139,7 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
     worker = {**info("w1", data_path_addr="10.0.0.13"), "interfaces": {"eth0": ["10.0.0.13"], "eth1": ["10.1.0.13"]}}
     task = run({"m1": manager, "m2": None, "w1": worker}, **({allow: "yes"} if allow else {}))
     task.site["w1"].raw["swarm_data_path_addr"] = "eth1"  # type: ignore[index]
-    plan = decide_moves(task)
+    plan = plan_address_moves(task)
     assert ["would not encrypt these networks: back" in problem for problem in plan["problems"]] == [True] * (not allow)
     assert [move["old_nodes"] for move in plan["moves"]] == [[{"id": "id-w1", "state": "absent", "_away": "rejoin"}]] * bool(allow)
     assert len(task.site.warnings) == allow.endswith("apart")
@@ -148,7 +149,7 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
 def test_the_plan_asks_for_the_unlock_key_of_the_only_manager(autolock: bool, key: str, refused: bool) -> None:
     own = {"nodes": [node("m1")], "swarm": {"autolock_managers": autolock}, "interfaces": {"eth0": ["10.0.0.1"], "eth1": ["10.1.0.1"]}}
     variables = {"swarm_data_path_addr": "eth1", "readdress_allow_interruption": True, **({"swarm_unlock_key": key} if key else {})}
-    plan = decide_moves(run({"m1": {**info("m1", data_path_addr="10.0.0.1"), **own}, "m2": None, "w1": None}, **variables))
+    plan = plan_address_moves(run({"m1": {**info("m1", data_path_addr="10.0.0.1"), **own}, "m2": None, "w1": None}, **variables))
     assert [each["host"] for each in plan["restarts"]] == ["m1"]
     assert [problem.startswith("m1: ") and "Set swarm_unlock_key" in problem for problem in plan["problems"]] == [True] * refused
 
@@ -168,7 +169,7 @@ def test_a_reset_needs_the_confirmation(variables: dict[str, str]) -> None:
 
 def test_services_of_stacks_are_removed_with_the_name_of_their_stack() -> None:
     manager = {**info("m1"), "services": [{"name": "shop_web", "stack": "shop"}, {"name": "api", "stack": ""}]}
-    assert all_services_absent(run({"m1": manager}))["services"] == [
+    assert list_services_to_remove(run({"m1": manager}))["services"] == [
         {"name": "shop_web", "stack": "shop", "state": "absent"},
         {"name": "api", "stack": "", "state": "absent"},
     ]
@@ -176,9 +177,9 @@ def test_services_of_stacks_are_removed_with_the_name_of_their_stack() -> None:
 
 @pytest.mark.parametrize("secrets", ["ca", ["worker_token", "ca"]])
 def test_a_root_certificate_of_the_inventory_is_not_rotated(secrets: Any) -> None:
-    assert "ca" in rotate(run(rotate_secrets=secrets))["rotate"]
+    assert "ca" in plan_rotation(run(rotate_secrets=secrets))["rotate"]
     with pytest.raises(SwarmError, match="ca cannot be rotated"):
-        rotate(run(rotate_secrets=secrets, swarm_settings={"signing_ca_cert": CERTIFICATE}))
+        plan_rotation(run(rotate_secrets=secrets, swarm_settings={"signing_ca_cert": CERTIFICATE}))
 
 
 CERTIFICATE = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
@@ -186,19 +187,19 @@ CERTIFICATE = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
 
 @pytest.mark.parametrize("services", [{"web": 5}, '{"web": 5}'])
 def test_services_are_scaled_from_a_dictionary_or_its_text(services: Any) -> None:
-    assert scale(run(scale_services=services)) == {"services": [{"name": "web", "replicas": 5}], "wait_timeout": 300}
+    assert plan_scaling(run(scale_services=services)) == {"services": [{"name": "web", "replicas": 5}], "wait_timeout": 300}
 
 
 def test_scale_says_that_it_does_not_restore_before_a_first_start() -> None:
     backups = [{"name": "night", "service": "db", "restore_on_create": True}]
-    (backup,) = scale(run(scale_services={"db": 1}, swarm_backups=backups))["_backups"]
+    (backup,) = plan_scaling(run(scale_services={"db": 1}, swarm_backups=backups))["_backups"]
     assert backup["needs_site"]
 
 
 @pytest.mark.parametrize("variables", [{}, {"scale_services": "web"}, {"scale_services": ["web"]}])
 def test_scale_shows_the_form_to_write(variables: dict[str, Any]) -> None:
     with pytest.raises(SwarmError, match="Set the services and their replicas"):
-        scale(run(**variables))
+        plan_scaling(run(**variables))
 
 
 def upgrade(version: str = "", **variables: Any) -> dict[str, Any]:

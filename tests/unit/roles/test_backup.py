@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.archives import lost_with_the_job
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.tasks import lost_with_the_job
 
 Play = Callable[..., tuple[list[str], str]]
 # runs the last argument on this machine, as the host would

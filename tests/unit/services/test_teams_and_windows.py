@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -73,7 +73,7 @@ def test_a_windows_node_that_joins_later_stops_the_plan_but_not_scaling(run_modu
 def test_the_plan_knows_the_encryption_after_the_run(run_module: Runner, engine: FakeEngine, name: str, encrypted: bool) -> None:
     join_windows(engine)
     inventory = {"swarm_networks": [{"name": name, "encrypted": encrypted}], "swarm_services": [{**WEB, "networks": [name]}]}
-    result = run_module("services", engine, services(run_of({"m1": inventory}, planning=True)), check=True)
+    result = run_module("services", engine, services_options(run_of({"m1": inventory}, planning=True)), check=True)
     assert ("on Windows" in result.get("msg", "")) is encrypted
 
 

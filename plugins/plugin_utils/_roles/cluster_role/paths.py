@@ -15,7 +15,9 @@ from ....module_utils._base.core.values import host_part
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._diagnosis.preflight.peers import ESP, GOSSIP_TCP, MANAGEMENT
 from ..._model.run import Hosts, Run
-from .tasks import joining_hosts, promoted_hosts, stranded_hosts
+from ..._model.tasks import decision
+from ..nodes_role.tasks import promoted_hosts
+from .tasks import joining_hosts, stranded_hosts
 
 JOIN, PROMOTION, ENCRYPTION = "join", "promotion", "encryption"
 STEPS, TESTED = "__cluster_paths_of", "__cluster_tested_paths"
@@ -100,7 +102,8 @@ def needed_paths(run: Run, hosts: Hosts) -> list[Path]:
     return [path for path in paths if path.tester in nodes and path.peer in nodes]
 
 
-def requests(run: Run) -> Json:
+@decision(before_plan=True)
+def list_needed_paths(run: Run) -> Json:
     """Return by subject the runs of the module `_paths`. So the tests of several new hosts run in parallel."""
     nodes = _addresses(run, run.hosts)
     by_subject: dict[str, dict[str, Json]] = {}
@@ -120,7 +123,8 @@ def _closed(run: Run) -> Iterator[Path]:
             yield from (Path(*path) for sent, path in zip(request["paths"], request["_paths"]) if sent in answer.get("closed", ()))
 
 
-def verdict(run: Run) -> Json:
+@decision()
+def judge_paths(run: Run) -> Json:
     """Return the problems and warnings about the closed paths. Hosts with the same closed ports share a message."""
     by_subject: dict[tuple[bool, str, str], list[Path]] = {}
     for path in _closed(run):

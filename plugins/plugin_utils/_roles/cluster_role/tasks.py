@@ -2,12 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The options of the modules for the swarm, its members and its nodes, and what the roles cluster and nodes do next."""
+"""The tasks of the role cluster."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 from dataclasses import replace
 
 from ....module_utils._base.core.bridge_subnets import OPTION
@@ -20,10 +20,11 @@ from ....module_utils._cluster.membership.problems import NOT_REACHED
 from ..._members.old_nodes import old_managers
 from ..._members.states import ADDRESS_DIFFERS, compare_states, read_cluster
 from ..._model.run import Run
+from ..._model.tasks import decision, module_task
 from ..engine_role.joining_engines import engine_messages
-from ..firewall_role.tasks import gwbridge
 from ..host_role.bridges import bridge_option, bridge_warnings
-from ..networks_role.tasks import ingress
+from ..host_role.tasks import configure_gwbridge
+from ..ingress_role.tasks import ingress_options
 from .member_addresses import foreign_addresses, member_messages
 from .waiting_data import judge_joins, waiting_services
 
@@ -60,7 +61,7 @@ def first_bridge_option(run: Run) -> Json:
     follows_host = run.check_mode and bool(run.own.result("host_gwbridge_result"))
     if run.planning:
         follows_host = run.selects("host")
-    is_planned = follows_host and gwbridge(run) is not None
+    is_planned = follows_host and configure_gwbridge(run) is not None
     return {**bridge_option(run), "gwbridge_is_planned": is_planned}
 
 
@@ -68,11 +69,11 @@ def _compared_hosts(run: Run) -> list[Json]:
     managers, live = set(run.site.groups.managers), run.live_manager
     hosts = [{"name": name, "info": run.info_of(name), "manager": name in managers, **_usable_addresses(run, name)} for name in run.active]
     # with --limit, the live manager can be outside of this run
-    outside = [name for name in dict.fromkeys((live, _staying_manager(run, managers))) if name and name not in run.active]
+    outside = [name for name in dict.fromkeys((live, staying_manager(run, managers))) if name and name not in run.active]
     return [*hosts, *({"name": name, "info": run.info_of(name), "manager": True} for name in outside)]
 
 
-def _staying_manager(run: Run, group: Collection[str]) -> str:
+def staying_manager(run: Run, group: Collection[str]) -> str:
     """Return the first live manager of a group, else the first of all."""
     return next((name for name in run.view.get("managers", ()) if name in group), run.live_manager)
 
@@ -92,7 +93,8 @@ def stranded_hosts(run: Run) -> list[str]:
     return [name for name in failed if run.site[name].engine_restart != "never"]
 
 
-def states(run: Run) -> Json:
+@decision()
+def judge_member_states(run: Run) -> Json:
     """Return the problems of the hosts as members of the swarm, and the managers that can be unlocked."""
     own, live, hosts = run.own, run.live_manager, _compared_hosts(run)
     missing = run.view["missing"]
@@ -122,7 +124,8 @@ def _without_engine(run: Run) -> list[str]:
     return [f"{list_names(hosts)}: a node needs Docker, which does not answer here. Add engine and host to --tags."] if hosts else []
 
 
-def prepare(run: Run) -> Json:
+@decision()
+def prepare_cluster(run: Run) -> Json:
     """Return the first tasks of the role cluster. It reads the hosts again if the chosen manager failed since, or a host was joining.
 
     The join of such a host can have succeeded after the firewall has changed. It also reads them if services wait for a lost node.
@@ -133,7 +136,7 @@ def prepare(run: Run) -> Json:
     can_lack_data = joining_hosts(run) and waiting_services(run, run.live_manager)
     if joining or can_lack_data or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):
         return {"tasks": ["read_again.yml", "swarm.yml"]}
-    found = states(run)
+    found = judge_member_states(run)
     if not run.in_site:
         for name in run.active:
             found["warnings"] += [f"{name}: {text}" for text in bridge_warnings(replace(run, host=name))]
@@ -141,7 +144,8 @@ def prepare(run: Run) -> Json:
     return {**found, "tasks": tasks}
 
 
-def unlock(run: Run) -> Json | None:
+@module_task()
+def unlock_manager(run: Run) -> Json | None:
     """Return the options that unlock a manager. The key comes from a live manager, else from the inventory."""
     if run.host not in run.result("cluster_states")["unlock"]:
         return None
@@ -149,7 +153,34 @@ def unlock(run: Run) -> Json | None:
     return {"role": "manager", "unlock_key": key, "wait_timeout": run.own.cluster_wait_timeout}
 
 
-def swarm(run: Run) -> Json:
+def after_swarm(run: Run, result: Json) -> Json:
+    """Add the next tasks of the role cluster.
+
+    A node that joins while the ingress network is recreated may not get it until Docker restarts there. So a new swarm gets it first.
+    """
+    roles = set(joining_hosts(run).values())
+    created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
+    tasks = []
+    if created and ingress_options(run):
+        tasks.append("ingress.yml")
+    old_nodes = [{"id": node, "name": host, "role": "worker"} for node, host in demoted_nodes(run).items()]
+    if old_nodes:
+        tasks.append("old_managers.yml")
+    if roles:
+        tasks.append("tokens.yml")
+        if "manager" in roles:
+            tasks.append("join_managers.yml")
+        tasks.append("join.yml")
+    changed = not run.check_mode and (roles or old_nodes or result.get("changed"))
+    if changed:
+        tasks.append("changed.yml")
+    elif list_node_repairs(run)["tasks"]:
+        tasks.append("repair.yml")
+    return {**result, "tasks": tasks, "_old_nodes": old_nodes}
+
+
+@module_task(after=after_swarm, on_manager=True, variables=("cluster_settings", "cluster_signing_ca_key"))
+def configure_swarm(run: Run) -> Json:
     """Return the settings of the swarm. In the plan, the comparison of all hosts reports other addresses of a member."""
     own = run.own
     new_states = ("inactive", "unknown") if run.planning else ("inactive",)
@@ -176,53 +207,35 @@ def joining_hosts(run: Run, manager: str = "") -> dict[str, str]:
     return {host: role for host in run.active if (role := joins(run, host, manager))}
 
 
-def after_swarm(run: Run, result: Json) -> Json:
-    """Add the next tasks of the role cluster.
-
-    A node that joins while the ingress network is recreated may not get it until Docker restarts there. So a new swarm gets it first.
-    """
-    roles = set(joining_hosts(run).values())
-    created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
-    tasks = []
-    if created and ingress(run):
-        tasks.append("ingress.yml")
-    old_nodes = [{"id": node, "name": host, "role": "worker"} for node, host in demoted_nodes(run).items()]
-    if old_nodes:
-        tasks.append("old_managers.yml")
-    if roles:
-        tasks.append("tokens.yml")
-        if "manager" in roles:
-            tasks.append("join_managers.yml")
-        tasks.append("join.yml")
-    changed = not run.check_mode and (roles or old_nodes or result.get("changed"))
-    if changed:
-        tasks.append("changed.yml")
-    elif repairs(run)["tasks"]:
-        tasks.append("repair.yml")
-    return {**result, "tasks": tasks, "_old_nodes": old_nodes}
-
-
-def join(role: str) -> Callable[[Run], Json | None]:
+def _join_options(run: Run, role: str) -> Json | None:
     """Return the options for the hosts that join with this role."""
+    if joins(run, run.host) != role:
+        return None
+    manager = run.result("cluster_result").get("membership") or run.info_of(run.hosts.manager)["membership"]
+    address = str(manager["node_addr"])
+    if ":" in address:
+        address = f"[{address}]"
+    return {
+        "role": role,
+        "remote_addrs": [f"{address}:{MANAGEMENT_PORT}"],
+        "join_token": run.result("cluster_tokens").get("join_tokens", {}).get(role, ""),
+        OPTION: first_bridge_option(run),
+        **addresses(run, run.host),
+        **restart_option(run),
+        **run.own.options("cluster", "availability", "wait_timeout"),
+    }
 
-    def options(run: Run) -> Json | None:
-        if joins(run, run.host) != role:
-            return None
-        manager = run.result("cluster_result").get("membership") or run.info_of(run.hosts.manager)["membership"]
-        address = str(manager["node_addr"])
-        if ":" in address:
-            address = f"[{address}]"
-        return {
-            "role": role,
-            "remote_addrs": [f"{address}:{MANAGEMENT_PORT}"],
-            "join_token": run.result("cluster_tokens").get("join_tokens", {}).get(role, ""),
-            OPTION: first_bridge_option(run),
-            **addresses(run, run.host),
-            **restart_option(run),
-            **run.own.options("cluster", "availability", "wait_timeout"),
-        }
 
-    return options
+@module_task()
+def join_managers(run: Run) -> Json | None:
+    """Return the options for a new manager."""
+    return _join_options(run, "manager")
+
+
+@module_task()
+def join_workers(run: Run) -> Json | None:
+    """Return the options for a new worker."""
+    return _join_options(run, "worker")
 
 
 def kept(run: Run, host: str) -> str:
@@ -236,7 +249,8 @@ def must_restart(run: Run, host: str) -> str:
     return NO_NETWORKS if run.info_of(host)["membership"]["restart_needed"] else kept(run, host)
 
 
-def repairs(run: Run) -> Json:
+@decision()
+def list_node_repairs(run: Run) -> Json:
     """Return the hosts on which Docker must restart, with the reason, and the nodes without a routing mesh."""
     reports = {name: run.info_of(name) for name in run.active}
     reasons = {name: must_restart(run, name) for name in reports}
@@ -253,74 +267,9 @@ def repairs(run: Run) -> Json:
     return {"restarts": restarts, "no_mesh": no_mesh, "attempts": attempts, "tasks": tasks}
 
 
-def mesh_restarts(run: Run) -> Json:
+@decision()
+def list_mesh_restarts(run: Run) -> Json:
     """Return the hosts that have not set up the ingress network without a restart, unless their last restart did not help."""
     untried = [name for name in run.active if OF_CLUSTER not in run.site[name].result("__cluster_process")["state"]["faults"]]
     reports = {name: run.site[name].result("cluster_mesh") for name in untried}
     return {"restarts": {name: NO_MESH for name, info in reports.items() if info["host"]["routing_mesh"] is False}}
-
-
-def _role(run: Run, host: str, managers: set[str]) -> str:
-    return run.site[host].nodes_role or ("manager" if host in managers else "worker")
-
-
-def promoted_hosts(run: Run) -> list[str]:
-    """Return the workers that become managers."""
-    managers = set(run.site.groups_of("nodes_managers_group").managers)
-    workers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "worker"]
-    return [name for name in workers if _role(run, name, managers) == "manager"]
-
-
-def nodes_manager(run: Run) -> Json:
-    """Return the manager that changes the nodes, if possible one that stays a manager. Otherwise it is `demoted_last`, by another one."""
-    staying, live = run.site.groups_of("nodes_managers_group").managers, run.view.get("managers", [])
-    chosen = run.own.nodes_manager or _staying_manager(run, staying) or next(iter(staying), "")
-    # hosts that could not be read or have failed since then are no longer in the run
-    missing = [name for name in staying if name not in run.active and name not in live]
-    managers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "manager"]
-    leaving = sorted(name for name in managers if _role(run, name, set(staying)) == "worker")
-    message = (
-        f"{list_names(leaving)}: not demoted, because these hosts of the managers' group did not answer as managers: "
-        f"{list_names(missing)}. Make sure that Ansible reaches them, and run again. Remove them from the group only if they are lost."
-    )
-    found = {"manager": chosen or run.host, "demoted_last": chosen in leaving, "leaving": leaving, "promoted": promoted_hosts(run)}
-    problems = [message] if missing and leaving else []
-    if run.planning and run.live_manager in leaving and chosen not in run.targeted:
-        problems.append(f"{run.live_manager}: after its demotion, this run would have no manager. Add {chosen} to --limit.")
-    return {**found, "problems": problems}
-
-
-def nodes(run: Run) -> Json:
-    """Return the role, availability and labels of the node of each host."""
-    managers, chosen = set(run.site.groups_of("nodes_managers_group").managers), nodes_manager(run)["manager"]
-    entries = []
-    for name in run.active:
-        own, role = run.site[name], _role(run, name, managers)
-        entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
-        if own.nodes_labels or "swarm_labels" in own.raw:
-            entry["labels"] = own.nodes_labels
-        if own.nodes_availability:
-            entry["availability"] = own.nodes_availability
-        demoted_last = role == "worker" and name == chosen
-        if not demoted_last:
-            entry["role"] = role
-        entries.append(entry)
-    options = {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
-    demoted_later = [entry["id"] for entry in entries if "role" not in entry]
-    return {**options, "_site": {"demoted_later": demoted_later}} if demoted_later else options
-
-
-def last_demotion(run: Run) -> Json:
-    """Return the demotion of the manager that changed the other nodes."""
-    name = run.result("nodes_choice")["manager"]
-    node = {"id": run.info_of(name)["membership"]["node_id"], "name": name, "role": "worker"}
-    return {"nodes": [node], **run.own.options("nodes", "zone_label", "wait_timeout")}
-
-
-def demoted_restarts(run: Run) -> Json:
-    """Return the demoted nodes that need a restart.
-
-    If Docker reconnected to the swarm as a manager, it cannot create networks as a worker.
-    """
-    reports = {name: run.site[name].result("nodes_info") for name in run.active}
-    return {"restarts": {name: NO_NETWORKS for name, info in reports.items() if info.get("membership", {}).get("restart_needed")}}

@@ -15,6 +15,7 @@ from ....module_utils._base.core.values import labels
 from ....module_utils._cluster.nodes.model import read_node
 from ....module_utils._services.spec.placement import meets
 from ..._model.run import Run
+from ..._model.tasks import module_task
 
 RESULT = "__cluster_machine"
 KNOWN_KEYS = (HOSTNAME, ROLE, NODE_LABELS)
@@ -33,7 +34,8 @@ def waiting_services(run: Run, live_manager: str) -> list[Json]:
     return waiting
 
 
-def read_options(run: Run) -> Json | None:
+@module_task(only_reads=True)
+def read_waiting_data(run: Run) -> Json | None:
     """Return the options of cluster_info that look for this data on a host outside of the swarm."""
     waiting = waiting_services(run, run.live_manager)
     if not waiting or run.info["membership"]["state"] != "inactive":

@@ -10,16 +10,38 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.traits import planned_traits
 from ..._inventory.variables import locate
 from ..._model.run import Run
+from ..._model.tasks import module_task
+from ..attachments_role.tasks import usable_networks
+from ..earlier_roles import with_planned
+from ..entries import names, present
 from ..networks_role import access
-from ..networks_role.tasks import availability, names, present, requested_local, swarm_networks, usable_networks
+from ..networks_role.requested import requested_local, swarm_networks
+from ..nodes_role.availability import availability
 
 
-def before_services(run: Run) -> Json | None:
+def _problems(run: Run) -> list[str]:
+    """Return the networks that a container may not use, and attachments that would undo its list of networks in each run."""
+    own = run.own
+    listed = set(names(entry for entry in own.containers_list if entry.get("networks") is not None or entry.get("state") == "absent"))
+    attachments = own.attachments_list if listed else []
+    lists = [own.raw.get(own.source("attachments_list"))]
+    found = []
+    for index, attachment in enumerate(attachments):
+        name = attachment["container"]
+        if name in listed:
+            problem = f"attachments[{index}]: container {name} is in swarm_containers. Set its networks there, and remove this entry."
+            found.append(locate(problem, lists))
+    return found + access.container_problems(run, own.containers_list, "containers_list")
+
+
+@module_task(problems=_problems)
+def create_containers(run: Run) -> Json | None:
     """Return the containers of this host, except for those that wait for a stack."""
     return _options(run, late=False)
 
 
-def after_stacks(run: Run) -> Json | None:
+@module_task()
+def create_stack_containers(run: Run) -> Json | None:
     """Return the containers on a network that a stack creates."""
     return _options(run, late=True)
 
@@ -42,19 +64,4 @@ def _options(run: Run, late: bool) -> Json | None:
     if run.check_mode or run.planning:
         local = [{"driver": "bridge", **network} for network in present(requested_local(own))]
         options["_network_traits"] = planned_traits([*(swarm_networks(manager) if late else present(manager.networks_list)), *local])
-    return {**options, **usable_networks(run), **own.options("containers", "wait_timeout")}
-
-
-def problems(run: Run) -> list[str]:
-    """Return the networks that a container may not use, and attachments that would undo its list of networks in each run."""
-    own = run.own
-    listed = set(names(entry for entry in own.containers_list if entry.get("networks") is not None or entry.get("state") == "absent"))
-    attachments = own.attachments_list if listed else []
-    lists = [own.raw.get(own.source("attachments_list"))]
-    found = []
-    for index, attachment in enumerate(attachments):
-        name = attachment["container"]
-        if name in listed:
-            problem = f"attachments[{index}]: container {name} is in swarm_containers. Set its networks there, and remove this entry."
-            found.append(locate(problem, lists))
-    return found + access.container_problems(run, own.containers_list, "containers_list")
+    return with_planned(run, "containers", {**options, **usable_networks(run), **own.options("containers", "wait_timeout")})

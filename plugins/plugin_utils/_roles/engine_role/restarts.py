@@ -19,29 +19,6 @@ from .host_updates import pending_version, update_warnings
 from .joining_engines import newer_engine_messages, version_at_join
 
 
-def engine_hosts(run: Run) -> list[Json]:
-    """Return what daemon_config returned on each host, with the `reason` for its restart.
-
-    Other roles give theirs in `engine_repairs`.
-    """
-    repairs = run.own.template(run.own.raw.get("engine_repairs") or {})
-    hosts = []
-    for name in run.active:
-        found = run.site[name].result("engine_config")
-        can_repair = repairs and found["member"] and run.site[name].engine_restart != "never"
-        repair = repairs.get(name, "") if can_repair else ""
-        hosts.append({**found, "host": name, "reason": found.get("_restart_reason", repair)})
-    return hosts
-
-
-def waiting(run: Run) -> Json:
-    """Return whether `any` node must restart, or has an availability to restore.
-
-    The role does the latter also with engine_restart: never.
-    """
-    return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
-
-
 def incompatible_versions(run: Run, versions: Mapping[str, str]) -> tuple[list[str], list[str]]:
     """Return the problems and the warnings if an upgrade breaks networks.
 

@@ -12,7 +12,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
 from ....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ..._model.run import Run
-from ..networks_role.tasks import present
+from ..entries import present
 from ..volumes_role.tasks import mounting_services
 
 

@@ -12,7 +12,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
-from ..networks_role.tasks import present
+from ..entries import present
 from ..services_role.ports import ports_of
 
 

@@ -15,6 +15,7 @@ from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.limits import is_enforced
 from ....module_utils._firewall.rules.model import Published, parse_published
 from ..._model.run import Run
+from ..._model.tasks import decision
 from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
 from .closed_ports import closed_port_warnings
 from .limits import CHECKED, RUN_THE_ROLE, WAY_AROUND, Request, deploys_services, inventory_problems, new_limits
@@ -33,7 +34,8 @@ class _Findings:
     of_absent_nodes: list[str] = field(default_factory=list)
 
 
-def verdict(run: Run) -> Json:
+@decision()
+def judge_limits(run: Run) -> Json:
     """Return the `requests` to apply, their `steps` for the plan, and the problems and warnings."""
     answers = run.result(CHECKED).get("results", ()) if run.hosts.limits else ()
     read = [answer for answer in answers if answer.get("_lacks") is not None]

@@ -19,6 +19,7 @@ from ....module_utils._firewall.rules.model import Published, parse_published
 from ....module_utils._services.spec.ports import Port
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
+from ..._model.tasks import module_task
 from ..._model.variables import Variables
 from ..._model.without_effect import unapplied_limits
 from ..._runtime.messages import with_variables
@@ -243,7 +244,8 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
     return requests
 
 
-def limit_options(run: Run) -> Json | None:
+@module_task()
+def apply_limits(run: Run) -> Json | None:
     """Return the options of the module firewall. A host that has rules keeps its role and its peers."""
     request: Request = run.variable("firewall_request")
     is_planned = run.own.raw.get("ansible_check_mode") and run.own.result("firewall_result").get("changed")
@@ -261,3 +263,9 @@ def after_check(_run: Run, result: Json) -> Json:
         return {**result, "changed": False, "diff": []}
     error = str(result.get("module_stderr") or result.get("msg")).strip()
     return {"changed": False, "_lacks": result.get("_lacks"), "_error": error}
+
+
+@module_task(after=after_check, only_reads=True)
+def read_limits(run: Run) -> Json | None:
+    """Return the same options, for a task in check mode."""
+    return apply_limits(run)

@@ -23,11 +23,8 @@ from ..._model.without_effect import unread_limits
 from ..._runtime.records import effects_of
 from ..services_role.ports import HOST_PLAN_RESULT
 from .closed_ports import closed_port_warnings
-from .limit_verdict import verdict
+from .limit_verdict import judge_limits
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, limits_for, requested_limits
-from .tasks import firewall
-
-REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
 
 
 class Move(NamedTuple):
@@ -112,7 +109,7 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     # a run without a manager can still start containers
     of_manager = plans.get(run.hosts.manager, next(iter(plans.values())))
     _drop_warnings_of_moves(run, plans)
-    found = verdict(run)
+    found = judge_limits(run)
     if found["steps"]:
         of_manager["limits"] = planned([("update", step) for step in found["steps"]])
     if _creates_services(of_manager):
@@ -188,13 +185,3 @@ def leaving_ports(run: Run, manager: str) -> list[Json]:
             current = published.get(entry["name"], ())
             leaving += [port for port in current if (port["port"], port["protocol"]) not in requested]
     return leaving
-
-
-def firewall_with_old_limits(run: Run) -> Json:
-    """Return the options of the module firewall. A port keeps its limit until its service has left it."""
-    options = firewall(run)
-    if run.hosts.leaving_ports:
-        options["_leaving"] = run.hosts.leaving_ports
-    if run.in_site and "published" in options and run.variable("site_phase") != REMOVES_LATER:
-        options["published"] = [*options["published"], *old_limits(run, run.host)]
-    return options

@@ -15,6 +15,7 @@ from ....module_utils._firewall.rules.peers import peers
 from ....module_utils._hosts.floating_addresses.model import UNIT, VARIABLE, Address, parse_address
 from ..._inventory.source import located, where
 from ..._model.run import Run
+from ..._model.tasks import decision, module_task
 from ..._model.variables import ROLES
 
 EDGE = "edge"
@@ -107,7 +108,7 @@ def _sharing(run: Run) -> Mapping[str, Any]:
     return run.hosts.floating if run.host in nodes else share(run, [name for name in _edge(run) if name not in nodes])
 
 
-def problems(run: Run) -> list[str]:
+def floating_problems(run: Run) -> list[str]:
     """Return the mistakes in the variable, on any host."""
     return list(_sharing(run).get("problems", ()))
 
@@ -117,7 +118,8 @@ def _requested(run: Run) -> list[Json]:
     return [] if removed else _entries(run, run.host)
 
 
-def addresses(run: Run) -> Json | None:
+@module_task(problems=floating_problems)
+def configure_floating_addresses(run: Run) -> Json | None:
     """Return the options of `_floating`.
 
     If any host has the variable, a host without it gets no address, or it would keep one that others share.
@@ -139,20 +141,22 @@ def edge_problems(run: Run) -> list[str]:
     """Return the problems of an edge host. The rules for an edge host would replace those of a node."""
     member = run.result("floating_node").get("membership", {}).get("node_id")
     fix = f"Run the playbook site for its swarm, which applies {VARIABLE} there."
-    found = problems(run)
+    found = floating_problems(run)
     if member:
         found.append(f"{run.host}: this edge host is a node, but not a host of this swarm. {fix}")
     return found
 
 
-def edge_firewall(run: Run) -> Json:
+@module_task(problems=edge_problems)
+def allow_vrrp(run: Run) -> Json:
     """Return the options of the firewall. On a host outside of the swarm, the firewall only allows VRRP."""
     shared = _sharing(run).get("shared", {})
     others = [address for entry in _requested(run) if shared for address in shared[entry["address"]]["hosts"].values()]
     return {"role": EDGE, "peers": others, "vrrp": True} if others else {"state": "absent"}
 
 
-def state(run: Run) -> Json | None:
+@module_task()
+def await_floating_addresses(run: Run) -> Json | None:
     """Return the options that read which addresses the host has."""
     if run.check_mode or not _sharing(run).get("shared") or not _requested(run):
         return None
@@ -171,7 +175,8 @@ def misplaced(reports: Reports) -> Iterator[tuple[str, list[str], str]]:
             yield address, holders, "; ".join(f"{', '.join(hosts)}: {reason}" for reason, hosts in reasons.items() if reason)
 
 
-def check_holders(run: Run) -> Json:
+@decision()
+def check_floating_holders(run: Run) -> Json:
     """Fail a run that leaves an address on several hosts, or on none. On nodes, HAProxy comes only with the playbook `edge`."""
     reports = {name: run.site[name].result("floating_state").get("addresses") or {} for name in run.active}
     found: dict[str, list[str]] = {"problems": [], "warnings": []}

@@ -23,14 +23,17 @@ from ..._members.visibility import read_view, show_view
 from ..._model.local_hosts import with_local_hosts
 from ..._model.node_names import identities
 from ..._model.run import Hosts, Run
+from ..._model.tasks import decision, module_task
+from ..attachments_role.tasks import has_containers
 from ..cluster_role.join_addresses import ADDRESSES, join_problems
 from ..cluster_role.paths import needed_paths
 from ..cluster_role.waiting_data import waiting_services
 from ..engine_role.joining_engines import joins_with_taken_port
+from ..entries import names, present
 from ..firewall_role.limits import limit_requests
 from ..firewall_role.moved_ports import leaving_ports
 from ..floating_role.tasks import share
-from ..networks_role.tasks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
+from ..networks_role.requested import defined_network, requested_ingress, stack_networks, swarm_networks
 from ..preflight_role.encryption import newly_encrypted
 from ..services_role.ports import new_ports, wants_taken_port
 from ..volumes_role.tasks import mounting_services
@@ -55,7 +58,8 @@ CHECKED = {
 NETWORKS = ("ingress_network", "networks_list", "stacks_list", "cluster_settings")
 
 
-def read_options(run: Run) -> Json:
+@module_task(only_reads=True)
+def read_membership(run: Run) -> Json:
     """Return the options of cluster_info for the role live_manager."""
     own, address = run.own, host_part(run.configured_address(run.host))
     gather = own.live_manager_gather
@@ -83,6 +87,7 @@ def read_options(run: Run) -> Json:
     return options
 
 
+@decision(before_plan=True)
 def compare_reports(run: Run) -> Json:
     """Return what the run sees of the swarm, and what follows from all hosts. Its problems are those that `live_manager_needs` names."""
     groups = run.site.groups
@@ -101,6 +106,7 @@ def compare_reports(run: Run) -> Json:
     return {**found, "before_plan": _before_plan(run, hosts, shown), "problems": problems, "warnings": warnings}
 
 
+@decision(before_plan=True)
 def compare_for_role(run: Run) -> Json:
     """Return what follows from all hosts for a role with its own variables, and whether it must still `read` the hosts."""
     hosts = _hosts(run, run.live_manager)

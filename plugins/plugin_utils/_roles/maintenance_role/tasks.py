@@ -15,17 +15,20 @@ from ....module_utils._base.core import renames
 from ....module_utils._base.core.table import Json
 from ..._members.rolling_restart import why_not_now
 from ..._model.run import Run
+from ..._model.tasks import decision
 
 Node = Mapping[str, Any]
 NODES = "__maintenance_nodes"
 
 
+@decision(in_any_play=True)
 def check_before_drain(run: Run) -> Json:
     """Return the problems that keep the nodes in service."""
     allowed = run.variable("__maintenance_allowed")
     return {"problems": refusals(run.result("maintenance_info"), run.variable(NODES), run.variable("maintenance_reason"), allowed)}
 
 
+@decision(in_any_play=True)
 def check_after_drain(run: Run) -> Json:
     """Return the problems of the drained nodes in one line, because a later message quotes it."""
     problems = check_before_drain(run)["problems"]
@@ -42,13 +45,15 @@ def refusals(seen: Mapping[str, Any], nodes: Sequence[Node], reason: str, allow_
     return [majority, *seen["problems"]]
 
 
-def leave(run: Run) -> Json:
+@decision(in_any_play=True)
+def choose_leaving_availability(run: Run) -> Json:
     """Return the option of the module nodes for nodes that go away and return."""
     availability = "drain" if boolean(run.variable("maintenance_drain"), strict=False) else ""
     return {"nodes": [{**_entry(node, availability), "_away": "restart"} for node in run.variable(NODES)]}
 
 
-def resume(run: Run) -> Json:
+@decision(in_any_play=True)
+def choose_returning_availability(run: Run) -> Json:
     """Return the option of the module nodes for the time in which the tasks start (`first`), and for the end (`last`)."""
     nodes = run.variable(NODES)
     return {"first": returning(nodes, run.result("maintenance_mesh")["results"]), "last": returning(nodes)}
@@ -67,6 +72,7 @@ def _entry(node: Node, availability: str) -> dict[str, str]:
     return entry
 
 
+@decision(in_any_play=True)
 def deprecate_drain(_run: Run) -> Json:
     """Return the deprecation of the role drain, which Ansible prints. meta/runtime.yml has no entries for roles."""
     new = renames.ROLES["drain"]

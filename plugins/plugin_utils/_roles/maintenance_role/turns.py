@@ -21,6 +21,7 @@ from ....module_utils._operations.maintenance.standalone import container_notice
 from ..._members.newer_engines import judge_engines
 from ..._members.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
 from ..._model.run import Run
+from ..._model.tasks import decision
 from ..engine_role.host_updates import update_warnings
 from .next_starts import changing_engines, host_report, zone_problems
 
@@ -60,7 +61,8 @@ def listed_nodes(run: Run) -> Sequence[Node]:
     return nodes
 
 
-def storage(run: Run) -> Json:
+@decision()
+def collect_storage(run: Run) -> Json:
     """Return what the hosts know about their mounts, by the ID of their node."""
     found = {run.info_of(name).get("membership", {}).get("node_id"): host_report(run, name).get("storage") for name in run.active}
     return {"storage": {node: mounts for node, mounts in found.items() if node and mounts}}
@@ -207,3 +209,7 @@ def _step(batch: Sequence[Restart], previous: Sequence[Restart]) -> Json:
         "reason": batch[0].reason,
         "drain": any(restart.drain for restart in batch),
     }
+
+
+def reason_for_each_host(run: Run, reasons: Mapping[str, str]) -> dict[str, str]:
+    return {name: reasons.get(name, "") for name in run.active}

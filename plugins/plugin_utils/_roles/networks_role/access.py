@@ -16,7 +16,8 @@ from ....module_utils._networks.definitions.access_rules import Rule, User, netw
 from ..._inventory.variables import locate
 from ..._model.run import Run
 from ..._stacks.request import load_stacks
-from .tasks import present, requested_local
+from ..entries import present
+from .requested import requested_local
 
 
 def swarm_rules(run: Run) -> dict[str, Rule]:

@@ -14,7 +14,10 @@ from ....module_utils._base.core.item import Item, parse_items
 from ....module_utils._base.core.table import Json, differences
 from ....module_utils._networks.definitions.model import NETWORK, POLICY
 from ..._model.run import Run
-from .tasks import absent, can_run, local_report, names, present, requested_local, users_follow
+from ..._model.tasks import module_task
+from ..entries import absent, names, present
+from .requested import requested_local
+from .tasks import can_run, local_report, users_follow
 
 
 def _replaceable(run: Run, host: str) -> Iterator[tuple[Item, Item]]:
@@ -53,12 +56,14 @@ def _options(run: Run, step: str, configs: list[Json]) -> Json | None:
     return options
 
 
-def stop(run: Run) -> Json | None:
+@module_task(on_manager=True)
+def stop_config_users(run: Run) -> Json | None:
     """Return the config-only networks that hosts replace."""
     return _options(run, "stop", [config for config in _configs(run) if config["nodes"]])
 
 
-def start(run: Run) -> Json | None:
+@module_task(on_manager=True)
+def start_config_users(run: Run) -> Json | None:
     """Return the config-only networks whose services can be stopped. After an interruption, the hosts can have replaced them already."""
     options = _options(run, "start", [config for config in _configs(run) if config["replace"] == "rolling"])
     return options and {**options, "failing": run.result("__networks_stopped").get("failing", [])}

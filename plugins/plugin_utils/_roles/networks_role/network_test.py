@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
+from ..._model.tasks import decision, module_task
 
 FAULTS = (
     (
@@ -32,14 +33,16 @@ def _takes_part(run: Run, host: str) -> bool:
     return run.info_of(host).get("membership", {}).get("node_id") in run.result("networks_result")["_test"]["nodes"]
 
 
-def options(run: Run) -> Json:
+@module_task()
+def discard_parallel_network(run: Run) -> Json:
     """Return the options that all stages of the module `_network_test` have."""
     return {"network": run.result("networks_result")["_test"]["network"], **run.own.options("networks", "wait_timeout")}
 
 
-def node_options(run: Run) -> Json | None:
+@module_task()
+def run_network_test(run: Run) -> Json | None:
     """Return the options for a host, if its node takes part."""
-    return options(run) if _takes_part(run, run.host) else None
+    return discard_parallel_network(run) if _takes_part(run, run.host) else None
 
 
 def _owners(run: Run) -> dict[str, str]:
@@ -47,14 +50,16 @@ def _owners(run: Run) -> dict[str, str]:
     return {result["address"]: name for name, result in started.items() if result.get("address")}
 
 
-def addresses(run: Run) -> Json:
+@decision()
+def collect_test_addresses(run: Run) -> Json:
     """Return the addresses of all containers of the test."""
     return {"addresses": list(_owners(run))}
 
 
-def verdict(run: Run) -> Json:
+@decision()
+def judge_network_test(run: Run) -> Json:
     """Return the `failures` of the network, and the option `_proved` for the next run of the module `networks`."""
-    network = options(run)["network"]
+    network = discard_parallel_network(run)["network"]
     containers, warnings = [], []
     for name in _hosts(run):
         started = run.site[name].result("__networks_started")

@@ -16,7 +16,8 @@ from ....module_utils._networks.definitions.traits import ON_PARENT
 from ..._inventory.source import located, where
 from ..._model.run import Run
 from ..._model.variables import Variables
-from .tasks import present, requested_local
+from ..entries import present
+from .requested import requested_local
 
 CHOICES = {
     "macvlan": {"macvlan_mode": ("bridge", "private", "vepa", "passthru")},

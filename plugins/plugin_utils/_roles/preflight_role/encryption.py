@@ -11,7 +11,8 @@ from ....module_utils._base.core.wording import list_names
 from ....module_utils._diagnosis.preflight.peers import ALL_PORTS, ESP, NO_PORTS
 from ....module_utils._networks.definitions.model import is_encrypted
 from ..._model.run import Run
-from ..networks_role.tasks import names, present, requested_ingress, stack_networks
+from ..entries import names, present
+from ..networks_role.requested import requested_ingress, stack_networks
 from .checks import CHECKS
 
 ROLES = ("ingress", "networks", "stacks")

@@ -14,6 +14,7 @@ from ....module_utils._cluster.membership.addresses import Addresses
 from ....module_utils._operations.swarm.node_addresses import key_problem
 from ..._model.node_names import named_nodes
 from ..._model.run import Run
+from ..._model.tasks import VERIFY, Outcome, decision, last_lines
 from ..cluster_role.tasks import addresses as addresses_of_site
 from ..maintenance_role.turns import detached
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
@@ -46,7 +47,8 @@ def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPa
     return paths
 
 
-def decide_moves(run: Run) -> dict[str, Any]:
+@decision()
+def plan_address_moves(run: Run) -> dict[str, Any]:
     """Return the plan for the role readdress, with the options that its tasks need."""
     info = run.info_of(run.live_manager) if run.live_manager else {}
     hosts = [{**run.info_of(host), "host": host, **requested_addresses(run, host, "readdress")} for host in run.active]
@@ -88,3 +90,12 @@ def decide_moves(run: Run) -> dict[str, Any]:
     compared = {step["host"]: "drain" for step in shown["restarts"] + shown["moves"]}
     shown.update(_routes=routes, _split=bool(split), _compared=compared)
     return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}
+
+
+@last_lines()
+def readdress_outcome(run: Run) -> Outcome:
+    """Name the nodes that were moved."""
+    plan = run.result("readdress_plan")
+    if not plan["changes"]:
+        return Outcome(["No node was moved."])
+    return Outcome([f"These nodes use the addresses of the inventory: {', '.join(plan['_compared'])}."], (), [VERIFY])

@@ -16,6 +16,7 @@ from ....module_utils._cluster.membership.model import majority
 from ....module_utils._operations.swarm.recovery import unreadable_state
 from ..._model.node_names import node_names
 from ..._model.run import Run
+from ..._model.tasks import Outcome, decision, last_lines, next_command
 from ..readdress_role.tasks import requested_addresses
 
 CONFIRMATION = "force a new cluster"
@@ -23,7 +24,8 @@ DELAY = 5
 """The seconds between two reads of the role."""
 
 
-def confirm(run: Run) -> Json:
+@decision()
+def confirm_recovery(run: Run) -> Json:
     """Return the `node`, and how often the role looks for a leader (`attempts`) and for the other nodes (`retries`). Raises SwarmError."""
     host = run.own.value("recover_node")
     if run.own.value("recover_confirmation") != CONFIRMATION or host not in run.active:
@@ -39,6 +41,7 @@ def confirm(run: Run) -> Json:
     }
 
 
+@decision()
 def plan_recovery(run: Run) -> Json:
     """Return the addresses of the new cluster and the names of the `lost` nodes, or the first reason against it."""
     host = run.own.value("recover_node")
@@ -121,7 +124,8 @@ def _second_swarm(run: Run, host: str) -> Iterator[str]:
         )
 
 
-def lost_nodes(run: Run) -> Json:
+@decision()
+def list_lost_nodes(run: Run) -> Json:
     """Return the entries of the module nodes that remove the lost nodes. Raises SwarmError."""
     names, listed = _lost(run, run.host), run.result("recover_listed")["nodes"]
     shown = node_names(run, listed)
@@ -144,3 +148,26 @@ def lost_nodes(run: Run) -> Json:
         "names": [shown[node_id] for node_id in nodes],
         "warnings": warnings,
     }
+
+
+@last_lines()
+def recover_outcome(run: Run) -> Outcome:
+    """Name the new manager, and what is left to do."""
+    host, plan = run.result("recover_waits")["node"], run.result("recover_plan")
+    done, following = [f"{host} is the only manager, and the swarm has a leader again."], []
+    removed = run.site[host].result("recover_lost").get("names", ())
+    if removed:
+        done.append(f"Removed the lost nodes {', '.join(removed)}.")
+    silent = [f"{name}: {problem} yet." for name in run.active for problem in run.site[name].result("__recover_mesh").get("problems", ())]
+    if silent:
+        done += silent
+        following.append(next_command("If this stays so, find the cause", "doctor"))
+    if run.site[host].value("recover_unlock_key"):
+        following.append(f"Save the new unlock key: run `docker swarm unlock-key` on {host}.")
+    if plan["moved"]:
+        following.append(next_command("Give the nodes its new address", "readdress"))
+    for lost in run.site.groups.managers:
+        if "membership" not in run.info_of(lost) and not {lost, run.configured_address(lost)}.intersection([*removed, *plan["lost"]]):
+            following.append(next_command(f"If {lost} is lost for good", f"remove_node -e removal_node={lost}"))
+    following.append(next_command("Replace the lost managers in the inventory, then", "site"))
+    return Outcome(done, (), following)

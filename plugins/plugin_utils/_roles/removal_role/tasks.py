@@ -17,13 +17,15 @@ from ....module_utils._operations.maintenance.data import REMOVAL
 from ..._members.old_nodes import has_lost_vote
 from ..._model.node_names import node_names
 from ..._model.run import Run
+from ..._model.tasks import Outcome, decision, last_lines, next_command
 from ..maintenance_role.turns import detached
 from .kept_addresses import kept_addresses
 
 UNCHANGED = "Nothing was changed."
 
 
-def named_node(run: Run) -> Json:
+@decision()
+def check_removal_node(run: Run) -> Json:
     """Return the node as the user named it. Raises SwarmError."""
     node = run.own.value("removal_node")
     if not node:
@@ -31,9 +33,10 @@ def named_node(run: Run) -> Json:
     return {"node": node}
 
 
+@decision()
 def plan_removal(run: Run) -> Json:
     """Return the manager, its entries for the module nodes before (`drain`) and after (`remove`) the leave, and the hosts that leave."""
-    name = named_node(run)["node"]
+    name = check_removal_node(run)["node"]
     force = run.own.value("removal_force")
     members = {host: run.info_of(host)["membership"] for host in run.names if "membership" in run.info_of(host)}
     staying = (host for host in run.view["managers"] if not _is_named(name, host, members[host]))
@@ -129,3 +132,19 @@ def _check_lost(run: Run, name: str, ready: bool) -> None:
         fix = "Make sure that Ansible reaches it." if name in run.targeted else "Add it to --limit."
         lost = "If the host is lost, set removal_node to the ID of its node and removal_force=true."
         raise SwarmError(f"{name}: this host is not in this run, so it cannot leave the swarm. {fix} {lost} {UNCHANGED}")
+
+
+@last_lines()
+def remove_node_outcome(run: Run) -> Outcome:
+    """Name the removed node, and what is left to do."""
+    node = run.own.value("removal_node")
+    done = f"Removed {node} from the swarm." if run.result("removal_plan")["remove"] else f"{node} is not in the swarm."
+    successors = run.result("removal_plan").get("successors")
+    if successors:
+        return Outcome([done, f"{', '.join(successors)} stays in the swarm as another node."], (), [])
+    guard = (
+        "The firewall rules and their guard stay on its host, and admit only the old peers. To remove both: "
+        "ansible HOST --become -m meshwork.swarm.firewall -a state=absent"
+    )
+    kept = run.result("removal_plan").get("_kept_addresses", ())
+    return Outcome([done], (), [*kept, next_command("Remove its host from the inventory, then update the firewalls", "site"), guard])

@@ -12,7 +12,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
 from ..._model.variables import Variables
-from ..networks_role.tasks import names
+from ..entries import names
 from .jobs import schedules
 
 

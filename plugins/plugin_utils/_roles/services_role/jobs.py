@@ -13,6 +13,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._services.spec.schedule import SCHEDULE_LABEL
 from ..._model.run import Run
+from ..._model.tasks import module_task
 from ..._model.variables import Variables
 from ..exclusive import exclusive_options
 
@@ -32,7 +33,8 @@ def has_schedules(own: Variables) -> bool:
     return bool(schedules(own.services_list)) or any(schedules(stack.services) for stack in own.stacks)
 
 
-def timers(run: Run) -> Json | None:
+@module_task()
+def install_job_timers(run: Run) -> Json | None:
     """Return what the run does to the jobs of the swarm. A deploy without a schedule leaves the timers to site."""
     if run.host not in run.site.groups.managers:
         return None if run.selection else {"is_manager": False}

@@ -18,7 +18,7 @@ from ....module_utils._services.spec.ports import Port, parse_ports
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._runtime.records import effects_of
-from ..networks_role.tasks import present
+from ..entries import present
 
 HOST_PLAN_RESULT = "site_host_plan"
 PUBLISHING = ("services", "stacks", "containers", "stack_containers")
@@ -138,8 +138,3 @@ def _after_containers(host: Listeners, entries: Sequence[Json]) -> Listeners:
         loopback=[port for port in host.loopback if port not in released],
         containers={port: container for port, container in host.containers.items() if port not in released},
     )
-
-
-def udp_flows(run: Run) -> Json | None:
-    """Return the options of the module that clears stale conntrack entries for the new UDP ports of the routing mesh."""
-    return {"ports": run.hosts.new_udp_ports} if run.hosts.new_udp_ports and not run.check_mode else None

@@ -9,10 +9,12 @@ from __future__ import annotations
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
+from ..._model.tasks import decision, module_task
 from .jobs import schedules
 
 
-def choose_managers(run: Run) -> Json:
+@decision()
+def choose_timer_managers(run: Run) -> Json:
     """Return the managers that get the timers, and warn about the others."""
     if not (run.own_play and run.changes_swarm and (role_schedules(run) or _removed(run))):
         return {"managers": []}
@@ -32,7 +34,8 @@ def choose_managers(run: Run) -> Json:
     return {"managers": chosen, "warnings": warnings}
 
 
-def timers(run: Run) -> Json:
+@module_task()
+def install_role_timers(run: Run) -> Json:
     """Return the options that leave the timers of all other jobs alone."""
     if _removed(run):
         # a job that was recreated still has its schedule

@@ -6,12 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
+from ..._model.tasks import module_task
 from ..._stacks.request import load_stacks
-from .options import services, stacks
+from .options import services_options, stacks_options
 
 LATER = {"services": "await_services", "stacks": "await_stacks"}
 """The phase that waits for the unchanged services of a phase."""
@@ -22,26 +21,23 @@ def _awaited(run: Run, phase: str) -> list[str]:
     return found
 
 
-def without_waits(phase: str, options_of: Callable[[Run], Json | None]) -> Callable[[Run], Json | None]:
+def without_waits(run: Run, phase: str, options: Json | None) -> Json | None:
     """Return the options of a phase whose waits for unchanged services come later."""
-
-    def options(run: Run) -> Json | None:
-        found = options_of(run)
-        return {**found, "_only_changed": True} if found and _awaited(run, phase) else found
-
-    return options
+    return {**options, "_only_changed": True} if options and _awaited(run, phase) else options
 
 
+@module_task(on_manager=True)
 def await_services(run: Run) -> Json | None:
     """Return the options of the module services with only the entries that the plan waits for."""
-    options, awaited = services(run) or {}, _awaited(run, "services")
+    options, awaited = services_options(run) or {}, _awaited(run, "services")
     entries = [service for service in options.get("services", ()) if service["name"] in awaited]
     return {**options, "services": entries, "exclusive": False} if entries else None
 
 
+@module_task(on_manager=True)
 def await_stacks(run: Run) -> Json | None:
     """Return the options as `await_services` does, for the services of stacks."""
-    options, awaited = stacks(run) or {"stacks": []}, _awaited(run, "stacks")
+    options, awaited = stacks_options(run) or {"stacks": []}, _awaited(run, "stacks")
     entries = [
         service for stack in load_stacks(options, run.own.template).stacks for service in stack.services if service["name"] in awaited
     ]

@@ -15,7 +15,7 @@ from ....module_utils._base.core.table import Json
 from ..._inventory.playbooks import playbook_variables
 from ..._inventory.variables import parse_variable
 from ..._model.variables import Variables
-from ..networks_role.tasks import stack_networks
+from ..networks_role.requested import stack_networks
 
 TIMEOUT = "deploy_queue_timeout"
 CLAIMED_KINDS = ("stack", "service", "secret", "config")

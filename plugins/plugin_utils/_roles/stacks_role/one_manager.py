@@ -11,14 +11,17 @@ from typing import Any
 
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
-from ..networks_role.tasks import names, networks, present, stack_networks
+from ..._model.tasks import decision
+from ..entries import names, present
+from ..networks_role.requested import stack_networks
 from ..services_role.jobs import has_schedules
 from ..services_role.ports import requested_ports
 from .needs import NEW_NETWORK, Needs
 from .selection import Running
 
 
-def needed_hosts(run: Run) -> Json:
+@decision(before_plan=True)
+def choose_needed_hosts(run: Run) -> Json:
     """Return the hosts that stay in the play, and those of them that it must still `read`.
 
     The `first` runs the tasks for the manager, also if `--limit` excludes this one.
@@ -71,19 +74,6 @@ def deploy_needs(run: Run, manager: str) -> Needs:
     for service in present([*own.services_list, *own.stack_services]):
         services.append({key: service[key] for key in ("name", "mounts", "placement", "pinned") if key in service})
     return Needs(names([*own.networks_list, *stack_networks(own)]), services, ports, nodes)
-
-
-def swarm_networks(run: Run) -> Json | None:
-    """Return the options of the module networks. Other services share a network, so a deploy only creates those that are missing.
-
-    One with `config_from` needs local networks on all hosts, which only `site` creates.
-    """
-    options = networks(run)
-    if not (options and run.selection):
-        return options
-    existing = names(run.info_of(run.live_manager).get("networks", ()))
-    new = [network for network in options["networks"] if network["name"] not in existing and "config_from" not in network]
-    return {**options, "networks": new} if new else None
 
 
 def deploy_warnings(run: Run, hosts: Mapping[str, Any]) -> list[str]:

@@ -25,7 +25,7 @@ from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.variables import OF_INVENTORY, Variables
 from ..._stacks.kept_env import LAST_DEPLOY
-from ..networks_role.tasks import names, present
+from ..entries import names, present
 from ..volume_backups_role.service_backups import backups_option
 from .claims import IDLE_SECONDS, deploy_ticket, queue_timeout
 from .last_deploy import RELEASES, WithLastDeploy

@@ -15,8 +15,9 @@ from dataclasses import dataclass
 
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
+from ..._model.tasks import ModuleTask
 from ..checks_role.failed_checks import SERVICES
-from ..services_role.options import USERS
+from ..services_role.contents import create_configs, create_secrets, remove_old_configs, remove_old_secrets
 
 SHARED = "_shared"
 """The result of `site_plan` with the files of tasks that the run does not include, and the option of a task with their modules."""
@@ -28,12 +29,12 @@ class Share:
 
     file: Json
     side: str
-    tasks: Mapping[str, str]
+    tasks: Mapping[str, ModuleTask]
 
 
 SHARES = (
-    Share({"role": "services", "tasks": "contents"}, "before", {kind: kind for kind in USERS}),
-    Share({"role": "services", "tasks": "old_contents"}, "after", {kind: f"old_{kind}" for kind in USERS}),
+    Share({"role": "services", "tasks": "contents"}, "before", {"secrets": create_secrets, "configs": create_configs}),
+    Share({"role": "services", "tasks": "old_contents"}, "after", {"secrets": remove_old_secrets, "configs": remove_old_configs}),
 )
 
 

@@ -14,6 +14,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._hosts.daemon.series import untested_lines
 from ....module_utils._hosts.daemon.upgrade import RECORD
 from ..._model.run import Run
+from ..._model.tasks import VERIFY, Outcome, decision, last_lines
 from ..engine_role.restarts import incompatible_versions
 from ..maintenance_role.turns import Operation, listed_nodes, plan_turns
 
@@ -71,3 +72,36 @@ def _own_host(run: Run, members: Iterable[str], found: Mapping[str, Mapping[str,
     local = [host for host in members if run.site[host].text("ansible_connection").rpartition(".")[2] == "local"]
     text = "{0}: Ansible runs on this host, and cannot reboot it. Run the playbook on another host, or add --limit '!{0}'."
     return [text.format(host) for host in local if found[host]["action"] == "reboot"]
+
+
+def _outcome(run: Run, verb: str) -> Outcome:
+    plan = run.result("maintenance_plan")
+    hosts = [host for step in plan["steps"] for host in step["hosts"]]
+    omitted = [f"{host}: it is not in the swarm." for host in run.active if host not in plan["members"]]
+    if not hosts:
+        return Outcome([f"No host was {verb}."], omitted)
+    return Outcome([f"{verb.capitalize()} {', '.join(hosts)}."], omitted, [VERIFY])
+
+
+@decision()
+def plan_reboot(run: Run) -> Json:
+    """Plan the batches of the role reboot."""
+    return plan_batches(run, "reboot")
+
+
+@last_lines()
+def reboot_outcome(run: Run) -> Outcome:
+    """Name the hosts that were rebooted."""
+    return _outcome(run, "rebooted")
+
+
+@decision()
+def plan_upgrade(run: Run) -> Json:
+    """Plan the batches of the role upgrade."""
+    return plan_batches(run, "upgrade")
+
+
+@last_lines()
+def upgrade_outcome(run: Run) -> Outcome:
+    """Name the hosts that were upgraded."""
+    return _outcome(run, "upgraded")

@@ -13,7 +13,7 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._services.spec.image_names import repository
 from ..._model.run import Run
 from ..checks_role.answers import defined_services
-from ..networks_role.tasks import present
+from ..entries import present
 
 DATABASE_OF_IMAGE = {"postgres": "postgres", "mariadb": "mariadb", "mysql": "", "percona": "", "mongo": "", "redis": ""}
 """The option `database` for well-known images, "" if there is none."""

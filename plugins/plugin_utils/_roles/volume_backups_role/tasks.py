@@ -6,20 +6,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from ....module_utils._base.core.formats import write_json
 from ....module_utils._base.core.table import Json
 from ....module_utils._services.spec.local_data import AWAITS_LABEL
 from ..._compose.plan import PREFIX
 from ..._model.run import Run
+from ..._model.tasks import module_task
 from ..._stacks.request import load_stacks
-from ..networks_role.tasks import absent, present
-from ..services_role.options import services
-from ..services_role.options import stacks as services_stacks
+from ..entries import absent, present
+from ..firewall_role.limit_verdict import failed_node_problems
+from ..services_role.options import services_options
+from ..services_role.options import stacks_options as services_stacks
 
 
-def timers(run: Run) -> Json | None:
+@module_task()
+def install_backup_timers(run: Run) -> Json | None:
     """Return the backups of the host."""
     return {"backups": run.own.volume_backups_list} if run.own.volume_backups_list else None
 
@@ -27,14 +28,6 @@ def timers(run: Run) -> Json | None:
 def registries(run: Run) -> Json:
     """Return the credentials with which a node pulls the image of a temporary service."""
     return {"registries": run.own.value("services_registries") or run.own.value("stacks_registries") or []}
-
-
-def data_step(run: Run) -> Json:
-    """Return the options of the chosen step of a restore or a move. Credentials must not be in the registered choice."""
-    options = dict(run.result("__move_volume_next")["step"]["options"])
-    if options["step"] == "temporary":
-        options.update(registries(run))
-    return options
 
 
 def _restored_on_create(run: Run) -> list[Json]:
@@ -51,45 +44,6 @@ def _selected_services(run: Run) -> dict[str, Json]:
     return {entry["name"]: entry for entry in present(entries)}
 
 
-def first_start(run: Run) -> Json | None:
-    """Return the backups that are restored if their service is new, each with this service."""
-    backups = {}
-    for entry in _restored_on_create(run):
-        if entry["service"] in _selected_services(run):
-            backups[entry["name"]] = entry["service"]
-    return {"backups": backups} if backups else None
-
-
-def restored_start(run: Run) -> Json | None:
-    """Return the backups whose service starts right after its restore. With `depends_on`, the deploy of its stack starts it in its turn."""
-    waiting = _with_dependencies(run)
-    all_backups = (first_start(run) or {}).get("backups", {})
-    backups = {name: service for name, service in all_backups.items() if service not in waiting}
-    return {"backups": backups} if backups else None
-
-
-def _with_dependencies(run: Run) -> set[str]:
-    """Return the services of stacks that must wait until another one is healthy or has completed."""
-    stacks = run.own.stacks if run.selects("stacks") else ()
-    return {name for stack in stacks for wave in stack.waves[1:] for name in wave}
-
-
-def stacks(run: Run) -> Json | None:
-    """Return the options of the module stacks. A restored service keeps its pin in this run, or its first task could start anywhere."""
-    options = services_stacks(run)
-    restored = _awaiting(run) if len(run.names) > 1 else set()
-    if not options or not restored:
-        return options
-    starting = restored & _with_dependencies(run)
-    entries = {entry["name"]: entry for entry in options["stacks"]}
-    for stack in run.own.stacks:
-        if not any(service["name"] in starting and service.get("pinned") is False for service in stack.services):
-            continue
-        pinned = [service["name"] for service in stack.services if service["name"] in starting or service.get("pinned")]
-        entries[stack.name] = {**entries[stack.name], "pinned": [name.removeprefix(f"{stack.name}_") for name in pinned]}
-    return {**options, "stacks": list(entries.values())}
-
-
 def first_start_problems(run: Run) -> list[str]:
     """Return the backups for which `restore_on_create` could do nothing."""
     problems = []
@@ -103,6 +57,47 @@ def first_start_problems(run: Run) -> list[str]:
         if not service and knows_all and not is_absent:
             problems.append(f"{where}: site creates no service {entry['service']}. Correct `service`, or remove this option.")
     return problems
+
+
+@module_task(problems=first_start_problems, on_manager=True)
+def find_first_starts(run: Run) -> Json | None:
+    """Return the backups that are restored if their service is new, each with this service."""
+    backups = {}
+    for entry in _restored_on_create(run):
+        if entry["service"] in _selected_services(run):
+            backups[entry["name"]] = entry["service"]
+    return {"backups": backups} if backups else None
+
+
+@module_task(on_manager=True)
+def start_restored_services(run: Run) -> Json | None:
+    """Return the backups whose service starts right after its restore. With `depends_on`, the deploy of its stack starts it in its turn."""
+    waiting = _with_dependencies(run)
+    all_backups = (find_first_starts(run) or {}).get("backups", {})
+    backups = {name: service for name, service in all_backups.items() if service not in waiting}
+    return {"backups": backups} if backups else None
+
+
+def _with_dependencies(run: Run) -> set[str]:
+    """Return the services of stacks that must wait until another one is healthy or has completed."""
+    stacks = run.own.stacks if run.selects("stacks") else ()
+    return {name for stack in stacks for wave in stack.waves[1:] for name in wave}
+
+
+def with_restored_pins(run: Run) -> Json | None:
+    """Return the options of the module stacks. A restored service keeps its pin in this run, or its first task could start anywhere."""
+    options = services_stacks(run)
+    restored = _awaiting(run) if len(run.names) > 1 else set()
+    if not options or not restored:
+        return options
+    starting = restored & _with_dependencies(run)
+    entries = {entry["name"]: entry for entry in options["stacks"]}
+    for stack in run.own.stacks:
+        if not any(service["name"] in starting and service.get("pinned") is False for service in stack.services):
+            continue
+        pinned = [service["name"] for service in stack.services if service["name"] in starting or service.get("pinned")]
+        entries[stack.name] = {**entries[stack.name], "pinned": [name.removeprefix(f"{stack.name}_") for name in pinned]}
+    return {**options, "stacks": list(entries.values())}
 
 
 def _awaiting(run: Run) -> set[str]:
@@ -125,18 +120,29 @@ def _stack_options(run: Run, module: str) -> Json | None:
     return None
 
 
-def stack_objects(module: str) -> Callable[[Run], Json | None]:
-    """Return the options of a module for these stacks.
-
-    A service of a stack needs its networks, secrets and configs, also without replicas.
-    """
-    return lambda run: _stack_options(run, module)
+@module_task(on_manager=True)
+def create_awaiting_networks(run: Run) -> Json | None:
+    """Return the networks of these stacks. A service needs them also without replicas."""
+    return _stack_options(run, "networks")
 
 
-def awaiting_services(run: Run) -> Json | None:
+@module_task(on_manager=True)
+def create_awaiting_secrets(run: Run) -> Json | None:
+    """Return the secrets of these stacks. A service needs them also without replicas."""
+    return _stack_options(run, "secrets")
+
+
+@module_task(on_manager=True)
+def create_awaiting_configs(run: Run) -> Json | None:
+    """Return the configs of these stacks. A service needs them also without replicas."""
+    return _stack_options(run, "configs")
+
+
+@module_task(problems=failed_node_problems, on_manager=True)
+def create_awaiting_services(run: Run) -> Json | None:
     """Return the options of the module services that create the awaiting services without replicas."""
     awaiting = _awaiting(run)
-    plain = services(run) or {}
+    plain = services_options(run) or {}
     of_stacks = _stack_options(run, "services") or {}
     entries = []
     for entry in (*plain.get("services", ()), *of_stacks.get("services", ())):

@@ -15,8 +15,10 @@ from ....module_utils._services.local_data.risks import LooseDatabase, rescue
 from ....module_utils._services.spec.local_data import ABANDON_LABEL, label_entries
 from ..._inventory.variables import parse_variable
 from ..._model.run import Run
+from ..._model.tasks import module_task
 from ..._model.variables import Variables
-from ..networks_role.tasks import absent, availability, listed_node, names, present
+from ..entries import absent, names, present
+from ..nodes_role.availability import availability, listed_node
 from .volume_users import volume_users
 
 OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement")
@@ -49,7 +51,8 @@ def _reduced(entry: Mapping[str, object]) -> Json:
     return {option: entry[option] for option in OF_USER if option in entry}
 
 
-def volumes(run: Run) -> Json | None:
+@module_task()
+def create_volumes(run: Run) -> Json | None:
     """Return the volumes and folders that are created. The plan also has those that are removed, and all mounts."""
     own = run.own
     if not run.planning:
@@ -65,7 +68,8 @@ def volumes(run: Run) -> Json | None:
     return _options(run, entries, site)
 
 
-def absent_volumes(run: Run) -> Json | None:
+@module_task()
+def remove_volumes(run: Run) -> Json | None:
     """Return the volumes that are removed, after their services and containers have changed."""
     return _options(run, absent(run.own.volumes_list), {})
 

@@ -11,7 +11,8 @@ from collections.abc import Collection, Sequence
 from ....module_utils._base.core.table import Json
 from ....module_utils._services.volumes.model import service_user
 from ..._model.run import Run
-from ..networks_role.tasks import absent
+from ..._model.tasks import module_task
+from ..entries import absent
 
 RESULT = "__volumes_services"
 
@@ -21,7 +22,8 @@ def removes_volumes(run: Run) -> bool:
     return any(absent(run.site[name].volumes_list) for name in run.active)
 
 
-def swarm_services(run: Run) -> Json | None:
+@module_task(only_reads=True)
+def read_volume_users(run: Run) -> Json | None:
     """Return what a manager reads for the volumes of all hosts."""
     return {"gather": ["services"]} if removes_volumes(run) else None
 

@@ -11,10 +11,10 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.tasks import (
-    awaiting_services,
-    restored_start,
+    create_awaiting_services,
     stack_objects,
-    stacks,
+    start_restored_services,
+    with_restored_pins,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes.module import Runner
@@ -56,14 +56,14 @@ def test_a_restored_service_starts_after_its_migration(tmp_path, monkeypatch, pi
         return [swarm.services[task["ServiceID"]]["Spec"]["Name"] for task in swarm.tasks]
 
     succeeds("networks", stack_objects("networks")(run))
-    succeeds("services", awaiting_services(run))
+    succeeds("services", create_awaiting_services(run))
     node = next(host.node_id for host in engine.hosts.values() if host.hostname == "node3")
     switch = {"name": "shop_web", "service": "shop_web", "target": {"id": node}, "stops": True, "pins": True}
     succeeds("_data_manager", {"step": "service", "state": "new", "switch": switch})
-    succeeds("_data_manager", {"step": "first_start", **restored_start(run)})
+    succeeds("_data_manager", {"step": "first_start", **start_restored_services(run)})
     assert started() == ["shop_db"]
 
-    request = load_stacks(stacks(run))
+    request = load_stacks(with_restored_pins(run))
     apply_stacks(request, plan_modules(request.entries), True, succeeds)
     assert started() == ["shop_db", "shop_migrate", "shop_web"]
     assert engine.managed().tasks[-1]["NodeID"] == node

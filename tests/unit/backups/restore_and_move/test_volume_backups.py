@@ -30,7 +30,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.private import hide
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data_checks.checks_backups import backup_notes, check_backups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.backup_volume import choose_backups, judge_backups
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import list_snapshots
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import choose_snapshot_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.backup_warnings import unworkable
 from fakes.backup_node import parsed
 
@@ -210,7 +210,7 @@ def test_each_host_lists_a_repository_that_is_a_path():
     entries = [{"name": "near", "repository": "/srv/restic"}, {"name": "far", "repository": "sftp:store:/restic"}]
     variables = SimpleNamespace(volume_backups_list=entries, value=lambda _name: "")
     run = SimpleNamespace(own=variables, active=["node1", "node2"], site={"node1": variables, "node2": variables})
-    assert list_snapshots(run) == {"backups": {"node1": ["near", "far"], "node2": ["near"]}, "warnings": []}
+    assert choose_snapshot_hosts(run) == {"backups": {"node1": ["near", "far"], "node2": ["near"]}, "warnings": []}
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import why_not_now
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import across_hosts as site_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import _remove_node
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import after_swarm, demoted_nodes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal, remove_node_outcome
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -90,5 +89,5 @@ def test_the_removal_of_the_old_node_leaves_its_host_alone():
     variables = {"removal_node": "old", "groups": {"all": ["m1", "m2", "m3"]}}
     plan = plan_removal(run_of(hosts("manager"), common=variables))
     assert plan["servers"] == ["old"]
-    outcome = str(_remove_node(run_of(hosts("manager"), common={**variables, "removal_plan": plan})))
+    outcome = str(remove_node_outcome(run_of(hosts("manager"), common={**variables, "removal_plan": plan})))
     assert "m3 stays in the swarm" in outcome and "firewall" not in outcome

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import LAST_MANAGER
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of
@@ -19,7 +19,7 @@ def test_the_manager_that_is_demoted_last_does_not_count(run_module: Runner) -> 
     old = next(node for node, role in ids.items() if role == "manager")
     new = next(node for node, role in ids.items() if role == "worker")
     hosts = {"old": report(1, "manager", node_id=old), "m2": report(2, "worker", node_id=new)}
-    options = nodes(run_of({name: {"live_manager_info": info} for name, info in hosts.items()}))
+    options = update_nodes(run_of({name: {"live_manager_info": info} for name, info in hosts.items()}))
     result = run_module("nodes", engine, {**options, "_ansible_check_mode": True})
     assert [step["action"] for step in result["steps"]] == ["promote"]
     assert run_module.warnings == [LAST_MANAGER]

@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.sche
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import why_not_now
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import plan_listed_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.same_machine import same_machines
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import demoted_nodes, states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import demoted_nodes, judge_member_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
@@ -106,12 +106,12 @@ def test_a_manager_behind_a_node_that_masquerades_keeps_its_vote(run_module, eng
     (shown,) = [each for each in run_module("cluster_info", engine, {"gather": ["nodes"]})["nodes"] if each["id"] == "old"]
     run = run_of(hosts("manager", **shown))
     assert demoted_nodes(run) == {}
-    assert states(run)["warnings"] == []
+    assert judge_member_states(run)["warnings"] == []
 
 
 def test_site_names_a_stale_node_with_the_address_of_a_host():
     run = run_of(hosts("manager", hostname="retired7", role="worker", reachability=""))
-    (warning,) = states(run)["warnings"]
+    (warning,) = judge_member_states(run)["warnings"]
     assert warning.startswith("m3: ") and "removal_node=old" in warning
 
 
@@ -122,7 +122,7 @@ def test_two_names_of_one_machine_get_no_advice_to_leave():
         "m3, retired7: these hosts have the same address 10.0.0.3, so they are one machine. "
         "Keep one of them in the inventory, or correct their ansible_host."
     )
-    assert states(run)["problems"] == [expected]
+    assert judge_member_states(run)["problems"] == [expected]
     assert same_machines(run) == [expected]
 
 
@@ -134,7 +134,7 @@ def test_one_address_can_lead_to_two_machines(own):
 
 @pytest.mark.parametrize("third", ["", "manager"])
 def test_site_names_the_manager_that_was_lost_before_a_recovery(third):
-    (warning,) = states(run_of(hosts(third, reachability="")))["warnings"]
+    (warning,) = judge_member_states(run_of(hosts(third, reachability="")))["warnings"]
     assert "removal_node=old" in warning and "majority" not in warning
 
 

@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role, SwarmEngines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.engine_versions import broken_encryption
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.joining_engines import engine_messages
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import engine
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
 from fakes.site import report, run_of
 
 from .test_plan_role import READY, bare, planned, running
@@ -121,7 +121,7 @@ def test_the_old_node_of_a_reinstalled_host_does_not_count():
     manager = host(1, "manager", has="29.7.2")
     old = {"id": "old", "hostname": "w1", "role": "worker", "address": "10.0.0.2", "state": "down", "engine_version": "29.1.3"}
     manager["live_manager_info"]["nodes"] = [old]
-    options = engine(run_of({"m1": manager, "w1": host(2)}, "w1", ENCRYPTED))
+    options = configure_engine(run_of({"m1": manager, "w1": host(2)}, "w1", ENCRYPTED))
     assert SwarmEngines(**options["_role"]["_swarm"]) == SwarmEngines(["29.7.2"], encrypted=True)
 
 
@@ -129,7 +129,7 @@ def test_the_module_plans_with_the_swarm_of_the_controller(monkeypatch):
     found = bare("ubuntu", python=READY)
     monkeypatch.setattr(apply.DaemonWork, "_read_daemon", lambda _work: found)
     monkeypatch.setattr(apply, "read_system", lambda _host, _role: found.system)
-    options = engine(run_of({"m1": host(1, "manager", has="26.1.5"), "w1": host(2)}, "w1", ENCRYPTED))
+    options = configure_engine(run_of({"m1": host(1, "manager", has="26.1.5"), "w1": host(2)}, "w1", ENCRYPTED))
     defaults = {name: option.get("default") for name, option in apply.options().items()}
     module = SimpleNamespace(params={**defaults, **options, "_needs": None}, check_mode=True)
     work = apply.DaemonWork(module, UBUNTU)

@@ -13,9 +13,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_gua
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import Guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.local_registries import RegistryTrust, insecure_registries
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.joining_engines import engine_messages
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.restarts import planned_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import plan_engine_restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import listeners_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 from fakes.site import report, run_of
@@ -59,7 +59,7 @@ def judged(way, new, **options):
     if way == "site":
         plan = planned_restarts(run)
         return plan["problems"], plan["warnings"]
-    plan = restarts.engine(run) if way == "engine" else plan_batches(run, way)
+    plan = plan_engine_restarts(run) if way == "engine" else plan_batches(run, way)
     return plan["problems"], plan["summary"]
 
 
@@ -158,7 +158,7 @@ def test_nftables_needs_29_10(version, installs, is_refused):
 
 def test_the_guard_is_updated_before_another_engine_starts():
     assert plan_batches(swarm_run("upgrade", "29.10.0"), "upgrade")["guards"] == ["w1"]
-    assert restarts.engine(swarm_run("engine", "29.10.0"))["guards"] == ["w1"]
+    assert plan_engine_restarts(swarm_run("engine", "29.10.0"))["guards"] == ["w1"]
     assert plan_batches(swarm_run("reboot", "29.7.2"), "reboot")["guards"] == []
     old = Guard(installed=True, enabled=True, running=True, outdated={"apply_guard.py": "new"})
     work = GuardUpdate(None)

@@ -20,8 +20,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.updates import Updates
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.restarts import planned_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import plan_engine_restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 from fakes.evidence import recorded
 from fakes.site import report, run_of
@@ -54,7 +54,7 @@ def judged(way, updates, running="27.5.1", new="", encrypted=True, restart="the 
     if way == "site":
         plan = planned_restarts(run)
         return plan["problems"], "\n".join(plan["warnings"])
-    plan = restarts.engine(run) if way == "engine" else plan_batches(run, way)
+    plan = plan_engine_restarts(run) if way == "engine" else plan_batches(run, way)
     return plan["problems"], "\n".join(plan["summary"])
 
 

@@ -16,8 +16,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.zones import Zones
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import engine
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.tasks import plan_backup_restart
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine, plan_engine_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.docker_rules import plan_firewall_restart
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.host_role.tasks import plan_gwbridge_replacements
 from fakes.site import report, run_of
 
 from .test_newer_engines import swarm_run
@@ -84,7 +86,7 @@ def test_the_plan_of_the_engine_refuses_only_a_restart(variables, is_refused, ho
     found = replace(running("ubuntu"), member=True)
     monkeypatch.setattr(apply.DaemonWork, "_read_daemon", lambda _work: found)
     monkeypatch.setattr(apply.DaemonWork, "_with_role", lambda _work, daemon: daemon)
-    options = engine(run_of({"m1": {"live_manager_info": report(1, "manager")}}, common=variables))
+    options = configure_engine(run_of({"m1": {"live_manager_info": report(1, "manager")}}, common=variables))
     defaults = {name: option.get("default") for name, option in apply.options().items()}
     work = apply.DaemonWork(SimpleNamespace(params={**defaults, **options}, check_mode=True), host)
     assert [problem.item for problem in work.plan(work.read()).problems] == ["firewalld"] * is_refused
@@ -106,7 +108,7 @@ def test_a_reboot_and_an_upgrade_meet_different_configurations(policy, packages,
     assert bool(plan_upgrade(policy, (), Software(Offer(packages), firewalls=("firewalld",), zones=zones)).problems) == is_refused
 
 
-@pytest.mark.parametrize("operation", [restarts.engine, restarts.firewall, restarts.backup, restarts.gwbridge])
+@pytest.mark.parametrize("operation", [plan_engine_restarts, plan_firewall_restart, plan_backup_restart, plan_gwbridge_replacements])
 def test_each_operation_refuses_before_the_drain(operation):
     results = {"backup_host": "w1", "firewall_docker": {"lost": ["80/tcp"]}, "host_gwbridge_result": {"needs_drain": True}}
     (problem,) = operation(swarm_run("engine", "29.7.2", zones=asdict(BOTH), **results))["problems"]
@@ -115,4 +117,4 @@ def test_each_operation_refuses_before_the_drain(operation):
 
 def test_firewalld_does_not_start_with_such_a_zone_outside_of_a_swarm():
     run = swarm_run("join", "29.7.2", zones={"permanent": TRUSTED}, firewall_result={"left": {"start": True}})
-    assert "`firewall-offline-cmd --zone=trusted --remove-interface=docker0`" in restarts.firewall(run)["problems"][0]
+    assert "`firewall-offline-cmd --zone=trusted --remove-interface=docker0`" in plan_firewall_restart(run)["problems"][0]

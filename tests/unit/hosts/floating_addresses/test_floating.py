@@ -14,9 +14,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses import files, model
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses.plan import Observed, plan_floating, unapplied
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.host_checks.checks_floating import check_floating
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import addresses, check_holders, problems
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import state as floating_state
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import rule_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import await_floating_addresses as floating_state
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import (
+    check_floating_holders,
+    configure_floating_addresses,
+    floating_problems,
+)
 from fakes.site import report, run_of
 
 ADDRESS = "10.0.0.100"
@@ -32,7 +36,7 @@ def inventory(*lists, host="m1", **common):
 
 
 def requested(*entries, **common):
-    return model.parse_floating({"start": True, **addresses(inventory([*entries], [*entries], **common))})
+    return model.parse_floating({"start": True, **configure_floating_addresses(inventory([*entries], [*entries], **common))})
 
 
 def running(wanted):
@@ -48,14 +52,14 @@ def descriptions(wanted, found):
 
 def test_an_inventory_without_the_variable_runs_no_module_and_keeps_the_firewall_rule():
     run = inventory(None, None)
-    assert addresses(run) is None and floating_state(run) is None and "vrrp" not in firewall(run)
+    assert configure_floating_addresses(run) is None and floating_state(run) is None and "vrrp" not in rule_options(run)
 
 
 def test_only_the_hosts_with_an_address_share_it_and_the_others_lose_it():
     run = inventory([ADDRESS], [{"address": ADDRESS}], None)
-    assert addresses(run)["shared"] == {ADDRESS: {"hosts": {"m1": "10.0.0.1", "w1": "10.0.0.2"}, "edge": False}}
-    assert addresses(replace(run, host="w2"))["addresses"] == [] and firewall(run)["vrrp"] is True
-    assert firewall(inventory([], []))["vrrp"] is False
+    assert configure_floating_addresses(run)["shared"] == {ADDRESS: {"hosts": {"m1": "10.0.0.1", "w1": "10.0.0.2"}, "edge": False}}
+    assert configure_floating_addresses(replace(run, host="w2"))["addresses"] == [] and rule_options(run)["vrrp"] is True
+    assert rule_options(inventory([], []))["vrrp"] is False
 
 
 @pytest.mark.parametrize(
@@ -75,8 +79,8 @@ def test_only_the_hosts_with_an_address_share_it_and_the_others_lose_it():
 )
 def test_a_mistake_gets_one_message(lists, text):
     run = inventory(*lists)
-    (problem,) = problems(run)
-    assert text in problem and addresses(run) is None
+    (problem,) = floating_problems(run)
+    assert text in problem and configure_floating_addresses(run) is None
 
 
 def test_a_new_host_gets_the_files_and_a_second_plan_is_empty():
@@ -146,7 +150,7 @@ def state(held, reason=""):
 )
 def test_site_and_doctor_report_an_address_that_is_not_on_one_host(first, second, finding, text):
     run = run_of({name: {"floating_state": {"addresses": own}} for name, own in (("m1", first), ("w1", second))})
-    assert [text in problem for problem in check_holders(run)["problems"]] == [True] * bool(finding)
+    assert [text in problem for problem in check_floating_holders(run)["problems"]] == [True] * bool(finding)
     cluster = Cluster((HostState("m1", {"floating": first}, 0), HostState("w1", {"floating": second}, 0)))
     assert [(case.finding.id, text in case.finding.cause) for case in check_floating(cluster, run)] == [(finding, True)] * bool(finding)
 

@@ -29,7 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectiv
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify import between_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import message
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.tasks import combine, plan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.tasks import combine_test_results, plan_isolation_tests
 from fakes.site import report, run_of, site
 
 Json = dict[str, Any]
@@ -135,7 +135,7 @@ class Lab:
         return Run(site(variables, groups), "m1", HOSTS, HOSTS, caller="m1", **self.options)
 
     def attempts(self) -> dict[str, list[Attempt]]:
-        return {host: parse_attempts(text) for host, text in plan(self.run())["attempts"].items()}
+        return {host: parse_attempts(text) for host, text in plan_isolation_tests(self.run())["attempts"].items()}
 
     def report(self, reached: Callable[[str, Attempt], bool | None] = lambda _host, each: each.expected, source: str = "192.0.2.7") -> Json:
         """By default, exactly the expected attempts arrive."""
@@ -148,7 +148,7 @@ class Lab:
             for n, name in enumerate(HOSTS, 1)
         }
         results["m1"]["__verify_outside"] = {"results": [{"item": name, "_outcomes": found} for name, found in sent.items()]}
-        return combine(self.run(results))["report"]
+        return combine_test_results(self.run(results))["report"]
 
 
 def pairs(shown: Json, test: str, subject: str) -> set[tuple[str, str]]:
@@ -267,13 +267,13 @@ def test_standalone_containers_must_answer_by_name_across_hosts() -> None:
 def test_which_hosts_test_from_outside(variables: Json, limited: bool, chosen: list[str]) -> None:
     lab = with_client(**variables)
     lab.options = {"limited": limited}
-    assert plan(lab.run())["outside"] == chosen
+    assert plan_isolation_tests(lab.run())["outside"] == chosen
 
 
 @pytest.mark.parametrize(("name", "reason"), [("w2", "is a host of the swarm"), ("example.org", "is not in the inventory")])
 def test_an_outside_host_must_be_one(name: str, reason: str) -> None:
     with pytest.raises(SwarmError, match=f"verify_outside_hosts: {name} {reason}"):
-        plan(Lab(verify_outside_hosts=[name]).run())
+        plan_isolation_tests(Lab(verify_outside_hosts=[name]).run())
 
 
 def test_what_the_inventory_allows_is_no_failure() -> None:

@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import boot
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import defined_network
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.requested import defined_network
 from fakes import containers
 from fakes.container_host import FRONT, WEB, Host
 from fakes.module import Runner

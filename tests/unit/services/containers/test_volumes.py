@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.p
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.read import read_holders
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import problems
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.tasks import volumes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.tasks import create_volumes
 from fakes import containers
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -40,7 +40,7 @@ def mount(**driver_opts: str) -> dict[str, Any]:
 
 def planned(run_module: Runner, engine: FakeEngine, host: str = "w1", **variables: Any) -> dict[str, Any]:
     """The plan of the volumes of a host in `site`."""
-    result = run_module("volumes", engine, volumes(run_of(HOSTS, host, variables, planning=True)), check=True)
+    result = run_module("volumes", engine, create_volumes(run_of(HOSTS, host, variables, planning=True)), check=True)
     assert "hunter2" not in json.dumps([result.get("msg"), result["steps"], result["diff"]])
     return result
 

@@ -11,8 +11,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import scaled_volumes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import needed_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import find_scaled_volumes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import choose_needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import HOSTS, KIND, SELECTION, limited, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import waits_last
@@ -111,7 +111,7 @@ def test_an_unclear_selection_is_refused(shop, variables, message):
 )
 def test_other_hosts_are_read_only_if_they_can_change_the_plan(service, variables, nodes, reason):
     read = {"results": [{**INFO, "nodes": [{}] * nodes, "stacks_host": "m1"}]}
-    found = needed_hosts(selected("service", service="db", swarm_services=[service], __stacks_managers=read, **variables))
+    found = choose_needed_hosts(selected("service", service="db", swarm_services=[service], __stacks_managers=read, **variables))
     assert (found["reason"], found["read"]) == (reason, ["w1"] if reason else [])
 
 
@@ -119,7 +119,7 @@ def test_other_hosts_are_read_only_if_they_can_change_the_plan(service, variable
 def test_all_hosts_are_read_for_the_volume_of_a_stopped_service_without_a_pin(pinned, others):
     stopped = [{**service, "replicas": 0, "pinned": pinned} for service in INFO["services"]]
     read = {"results": [{**INFO, "services": stopped, "nodes": [{}, {}], "stacks_host": "m1"}]}
-    assert needed_hosts(selected("service", service="db", swarm_services=[DB], __stacks_managers=read))["read"] == others
+    assert choose_needed_hosts(selected("service", service="db", swarm_services=[DB], __stacks_managers=read))["read"] == others
 
 
 def test_a_broken_service_of_a_stack_stops_only_the_changes_that_depend_on_it(tmp_path):
@@ -142,10 +142,10 @@ def test_a_deploy_claims_its_services_and_secrets_and_only_for_a_new_network_the
     first = {"__stacks_first": {"reports": {"m1": INFO}}}
     web = selected("service", service="web", swarm_services=[WEB, DB], swarm_networks=[{"name": "new"}], **first)
     assert web.selection["ticket"]["claims"] == ["service web", "secret key"]
-    assert needed_hosts(web)["claims"] == ["free subnets"]
+    assert choose_needed_hosts(web)["claims"] == ["free subnets"]
     stack = selected("stack", stack="shop", swarm_stacks=[shop], **first)
     assert stack.selection["ticket"]["claims"] == ["stack shop"]
-    assert needed_hosts(stack)["claims"] == []
+    assert choose_needed_hosts(stack)["claims"] == []
 
 
 def test_a_deploy_that_prunes_images_claims_everything(shop):
@@ -162,4 +162,4 @@ def test_a_wrong_queue_timeout_is_refused(shop, seconds):
 def test_scale_knows_the_node_with_the_volume_of_a_service():
     manager = {**report(1, "manager", live_manager=True), "services": [{"name": "db", "mounts": [{"source": "data"}]}]}
     hosts = {"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": {**report(2, "worker"), "_volumes": ["data"]}}}
-    assert scaled_volumes(run_of(hosts, common={"live_manager_host": "m1"})) == {"_volume_nodes": {"data": ["n2"]}}
+    assert find_scaled_volumes(run_of(hosts, common={"live_manager_host": "m1"})) == {"_volume_nodes": {"data": ["n2"]}}

@@ -15,7 +15,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_tim
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import _plan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role import tasks as data
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import drill, list_snapshots, undo_restore
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import (
+    begin_drill,
+    begin_undo,
+    choose_snapshot_hosts,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role import jobs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.former_jobs import former_job_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
@@ -34,12 +38,12 @@ def decided(monkeypatch, decision, **typed):
 @pytest.mark.parametrize(
     ("decision", "variable", "value", "playbook"),
     [
-        (undo_restore, "restore_volume_snapshot", "latest", "restore_volume"),
-        (undo_restore, "restore_volume_empty", True, "restore_volume"),
-        (undo_restore, "restore_volume_leave_data", True, "restore_volume"),
-        (drill, "restore_volume_replaced", "20260102T030405Z", "undo_restore"),
-        (list_snapshots, "restore_volume_snapshot", "1a2b3c4d", "restore_volume"),
-        (list_snapshots, "restore_volume_test", True, "drill"),
+        (begin_undo, "restore_volume_snapshot", "latest", "restore_volume"),
+        (begin_undo, "restore_volume_empty", True, "restore_volume"),
+        (begin_undo, "restore_volume_leave_data", True, "restore_volume"),
+        (begin_drill, "restore_volume_replaced", "20260102T030405Z", "undo_restore"),
+        (choose_snapshot_hosts, "restore_volume_snapshot", "1a2b3c4d", "restore_volume"),
+        (choose_snapshot_hosts, "restore_volume_test", True, "drill"),
     ],
 )
 def test_a_variable_of_a_related_playbook_gets_a_warning(monkeypatch, decision, variable, value, playbook):
@@ -51,7 +55,7 @@ def test_a_variable_of_a_related_playbook_gets_a_warning(monkeypatch, decision, 
 
 def test_an_undo_to_a_snapshot_is_refused(monkeypatch):
     with pytest.raises(SwarmError, match="an undo takes no snapshot"):
-        decided(monkeypatch, undo_restore, restore_volume_snapshot="1a2b3c4d")
+        decided(monkeypatch, begin_undo, restore_volume_snapshot="1a2b3c4d")
 
 
 def job(name, **labels):
@@ -71,7 +75,7 @@ def warnings_of(run_module, monkeypatch):
         run = run_of({"m1": {"live_manager_info": report(1, "manager"), **variables}})
         if selection:
             run = replace(run, selection=selection, site=run.site.changed(lambda whole: Selected(whole, selection)))
-        plan, _after = _plan("_job_timers", (apply.options(), apply.TimersWork), jobs.timers(run), engine)
+        plan, _after = _plan("_job_timers", (apply.options(), apply.TimersWork), jobs.install_job_timers(run), engine)
         assert plan["problems"] == []
         return former_job_warnings(run, [{**plan, "phase": "job_timers"}])
 

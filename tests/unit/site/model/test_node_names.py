@@ -12,10 +12,10 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats import KEY
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.model import PREFIX
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.tasks import plan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.tasks import plan_haproxy
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import RECORD
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import decide_moves
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.tasks import combine
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.tasks import combine_test_results
 from fakes.site import report, run_of
 
 CHECKOUT = Path(__file__).resolve().parents[4]
@@ -47,7 +47,7 @@ def test_the_nodes_outside_of_a_run_have_the_names_that_limit_takes():
 def test_the_table_of_verify_has_the_names_of_its_results():
     probe = {"node": {"id": "n1", "hostname": "ip-1"}, "results": []}
     run = limited_run(listed(), verify_probe=probe, groups={"all": list(HOSTNAMES)})
-    shown = combine(run)["report"]
+    shown = combine_test_results(run)["report"]
     assert [row["node"] for row in shown["nodes"]] == ["m1", "w2", "w3"]
     assert [row["node"] for row in shown["untested_nodes"]] == ["w2", "w3"]
 
@@ -61,14 +61,14 @@ def test_readdress_names_a_node_that_is_down():
         info = {**report(number, "manager", hostname=node["hostname"]), "interfaces": interfaces, "nodes": nodes}
         hosts[f"m{number}"] = {"live_manager_info": info}
     hosts["m2"]["swarm_address"] = "10.0.0.22"
-    problems = decide_moves(run_of({**hosts, "w4": {}}, active=list(hosts)))["problems"]
+    problems = plan_address_moves(run_of({**hosts, "w4": {}}, active=list(hosts)))["problems"]
     assert "these nodes are down and would not find them: w4 (n4)" in " ".join(problems)
 
 
 def test_readdress_names_the_node_with_a_label_of_a_later_version():
     run = limited_run(listed(labels={RECORD: f"w3 worker active {KEY}=99"}))
     with pytest.raises(SwarmError, match="node w3, label"):
-        decide_moves(run)
+        plan_address_moves(run)
 
 
 def edge_plan(nodes, addresses):
@@ -76,7 +76,7 @@ def edge_plan(nodes, addresses):
     variables = {name.removeprefix("edge_"): value for name, value in defaults.items()}
     ports = [{"protocol": "tcp", "target_port": 80, "published_port": 8000, "mode": "ingress"}]
     swarm = {"nodes": nodes, "services": [{"name": "web", "ports": ports, "labels": {f"{PREFIX}host": "example.org"}}], "tasks": []}
-    return plan(limited_run(nodes, __edge_variables={**variables, "addresses": addresses}, edge_swarm=swarm))
+    return plan_haproxy(limited_run(nodes, __edge_variables={**variables, "addresses": addresses}, edge_swarm=swarm))
 
 
 @pytest.mark.parametrize("key", ["w2", "ip-2"])

@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, limits, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.site import report, run_of
 
 from .test_limits import DEPLOY, DOWN, HAS, INVENTORY, LIMIT, OLD, OPEN, ROLE, plans_of_a_move
@@ -38,14 +38,14 @@ def without_worker(nodes: Any, swarm: Any = (), variables: Any = (), worker: Any
 @pytest.mark.parametrize("way", WAYS)
 @pytest.mark.parametrize("node", [WORKER, {**OTHER, "state": "down"}], ids=["same name", "other name and address"])
 def test_no_way_publishes_a_limited_port_while_a_node_is_down(way: str, node: Any) -> None:
-    (problem,) = limit_verdict.verdict(without_worker([node], **WAYS[way]))["problems"]
+    (problem,) = limit_verdict.judge_limits(without_worker([node], **WAYS[way]))["problems"]
     assert problem.startswith("w1: swarm_published limits 9000/tcp")
     assert "remove_node" in problem and "--skip-tags firewall" in problem
 
 
 @pytest.mark.parametrize("way", ["site", "tags"])
 def test_site_stops_for_a_node_that_only_the_swarm_reaches(way: str) -> None:
-    assert limit_verdict.verdict(without_worker([READY], **WAYS[way]))["problems"]
+    assert limit_verdict.judge_limits(without_worker([READY], **WAYS[way]))["problems"]
 
 
 @pytest.mark.parametrize("way", WAYS)
@@ -61,7 +61,7 @@ def test_site_stops_for_a_node_that_only_the_swarm_reaches(way: str) -> None:
     ids=["published port", "port without a limit", "consent", "removed node", "stale node"],
 )
 def test_other_deploys_go_on(way: str, case: Any) -> None:
-    found = limit_verdict.verdict(without_worker(**case, **WAYS[way]))
+    found = limit_verdict.judge_limits(without_worker(**case, **WAYS[way]))
     assert (found["problems"], found["warnings"]) == ([], [])
 
 
@@ -70,7 +70,7 @@ def test_other_deploys_go_on(way: str, case: Any) -> None:
 )
 def test_a_node_outside_of_the_inventory_counts(in_force: Any, state: str, kind: str) -> None:
     run = without_worker([READY, {**OTHER, "state": state}], {"_limits": in_force}, active=["m1", "w1"])
-    (message,) = limit_verdict.verdict(run)[kind]
+    (message,) = limit_verdict.judge_limits(run)[kind]
     assert message.startswith("other: ") and "not in the inventory" in message
 
 

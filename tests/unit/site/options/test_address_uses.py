@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import rule_options
 from fakes.site import report, run_of
 
 
@@ -15,5 +15,5 @@ def test_the_firewall_of_a_new_host_learns_what_each_peer_is_for() -> None:
         "w1": {"live_manager_info": report(1), "swarm_data_path_addr": "10.8.0.1"},
         "m1": {"live_manager_info": report(2, "manager", live_manager=True, data_path_addr="10.8.0.2"), "swarm_data_path_addr": "10.8.0.2"},
     }
-    uses = firewall(run_of(hosts))["_site"]["uses"]
+    uses = rule_options(run_of(hosts))["_site"]["uses"]
     assert uses == {"nodes": ["10.0.0.1", "10.0.0.2"], "managers": ["10.0.0.2"], "data_path": ["10.8.0.1", "10.8.0.2"]}

@@ -8,9 +8,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import addresses, states
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import states as cluster_states
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall, firewall_problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import addresses, judge_member_states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states as cluster_states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall_problems, rule_options
 from fakes.site import report, run_of
 
 NO_OTHERS = {"addresses": [], "networks": [], "nameservers": [], "mtus": {}}
@@ -44,7 +44,7 @@ def test_the_address_is_chosen(manager, worker, expected):
     run = run_of({"m1": manager, "w1": worker}, "w1")
     assert (run.hosts.addresses, run.hosts.address_problems) == (expected, [])
     assert addresses(run, "w1") == {"advertise_addr": expected["w1"]}
-    assert set(expected.values()) <= set(firewall(run)["peers"])
+    assert set(expected.values()) <= set(rule_options(run)["peers"])
 
 
 def test_one_problem_names_all_hosts_with_several_addresses():
@@ -84,14 +84,14 @@ def in_vagrant(number, cards):
 def test_an_address_for_ssh_is_not_the_one_in_the_swarm(manager, worker, expected):
     run = run_of({"m1": manager, "w1": worker})
     assert [addresses(run, host)["advertise_addr"] for host in ("m1", "w1")] == expected
-    assert firewall(run)["peers"] == expected
+    assert rule_options(run)["peers"] == expected
     assert [*run.hosts.address_problems, *run.hosts.join_problems] == []
 
 
 @pytest.mark.parametrize("address", ["203.0.113.12", "127.0.0.1"])
 def test_the_firewall_does_not_get_the_ssh_address_of_a_host_that_is_down(address):
     run = run_of({"m1": reached_at("203.0.113.11", 1, role="manager"), "w1": {"ansible_host": address}}, active=["m1"])
-    assert firewall(run)["peers"] == ["10.0.0.1"]
+    assert rule_options(run)["peers"] == ["10.0.0.1"]
 
 
 def test_machines_with_the_same_address_need_a_network():
@@ -114,7 +114,7 @@ def test_machines_with_the_same_address_need_a_network():
 def test_a_wrong_address_is_one_problem_with_the_line_that_corrects_it(variable, address, reason):
     run = run_of({"m1": reached_at("10.0.0.1", 1, **{variable: address}), "w1": reached_at("10.0.0.2", 2)}, planning=True)
     problem = f"m1: {variable} {address} {reason}. Set `{variable}: eth0` for this host, or remove the variable."
-    assert states(run)["problems"] == [problem]
+    assert judge_member_states(run)["problems"] == [problem]
     # the test packets and the plans of these modules would report what follows from it
     assert run.result(HOSTS_RESULT)["before_plan"] == []
     assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
@@ -147,17 +147,17 @@ def with_member(variables, **membership):
 )
 def test_a_member_with_an_address_that_it_lacks_gets_a_line_that_works(variable, address, reason, value):
     run = with_member({variable: address})
-    (problem,) = states(run)["problems"]
+    (problem,) = judge_member_states(run)["problems"]
     assert problem.startswith(f"m1: {variable} {address} {reason}")
     assert problem.endswith(f"Set `{variable}: {value}` for this host.")
     assert run.result(HOSTS_RESULT)["before_plan"] == []
     assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
-    assert states(with_member({variable: value.strip('"')}))["problems"] == []
+    assert judge_member_states(with_member({variable: value.strip('"')}))["problems"] == []
 
 
 @pytest.mark.parametrize("address", ["10.0.1.1", "eth1"])
 def test_a_member_can_move_to_another_address_of_its_host(address):
-    (problem,) = states(with_member({"swarm_address": address}))["problems"]
+    (problem,) = judge_member_states(with_member({"swarm_address": address}))["problems"]
     assert "run the playbook readdress" in problem
 
 

@@ -46,9 +46,9 @@ def test_lost_pings_stop_a_replacement(lost: str, check: str, fix: str) -> None:
         own.update(__networks_started={"address": f"address of {name}", "container": name}, __networks_pinged={"silent": []})
     tested["m1"]["__networks_pinged"][lost] = ["address of w1"]
     common = {"networks_result": {"_test": {"network": "parallel", "nodes": ["n1", "n2"]}}}
-    (failure,) = network_test.verdict(run_of(tested, common=common))["failures"]
+    (failure,) = network_test.judge_network_test(run_of(tested, common=common))["failures"]
     assert "from m1 to w1" in failure and fix in failure
-    ignored = network_test.verdict(run_of(tested, common={**common, "preflight_ignore": [check]}))
+    ignored = network_test.judge_network_test(run_of(tested, common={**common, "preflight_ignore": [check]}))
     assert ignored == {"failures": [], "warnings": [], "proved": {"parallel": ["m1", "w1"]}}
 
 

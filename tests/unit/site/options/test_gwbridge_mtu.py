@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import planned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import gwbridge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.host_role.tasks import configure_gwbridge
 from fakes.site import report, run_of
 
 DOCKERS = {"docker_gwbridge": 1500}
@@ -27,18 +27,18 @@ def warnings(run):
 
 @pytest.mark.parametrize("run", [server({}), server({}, engine=""), server(DOCKERS)], ids=["new", "without Docker", "was in a swarm"])
 def test_a_host_gets_the_mtu_of_its_default_route_before_it_joins(run):
-    assert gwbridge(run)["mtu"] == 1460
+    assert configure_gwbridge(run)["mtu"] == 1460
     assert warnings(run) == []
 
 
 def test_the_subnet_of_the_inventory_stays():
-    options = gwbridge(server({}, swarm_gwbridge={"subnet": "172.31.240.0/24"}))
+    options = configure_gwbridge(server({}, swarm_gwbridge={"subnet": "172.31.240.0/24"}))
     assert options["mtu"] == 1460
     assert options["subnets"] == [{"subnet": "172.31.240.0/24"}]
 
 
 def test_the_mtu_of_the_inventory_stays():
-    assert gwbridge(server({}, swarm_gwbridge={"mtu": 1500}))["mtu"] == 1500
+    assert configure_gwbridge(server({}, swarm_gwbridge={"mtu": 1500}))["mtu"] == 1500
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,7 @@ def test_the_mtu_of_the_inventory_stays():
     ids=["1500", "jumbo frames", "the second run", "Docker is not installed in this run"],
 )
 def test_nothing_to_do(run):
-    assert gwbridge(run) is None
+    assert configure_gwbridge(run) is None
     assert warnings(run) == []
 
 
@@ -57,7 +57,7 @@ def test_nothing_to_do(run):
     ids=["a member", "also if the role may drain it", "containers can be connected"],
 )
 def test_a_bridge_in_use_gets_a_warning_and_no_step(run):
-    assert gwbridge(run) is None
+    assert configure_gwbridge(run) is None
     (warning,) = warnings(run)
     assert "docker_gwbridge has an MTU of 1500, but the default route has only 1460" in warning
     assert "Set `mtu: 1460` in `swarm_gwbridge`" in warning

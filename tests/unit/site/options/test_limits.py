@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import removal_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, limits, moved_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall, apply_firewall_rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role import encryption
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import listeners_option
@@ -59,7 +59,7 @@ def test_which_nodes_a_run_asks(swarm: Any, options: Any, asked: list[str]) -> N
 def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> Any:
     requests = run_with(swarm, variables, **ROLE).hosts.limits
     results = [{**answer, "firewall_request": request} for answer, request in zip(answers, requests, strict=True)]
-    return limit_verdict.verdict(
+    return limit_verdict.judge_limits(
         run_with(swarm, {**variables, limits.CHECKED: {"results": results}}, own_play=OwnPlay("services", limit=allowed), **ROLE)
     )
 
@@ -120,7 +120,7 @@ def test_a_rollback_does_not_open_a_limited_service(inventory: Any, in_force: An
 @pytest.mark.parametrize(("tasks", "ports"), [("apply", ["9000", "9001"]), ("old_limits", ["9000"])])
 def test_site_keeps_a_limit_until_the_service_has_left_its_port(tasks: str, ports: list[str]) -> None:
     run = run_with({}, {"site_host_plan": {"plans": plans_of_a_move()}, "site_phase": {"role": "firewall", "tasks": tasks}})
-    assert [limit["port"] for limit in moved_ports.firewall_with_old_limits(run)["published"]] == ports
+    assert [limit["port"] for limit in apply_firewall_rules(run)["published"]] == ports
 
 
 def test_a_play_on_one_manager_asks_its_rules_about_the_esp_of_the_others() -> None:
@@ -145,7 +145,7 @@ FIREWALL_ROLE = {"roles": ["live_manager", "firewall"], "own_play": OwnPlay("fir
 def test_the_firewall_alone_keeps_the_limit_of_a_port_that_its_service_will_leave(entry: Any, options: Any, stays: bool) -> None:
     ports = [{"port": 9001, "protocol": "tcp"}]
     run = run_with({"_service_ports": {"admin": ports}}, {"swarm_services": [{"name": "admin", **entry}]}, **options)
-    assert moved_ports.firewall_with_old_limits(run).get("_leaving") == (ports if stays else None)
+    assert apply_firewall_rules(run).get("_leaving") == (ports if stays else None)
 
 
 @pytest.mark.parametrize("options", [{}, FIREWALL_ROLE], ids=["site", "role"])
@@ -155,7 +155,7 @@ def test_an_old_port_keeps_its_limit_while_the_update_of_an_earlier_run_is_unfin
     listeners = {"programs": programs, "containers": {"9002/tcp": "standalone"}}
     run = run_with({"_published": {"9000/tcp": "ingress"}, "_updates": [state], "_listeners": listeners}, {}, **options)
     kept = None if state == "completed" else [{"port": 9001, "protocol": "tcp"}]
-    assert moved_ports.firewall_with_old_limits(run).get("_leaving") == kept
+    assert apply_firewall_rules(run).get("_leaving") == kept
 
 
 def test_a_deploy_sets_only_its_own_ports_of_a_range() -> None:

@@ -12,14 +12,17 @@ from ansible.template import trust_as_template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME, PHASES, TASKS, includes, selected
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import mesh_restarts, prepare, repairs, states, swarm
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import (
-    firewall,
-    gwbridge_members,
-    kernel,
-    preflight_host,
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import (
+    configure_swarm,
+    judge_member_states,
+    list_mesh_restarts,
+    list_node_repairs,
+    prepare_cluster,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, read_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import rule_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.host_role.tasks import configure_kernel, list_gwbridge_members
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, read_membership
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.tasks import exchange_test_packets
 from fakes.site import report, run_of, site
 
 MANAGER = {"live_manager_info": report(1, "manager")}
@@ -52,13 +55,13 @@ def stack(tmp_path):
 )
 def test_each_host_is_prepared_for_the_encrypted_networks_that_the_manager_knows(manager, encrypted):
     run = run_of({"m1": manager, "w1": {}}, "w1")
-    assert (kernel(run)["encrypted"], firewall(run)["encrypted"]) == (encrypted, encrypted)
+    assert (configure_kernel(run)["encrypted"], rule_options(run)["encrypted"]) == (encrypted, encrypted)
 
 
 @pytest.mark.parametrize(("options", "encrypted"), [('driver_opts: {encrypted: "true"}', True), ("attachable: true", False)])
 def test_encrypted_networks_of_stacks_count_too(stack, options, encrypted):
     run = run_of({"m1": {"swarm_stacks": stack(options)}})
-    assert (kernel(run)["encrypted"], firewall(run)["encrypted"]) == (encrypted, encrypted)
+    assert (configure_kernel(run)["encrypted"], rule_options(run)["encrypted"]) == (encrypted, encrypted)
 
 
 @pytest.mark.parametrize("phase", ["ingress", "networks", "stacks"])
@@ -79,18 +82,18 @@ def test_no_kind_of_network_is_encrypted_only_in_name(stack, phase, encrypted, s
 )
 def test_the_port_of_a_running_swarm_cannot_change(current, requested, port):
     run = run_of({"m1": {"live_manager_info": report(1, "manager", data_path_port=current), "swarm_settings": requested}, "w1": NEW}, "w1")
-    assert (firewall(run)["data_path_port"], preflight_host(run)["data_path_port"]) == (port, port)
+    assert (rule_options(run)["data_path_port"], exchange_test_packets(run)["data_path_port"]) == (port, port)
 
 
 @pytest.mark.parametrize("version", ["", "20.10.24+dfsg1", "25.0.19", "29.8.1", "29.8.2"])
 def test_local_vxlan_is_blocked_also_where_a_flush_can_remove_the_rule_of_the_engine(version):
     run = run_of({"m1": {"live_manager_info": report(1, "manager", engine_version=version), "firewall_encrypted": True}})
-    assert firewall(run)["block_local_vxlan"] is True
+    assert rule_options(run)["block_local_vxlan"] is True
 
 
 def test_a_manager_keeps_its_port_until_it_is_demoted():
     former = {"live_manager_info": report(2, "manager")}
-    roles = [firewall(run_of({"m1": MANAGER, "w1": {**former, "nodes_demoted": done}}, "w1"))["role"] for done in (False, True)]
+    roles = [rule_options(run_of({"m1": MANAGER, "w1": {**former, "nodes_demoted": done}}, "w1"))["role"] for done in (False, True)]
     assert roles == ["manager", "worker"]
 
 
@@ -100,7 +103,7 @@ def test_a_manager_keeps_its_port_until_it_is_demoted():
 )
 def test_the_routing_mesh_is_repaired_if_the_swarm_has_an_ingress_network(manager, worker, tasks):
     run = run_of({"m1": {"live_manager_info": report(1, "manager", manager)}, "w1": {"live_manager_info": report(2, "worker", worker)}})
-    assert repairs(run)["tasks"] == tasks
+    assert list_node_repairs(run)["tasks"] == tasks
 
 
 def test_docker_is_restarted_on_a_node_that_cannot_create_networks_or_has_those_of_an_earlier_swarm():
@@ -110,7 +113,7 @@ def test_docker_is_restarted_on_a_node_that_cannot_create_networks_or_has_those_
         return {"live_manager_info": {**info, "host": {**info["host"], "_held": held}}}
 
     stuck = {"live_manager_info": report(2, "worker", True, restart_needed=True)}
-    found = repairs(run_of({"m1": holding(1, "manager", "new"), "w1": stuck, "w2": holding(3, "worker", "old")}))
+    found = list_node_repairs(run_of({"m1": holding(1, "manager", "new"), "w1": stuck, "w2": holding(3, "worker", "old")}))
     assert found["restarts"] == {"w1": "networks that it cannot create", "w2": "the old network ingress"}
     assert found["tasks"] == ["restart.yml"]
 
@@ -118,7 +121,7 @@ def test_docker_is_restarted_on_a_node_that_cannot_create_networks_or_has_those_
 @pytest.mark.parametrize(("text", "refused"), [("true", False), ("false", True)])
 def test_no_second_swarm_is_created_beside_a_manager_that_did_not_answer(text, refused):
     run = run_of({"m1": NEW, "m2": {}}, common={"cluster_allow_missing_managers": text}, active=["m1"])
-    assert any("did not answer: m2" in problem for problem in states(run)["problems"]) is refused
+    assert any("did not answer: m2" in problem for problem in judge_member_states(run)["problems"]) is refused
 
 
 @pytest.mark.parametrize(
@@ -126,7 +129,7 @@ def test_no_second_swarm_is_created_beside_a_manager_that_did_not_answer(text, r
     [({"saved_availability": "active"}, ["m1"]), ({"needs_drain": True}, ["m1"]), ({"needs_drain": False, "saved_availability": ""}, [])],
 )
 def test_the_gwbridge_is_also_completed_on_a_node_that_is_still_drained(result, listed):
-    assert gwbridge_members(run_of({"m1": {"host_gwbridge_result": result}, "w1": {}})) == {"hosts": listed}
+    assert list_gwbridge_members(run_of({"m1": {"host_gwbridge_result": result}, "w1": {}})) == {"hosts": listed}
 
 
 def test_each_phase_has_its_file_and_its_options():
@@ -155,7 +158,7 @@ def test_skipping_the_firewall_also_spares_a_demoted_host():
 
 def test_no_swarm_is_created_on_a_manager_that_has_failed_since_the_plan():
     planned = run_of({"m1": NEW, "m2": NEW})
-    assert prepare(replace(planned, host="m2", active=["m2"]))["tasks"][0] == "read_again.yml"
+    assert prepare_cluster(replace(planned, host="m2", active=["m2"]))["tasks"][0] == "read_again.yml"
 
 
 def test_a_role_reads_the_hosts_again_if_the_play_has_more_of_them():
@@ -172,15 +175,15 @@ def test_a_role_fails_only_for_the_variables_that_it_needs():
 
 def test_the_swarm_gets_every_setting():
     settings = {"snapshot_interval": 7, "labels": {"team": "blue"}, "autolock_managers": False}
-    assert settings.items() <= swarm(run_of({"m1": {**MANAGER, "swarm_settings": settings}})).items()
+    assert settings.items() <= configure_swarm(run_of({"m1": {**MANAGER, "swarm_settings": settings}})).items()
 
 
 def test_a_host_with_an_empty_list_is_compared_with_the_local_networks_of_the_others():
-    read = [read_options(run_of({"m1": own}))["gather"] for own in ({}, {"swarm_local_networks": []})]
+    read = [read_membership(run_of({"m1": own}))["gather"] for own in ({}, {"swarm_local_networks": []})]
     assert ["local_networks" in gather for gather in read] == [False, True]
 
 
 @pytest.mark.parametrize(("faults", "restarts"), [({}, ["m1"]), ({"firewall": ["IPsec"]}, ["m1"]), ({"cluster": ["routing mesh"]}, [])])
 def test_a_restart_for_the_routing_mesh_that_did_not_help_is_not_repeated(faults, restarts):
     results = {"cluster_mesh": {"host": {"routing_mesh": False}}, "__cluster_process": {"state": {"faults": faults}}}
-    assert list(mesh_restarts(run_of({"m1": {**MANAGER, **results}}))["restarts"]) == restarts
+    assert list(list_mesh_restarts(run_of({"m1": {**MANAGER, **results}}))["restarts"]) == restarts

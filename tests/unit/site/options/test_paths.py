@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role import paths
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import states
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import rule_options
 from fakes.site import report, run_of
 
 ROLE = {"own_play": OwnPlay("cluster"), "roles": ["cluster"]}
@@ -29,9 +29,9 @@ def verdict(closed: tuple[str, str], options: dict[str, Any], **variables: Any) 
     """Return the messages if this port is closed at this address."""
     given = hosts_with(**variables, **({paths.STEPS: [paths.JOIN]} if "own_play" in options else {}))
     answer = {"closed": [dict(zip(("peer", "port"), closed, strict=True))]}
-    requests = paths.requests(run_of(given, **options))["requests"]["w2"]
+    requests = paths.list_needed_paths(run_of(given, **options))["requests"]["w2"]
     given["w2"][paths.TESTED] = {"results": [{"cluster_request": request, **answer} for request in requests]}
-    return paths.verdict(run_of(given, **options))
+    return paths.judge_paths(run_of(given, **options))
 
 
 @pytest.mark.parametrize(
@@ -65,11 +65,11 @@ def test_a_port_that_our_firewall_does_not_open_is_left_to_the_user(options: Any
 
 
 def test_a_plan_that_opens_the_firewalls_tests_no_port() -> None:
-    assert paths.requests(run_of(hosts_with(), planning=True)) == {"requests": {}}
+    assert paths.list_needed_paths(run_of(hosts_with(), planning=True)) == {"requests": {}}
 
 
 def test_a_new_manager_must_be_reachable_itself() -> None:
-    requests = paths.requests(run_of(hosts_with("m2"), **TAG))["requests"]["m2"]
+    requests = paths.list_needed_paths(run_of(hosts_with("m2"), **TAG))["requests"]["m2"]
     assert {request["host"]: [(path["peer"], path["port"]) for path in request["paths"]] for request in requests} == {
         "m2": [("10.0.0.1", "2377/tcp"), ("10.0.0.1", "7946/tcp"), ("10.0.0.2", "7946/tcp")],
         "m1": [("10.0.0.3", "7946/tcp"), ("10.0.0.3", "2377/tcp")],
@@ -78,7 +78,7 @@ def test_a_new_manager_must_be_reachable_itself() -> None:
 
 @pytest.mark.parametrize(("options", "stops"), [(TAG, True), ({"planning": True}, False), ({**TAG, "skipped_tags": ["engine"]}, False)])
 def test_a_host_without_docker_needs_the_tag_engine(options: Any, stops: bool) -> None:
-    problems = states(run_of(hosts_with(), **options))["problems"]
+    problems = judge_member_states(run_of(hosts_with(), **options))["problems"]
     assert ("w2: a node needs Docker, which does not answer here. Add engine and host to --tags." in problems) == stops
 
 
@@ -86,4 +86,4 @@ def test_a_host_without_docker_needs_the_tag_engine(options: Any, stops: bool) -
 def test_without_a_live_manager_a_changed_port_does_not_close_the_one_in_use(has_mesh: bool, port: int | None) -> None:
     leaderless = {"live_manager_info": report(1, "manager", mesh=has_mesh, live_manager=False, data_path_port=0, error="no leader")}
     run = run_of({"m1": leaderless}, common={"swarm_settings": {"data_path_port": 4790}})
-    assert firewall(run).get("data_path_port") == port
+    assert rule_options(run).get("data_path_port") == port

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services, stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options, stacks_options
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -53,7 +53,7 @@ def test_a_warning_advises_the_timeout_that_counts(run_module, variables, advise
     engine = FakeEngine()
     engine.do(Call("POST", "/swarm/init", body={}))
     run_module("services", engine, {"services": [{"name": "web", "image": "web:0"}]})
-    options = services(run_of({"m1": {**MANAGER, "swarm_services": [SLOW], **variables}}))
+    options = services_options(run_of({"m1": {**MANAGER, "swarm_services": [SLOW], **variables}}))
     run_module("services", engine, options, True)
     (warning,) = run_module.warnings
     assert f"waits only 60 s and will fail. Raise {advised}" in warning
@@ -61,4 +61,4 @@ def test_a_warning_advises_the_timeout_that_counts(run_module, variables, advise
 
 def test_a_stack_has_its_own_timeout():
     run = run_of({"m1": {**MANAGER, "swarm_stacks": [{"name": "shop", "files": ["compose.yml"]}], "stacks_wait_timeout": 60}})
-    assert stacks(run)["_timeout_name"] == "stacks_wait_timeout"
+    assert stacks_options(run)["_timeout_name"] == "stacks_wait_timeout"

@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The tasks of the role backup."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from collections import Counter
+from pathlib import PurePath
+
+from ....module_utils._base.core.table import Json
+from ..._members.rolling_restart import DRAINED
+from ..._model.run import Run
+from ..._model.tasks import Outcome, decision, last_lines, next_command
+from ..._runtime.ansible_internals import extra_variables
+from ..maintenance_role.turns import Operation, plan_turns, reason_for_each_host
+from .archives import controller_path
+
+DEFAULT_FOLDER = "swarm-backups"
+
+
+@last_lines()
+def backup_outcome(run: Run) -> Outcome:
+    """Name the archive, and how to restore it."""
+    host = run.own.text("backup_host")
+    file, manifest = run.site[host].text("backup_file"), run.site[host].result("backup_result")["manifest"]
+    done = [f"{file} contains the state of swarm {manifest['cluster_id']} at {manifest['created']}, from {host}."]
+    if manifest["autolock"]:
+        done.append("To restore it, you need the unlock key.")
+    restore = f"restore -e restore_node={host} -e restore_archive={shlex.quote(file)}"
+    return Outcome(done, ["The data in volumes, which swarm_backups saves."], [next_command("After a total loss", restore)])
+
+
+@decision(in_any_play=True)
+def check_backup_folder(run: Run) -> Json:
+    """Return a problem if the archive would not outlast the run."""
+    folder = run.variable("backup_folder")
+    current = run.variable("__backup_current")
+    if not lost_with_the_job(folder, current, run.variable("__backup_job"), run.variable("__backup_job_folder")):
+        return {}
+    problem = f"backup_folder: AWX deletes {controller_path(folder, current)} at the end of the job, and the archive with it."
+    fix = "Set backup_folder to the absolute path of a directory that is mounted into the execution environment."
+    return {"problems": [f"{problem} {fix} Nothing was changed."]}
+
+
+@decision(in_any_play=True)
+def name_archive(run: Run) -> Json:
+    """Return the path of a new archive. The host reports the parts of its name, so these must not lead to another directory."""
+    folder = controller_path(run.variable("backup_folder"), run.variable("__backup_current"))
+    manifest = run.result("backup_result")["manifest"]
+    name = re.sub("[^A-Za-z0-9-]", "", f"{manifest['cluster_id']}-{manifest['created']}")
+    return {"path": f"{folder}/{name}.tar.gz"}
+
+
+def lost_with_the_job(folder: str, current: str, awx_job: object, awx_folder: str) -> bool:
+    """Return whether AWX or Automation Controller removes a directory after the job: the default one, or another one of the job."""
+    if not (awx_job or awx_folder):
+        return False
+    path = controller_path(folder, current)
+    relative = not os.path.isabs(os.path.expanduser(folder))
+    return relative or path == controller_path(DEFAULT_FOLDER, current) or PurePath(path).is_relative_to(awx_folder or "/runner")
+
+
+@decision()
+def choose_backup_manager(run: Run) -> Json:
+    """Return the `host` for a backup.
+
+    Services with local data are down while their manager stops, and a stop of the leader costs an election.
+    """
+    data = Counter(node for service in run.result("backup_swarm").get("services", {}).values() for node in service["data"])
+    leaders = {node["id"] for node in run.info_of(run.live_manager)["nodes"] if node["leader"]}
+
+    def cost(host: str) -> tuple[bool, int, bool]:
+        node = run.info_of(host)["membership"]["node_id"]
+        # --limit alone does not make the leader stop
+        return host not in run.active or (run.limited and node in leaders), data[node], node in leaders
+
+    best = min(run.view["managers"], key=cost)
+    # an inventory can use this name for its backup server
+    is_other = run.own.source("backup_node") == "backup_node" and run.own.text("backup_node") not in ("", *run.site.groups.managers)
+    if is_other and "backup_node" not in extra_variables():
+        return {"host": best, "warnings": [f"backup_node is not a manager of the inventory, so the backup is made on {best}."]}
+    return {"host": run.own.value("backup_node") or best}
+
+
+@decision()
+def plan_backup_restart(run: Run) -> Json:
+    """Plan the stop of Docker on one manager. The module backup already checked the majority."""
+    host = run.own.text("backup_host")
+    own = run.site[host]
+    operation = Operation(
+        "backup",
+        "backup",
+        "archive",
+        reason_for_each_host(run, {host: "the backup"}),
+        own.value("backup_wait_timeout"),
+        descriptions={host: "stop Docker, create the archive, and start Docker"},
+        method=DRAINED if own.value("backup_drain") else "direct",
+        allow_interruption=bool(own.value("backup_allow_interruption")),
+    )
+    return plan_turns(run, operation)

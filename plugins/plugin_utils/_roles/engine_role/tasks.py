@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The tasks of the role engine."""
+
+from __future__ import annotations
+
+from ....module_utils._base.core.bridge_subnets import OPTION
+from ....module_utils._base.core.table import Json
+from ....module_utils._hosts.daemon.role import VARIABLES
+from ..._members.rolling_restart import DRAINED
+from ..._model.run import Run
+from ..._model.tasks import decision, module_task
+from ..host_role.bridges import bridge_option
+from ..maintenance_role.turns import Operation, plan_turns
+from .joining_engines import after_engine, swarm_engines
+from .restarts import incompatible_versions
+from .start_order import start_needs
+
+
+def engine_hosts(run: Run) -> list[Json]:
+    """Return what daemon_config returned on each host, with the `reason` for its restart.
+
+    Other roles give theirs in `engine_repairs`.
+    """
+    repairs = run.own.template(run.own.raw.get("engine_repairs") or {})
+    hosts = []
+    for name in run.active:
+        found = run.site[name].result("engine_config")
+        can_repair = repairs and found["member"] and run.site[name].engine_restart != "never"
+        repair = repairs.get(name, "") if can_repair else ""
+        hosts.append({**found, "host": name, "reason": found.get("_restart_reason", repair)})
+    return hosts
+
+
+@decision()
+def find_waiting_engines(run: Run) -> Json:
+    """Return whether `any` node must restart, or has an availability to restore.
+
+    The role does the latter also with engine_restart: never.
+    """
+    return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
+
+
+@module_task(after=after_engine)
+def configure_engine(run: Run) -> Json:
+    """Return the options of daemon_config. The module decides on the host what it lacks."""
+    role = run.own.options("engine", *VARIABLES)
+    options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
+    if run.info.get("membership", {}).get("state") != "active":
+        options[OPTION] = bridge_option(run)
+        role["_swarm"] = swarm_engines(run)
+    return options
+
+
+@decision()
+def plan_engine_restarts(run: Run) -> Json:
+    """Plan the restarts for new settings or packages of the Engine, and for the repairs of other roles."""
+    hosts = engine_hosts(run)
+    own = run.own
+    repair = "engine_repairs" in own.raw
+    reasons = {host["host"]: host["reason"] for host in hosts}
+    operation = Operation(
+        "engine",
+        "engine",
+        "upgrade",
+        reasons,
+        own.value("engine_wait_timeout"),
+        method=own.engine_restart,
+        allow_interruption=bool(own.engine_allow_interruption),
+        # during repairs, tasks may not start on other nodes yet
+        rebalance=bool(own.value("engine_rebalance")) and own.engine_restart == DRAINED and not repair,
+        repair=repair,
+        versions={host["host"]: host.get("_next_engine", "") for host in hosts},
+    )
+    plan = plan_turns(run, operation)
+    versions = {host["host"]: host.get("_engine_version", "") for host in hosts if host["reason"]}
+    # a node that needs a repair is worse off without it
+    problems, warnings = incompatible_versions(run, {name: version for name, version in versions.items() if version or not repair})
+    summary = [*plan["summary"], *warnings]
+    return {
+        **plan,
+        "problems": plan["problems"] + list(problems),
+        "summary": summary or ["No Engine in the swarm needs a restart."],
+        "rebalance": plan["rebalance"] and bool(plan["steps"]),
+    }
+
+
+@decision()
+def find_engine_work(run: Run) -> Json:
+    """Return whether `any` host needs packages or a restart. All hosts take part in a restart."""
+    results = [run.site[name].result("engine_config") for name in run.active]
+    installs = any(result.get("_ask") or result.get("_install") for result in results)
+    return {"any": installs or find_waiting_engines(run)["any"]}

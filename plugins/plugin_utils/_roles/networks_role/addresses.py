@@ -1,0 +1,60 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The subnets and MTUs of the hosts, which the networks of the swarm must fit."""
+
+from __future__ import annotations
+
+from ipaddress import ip_network
+
+from ....module_utils._base.core.table import Json
+from ....module_utils._networks.definitions.address_plan import collect_host_addresses
+from ....module_utils._networks.definitions.pools import DEFAULT
+from ....module_utils._operations.swarm.model import DEFAULT_SUBNET_SIZE
+from ..._model.run import Run
+from ..._model.variables import Variables
+from ..entries import names, present
+from ..preflight_role.hosts import route_mtu
+from .network_needs import plugin_users, remote_addresses
+from .requested import defined_network, is_subnet, requested_ingress, requested_local, swarm_networks
+
+
+def host_addresses(run: Run) -> Json:
+    """Return the subnets that networks of the swarm must not overlap, and the MTUs that they must fit."""
+    hosts = []
+    for name, document in zip(run.known_hosts, run.documents(run.known_hosts)):
+        hosts.append({**document, "route_mtu": route_mtu(run.site[name].raw)})
+    addresses = collect_host_addresses(hosts)
+    earlier = earlier_phases(run) if run.planning or run.in_site else remote_addresses(run)
+    return {**addresses, "_site": earlier}
+
+
+def earlier_phases(run: Run) -> Json:
+    """Return what the plan of a network must know of the swarm and the networks that the same run creates."""
+    own = run.own
+    overlays = [network for network in present(own.networks_list) if (network.get("driver") or "overlay") == "overlay"]
+    created = names(overlays) if run.selects("networks") else []
+    reserved = []
+    for network in (*requested_ingress(own), *overlays):
+        subnets = defined_network(network)["subnets"]
+        # only a network that the run creates without a subnet of its own takes one from the end of the pools
+        if subnets or network["name"] in created:
+            reserved.append([network["name"], subnets])
+    earlier: Json = {"networks": reserved, **remote_addresses(run)}
+    if run.planning or run.in_site:
+        earlier.update(plugin_users(run, swarm_networks(own)))
+    if not run.live_manager:
+        earlier.update(_new_pools(own))
+    config_only = [network for network in present(requested_local(own)) if network.get("config_only")]
+    if config_only:
+        earlier["config_only"] = names(config_only)
+    return earlier
+
+
+def _new_pools(own: Variables) -> Json:
+    """Return the default address pools of the swarm that the role cluster creates. Its plan reports values that are not valid."""
+    pools = own.cluster_settings.get("default_addr_pool") or [DEFAULT]
+    size = str(own.cluster_settings.get("subnet_size") or DEFAULT_SUBNET_SIZE)
+    valid = size.isdigit() and all(is_subnet(pool) and ":" not in pool and ip_network(pool).prefixlen <= int(size) <= 32 for pool in pools)
+    return {"pools": list(pools), "size": int(size)} if valid else {}

@@ -1,0 +1,94 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The tasks of the role nodes."""
+
+from __future__ import annotations
+
+from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.wording import list_names
+from ..._model.run import Run
+from ..._model.tasks import decision, module_task
+from ..cluster_role.tasks import NO_NETWORKS, staying_manager
+
+
+def _role(run: Run, host: str, managers: set[str]) -> str:
+    return run.site[host].nodes_role or ("manager" if host in managers else "worker")
+
+
+def promoted_hosts(run: Run) -> list[str]:
+    """Return the workers that become managers."""
+    managers = set(run.site.groups_of("nodes_managers_group").managers)
+    workers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "worker"]
+    return [name for name in workers if _role(run, name, managers) == "manager"]
+
+
+@decision()
+def choose_nodes_manager(run: Run) -> Json:
+    """Return the manager that changes the nodes, if possible one that stays a manager. Otherwise it is `demoted_last`, by another one."""
+    staying, live = run.site.groups_of("nodes_managers_group").managers, run.view.get("managers", [])
+    chosen = run.own.nodes_manager or staying_manager(run, staying) or next(iter(staying), "")
+    # hosts that could not be read or have failed since then are no longer in the run
+    missing = [name for name in staying if name not in run.active and name not in live]
+    managers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "manager"]
+    leaving = sorted(name for name in managers if _role(run, name, set(staying)) == "worker")
+    message = (
+        f"{list_names(leaving)}: not demoted, because these hosts of the managers' group did not answer as managers: "
+        f"{list_names(missing)}. Make sure that Ansible reaches them, and run again. Remove them from the group only if they are lost."
+    )
+    found = {"manager": chosen or run.host, "demoted_last": chosen in leaving, "leaving": leaving, "promoted": promoted_hosts(run)}
+    problems = [message] if missing and leaving else []
+    if run.planning and run.live_manager in leaving and chosen not in run.targeted:
+        problems.append(f"{run.live_manager}: after its demotion, this run would have no manager. Add {chosen} to --limit.")
+    return {**found, "problems": problems}
+
+
+@module_task()
+def update_nodes(run: Run) -> Json:
+    """Return the role, availability and labels of the node of each host."""
+    managers, chosen = set(run.site.groups_of("nodes_managers_group").managers), choose_nodes_manager(run)["manager"]
+    entries = []
+    for name in run.active:
+        own, role = run.site[name], _role(run, name, managers)
+        entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
+        if own.nodes_labels or "swarm_labels" in own.raw:
+            entry["labels"] = own.nodes_labels
+        if own.nodes_availability:
+            entry["availability"] = own.nodes_availability
+        demoted_last = role == "worker" and name == chosen
+        if not demoted_last:
+            entry["role"] = role
+        entries.append(entry)
+    options = {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
+    demoted_later = [entry["id"] for entry in entries if "role" not in entry]
+    return {**options, "_site": {"demoted_later": demoted_later}} if demoted_later else options
+
+
+@module_task()
+def demote_last_manager(run: Run) -> Json:
+    """Return the demotion of the manager that changed the other nodes."""
+    name = run.result("nodes_choice")["manager"]
+    node = {"id": run.info_of(name)["membership"]["node_id"], "name": name, "role": "worker"}
+    return {"nodes": [node], **run.own.options("nodes", "zone_label", "wait_timeout")}
+
+
+@decision()
+def list_demoted_restarts(run: Run) -> Json:
+    """Return the demoted nodes that need a restart.
+
+    If Docker reconnected to the swarm as a manager, it cannot create networks as a worker.
+    """
+    reports = {name: run.site[name].result("nodes_info") for name in run.active}
+    return {"restarts": {name: NO_NETWORKS for name, info in reports.items() if info.get("membership", {}).get("restart_needed")}}
+
+
+def other_manager(run: Run, host: str) -> str:
+    """Return the manager that changes the node of a host while its Docker restarts: another one, if there is one."""
+    return str(next((name for name in run.view.get("managers", ()) if name != host), host))
+
+
+@decision()
+def choose_successor(run: Run) -> Json:
+    """Return the manager that demotes the one that has changed the other nodes."""
+    return {"manager": other_manager(run, run.result("nodes_choice")["manager"])}

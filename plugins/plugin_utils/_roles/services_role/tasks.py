@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The task of the role services that deploys."""
+
+from __future__ import annotations
+
+from ....module_utils._base.core.table import Json
+from ..._model.run import Run
+from ..._model.tasks import module_task
+from ..checks_role.failed_checks import with_unchecked
+from ..earlier_roles import recorded, with_planned
+from ..firewall_role.limit_verdict import failed_node_problems
+from ..networks_role.access import service_problems
+from ..networks_role.tasks import address_problems
+from ..stacks_role.shared_run import SHARED, current_shares
+from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
+from .options import services_options
+from .waits import without_waits
+
+
+def _problems(run: Run) -> list[str]:
+    return [*service_problems(run), *address_problems(run), *failed_node_problems(run)]
+
+
+def _after_deploy(run: Run, result: Json) -> Json:
+    """Add whether the role has secrets or configs to remove. In `site`, the plan knows that."""
+    result = with_unchecked(run, result)
+    removals = (remove_old_secrets, remove_old_configs, remove_secrets, remove_configs)
+    if not run.in_site and any(removal(run) for removal in removals):
+        result = {**result, "_removes_contents": True}
+    return recorded(run, "services", result)
+
+
+@module_task(problems=_problems, after=_after_deploy, on_manager=True, variables=("services_list", "services_registries"))
+def deploy_services(run: Run) -> Json | None:
+    """Return the services of the inventory, with the options of the modules that share their module run."""
+    options = without_waits(run, "services", services_options(run))
+    options = with_planned(run, "services", options)
+    shared = {share.side: {module: task(run) for module, task in share.tasks.items()} for share in current_shares(run)}
+    return {**options, SHARED: shared} if options and shared else options

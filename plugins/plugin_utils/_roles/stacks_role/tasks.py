@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The task of the role stacks that deploys."""
+
+from __future__ import annotations
+
+from ....module_utils._base.core.table import Json
+from ..._model.run import Run
+from ..._model.tasks import module_task
+from ..checks_role.failed_checks import with_unchecked
+from ..earlier_roles import recorded, with_planned
+from ..firewall_role.limit_verdict import failed_node_problems
+from ..networks_role.access import stack_problems
+from ..networks_role.requested import encryption_problems, stack_networks
+from ..networks_role.tasks import address_problems
+from ..services_role.waits import without_waits
+from ..volume_backups_role.tasks import with_restored_pins
+
+
+def _problems(run: Run) -> list[str]:
+    problems = [*encryption_problems(run, stack_networks(run.own)), *stack_problems(run)]
+    # the plan of the services also covers those of stacks
+    if not (run.planning and run.selects("services")):
+        problems += address_problems(run)
+    return [*problems, *failed_node_problems(run)]
+
+
+def _after_deploy(run: Run, result: Json) -> Json:
+    return recorded(run, "stacks", with_unchecked(run, result))
+
+
+@module_task(problems=_problems, after=_after_deploy, on_manager=True, variables=("stacks_list",))
+def deploy_stacks(run: Run) -> Json | None:
+    """Return the stacks of the inventory."""
+    options = without_waits(run, "stacks", with_restored_pins(run))
+    return with_planned(run, "stacks", options)
