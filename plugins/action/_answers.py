@@ -42,6 +42,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.verification import resumed_note, unverified_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import CHECKS_SENT, SITE_PLAN
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CHECKS_COMPARED, CHECKS_NOTES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import answers as rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import released_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.early_checks import is_settled, kept_baseline
@@ -97,7 +99,7 @@ class ActionModule(ActionBase):
         if self._step == UNREAD_HEALTH:
             return self._show_health(self._task.args["task"])
         self._scope = READ if self._step == READ else self._task.args["scope"]
-        self._notes = dict(self._run.result("__checks_notes").get("notes", {}))
+        self._notes = dict(self._run.result(CHECKS_NOTES).get("notes", {}))
         if self._is_role and not rules.role_services(self._run):
             return {"changed": False, "errands": [], "notes": {}}
         self._judges_release = (self._run.in_site or self._is_role) and self._scope == WHOLE_RUN
@@ -163,7 +165,7 @@ class ActionModule(ActionBase):
             return False
         if self._is_role or not self._judges_release:
             return True
-        roles = {file["role"] for file in self._run.result("site_plan")["_includes"] if file["tasks"] != "await"}
+        roles = {file["role"] for file in self._run.result(SITE_PLAN)["_includes"] if file["tasks"] != "await"}
         return any(phase.manager and phase.role in roles for phase in PHASES)
 
     def _request(self) -> Request:
@@ -233,7 +235,7 @@ class ActionModule(ActionBase):
         """Add the answers of the remote checks to the baseline, or judge them."""
         answers: list[Answer] = []
         silent_ports: list[SilentPort] = []
-        for result in self._run.result("__checks_sent")["results"]:
+        for result in self._run.result(CHECKS_SENT)["results"]:
             errand = result["__checks_errand"]
             if "check_results" in result:
                 results = CheckResults.read(result["check_results"])
@@ -245,8 +247,8 @@ class ActionModule(ActionBase):
                 silent_ports += remote_check.silent_ports
         if request.before is None:
             return self._keep(request, CheckResults.read(self._notes[self._scope]), answers)
-        answers += read_answers(self._run.result("__checks_compared")["answers"])
-        silent_ports += read_silent_ports(self._run.result("__checks_compared")["silent_ports"])
+        answers += read_answers(self._run.result(CHECKS_COMPARED)["answers"])
+        silent_ports += read_silent_ports(self._run.result(CHECKS_COMPARED)["silent_ports"])
         return self._judge(request, answers, silent_ports, verified=False)
 
     def _keep(self, request: Request, earlier: CheckResults, answers: list[Answer]) -> Json:

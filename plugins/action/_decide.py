@@ -10,8 +10,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import Decision
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
@@ -74,4 +75,4 @@ class ActionModule(ActionBase):
         find_work = WORK_OF_ROLES.get(run.roles[0]) if run.roles else None
         if not find_work or compared["problems"]:
             return compared
-        return {**compared, **find_work(current_run(self, {**variables, HOSTS_RESULT: compared}))}
+        return {**compared, **find_work(current_run(self, {**variables, LIVE_MANAGER_HOSTS.name: compared}))}

@@ -15,8 +15,15 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_INFO
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import (
+    STACKS_FIRST,
+    STACKS_HOSTS,
+    STACKS_MANAGERS,
+    STACKS_SELECTION,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import choose_needed_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import HOSTS, SELECTION, select
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.object_plans import plan_objects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import decide, leave_queue, plan_alone, read_host
@@ -52,25 +59,25 @@ class ActionModule(ActionBase):
         """Go as far as this host allows. Each result becomes a variable for the next decision."""
         host = variables["inventory_hostname"]
         # an earlier play can have deployed something else
-        variables.update({SELECTION: {}, HOSTS: {}, "__stacks_managers": {}})
+        variables.update({STACKS_SELECTION.name: {}, STACKS_HOSTS.name: {}, STACKS_MANAGERS.name: {}})
         selection = decide(self, variables, select)
         result = {"host": host, "selection": selection, "reports": {}, "untried": selection["managers"]}
         if selection["managers"][:1] != [host]:
             return result
 
-        variables[SELECTION] = selection
+        variables[STACKS_SELECTION.name] = selection
         report = read_host(self, variables)
         result.update(reports={host: report}, untried=selection["managers"][1:])
         if not report.get("membership", {}).get("live_manager"):
             return result
 
         result["untried"] = []
-        variables.update({"live_manager_info": report, "__stacks_first": result})
+        variables.update({LIVE_MANAGER_INFO.name: report, STACKS_FIRST.name: result})
         needed = decide(self, variables, choose_needed_hosts)
         if needed["all"]:
             return result
 
-        variables[HOSTS] = needed
+        variables[STACKS_HOSTS.name] = needed
         planned = plan_alone(self, variables)
         if not planned:
             return result

@@ -21,6 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.exec imp
     shell_line,
     timeout,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.operations import EXEC_CHOICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import extra_variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
@@ -56,7 +57,7 @@ class ActionModule(ActionBase):
 
     def _run_command(self, variables: Json) -> Json:
         own = current_run(self, variables).own
-        task, user = own.result("__exec_choice")["task"], own.text("exec_user")
+        task, user = own.result(EXEC_CHOICE)["task"], own.text("exec_user")
         place = f"{task['service']} on {task['host']}"
         if "exec_command" not in variables:
             ssh = {name: self.get_connection_option(name) for name in SSH_OPTIONS}

@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import verify_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.page import render_page
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.sources import read_sources
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import VERIFY_REPORT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.files import write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
@@ -36,7 +37,7 @@ class ActionModule(ActionBase):
         try:
             if self._task.args["what"] == "verify":
                 untested = [host for host in run.targeted if host not in run.active]
-                write_file(path, verify_junit(run.result("verify_report"), untested), "the results")
+                write_file(path, verify_junit(run.result(VERIFY_REPORT), untested), "the results")
                 return {"changed": False}
             page, summary = render_page(read_sources(run, time.time()))
             write_file(path, page, "the report")

@@ -18,15 +18,15 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.exec import SSH_OPTIONS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.status import Status, log_line, status_lines
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import STATUS_AS_ROOT, STATUS_AS_USER
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CHECKS_NOTES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.running import unknown_names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import named_objects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
-AS_ROOT = "__status_as_root"
-AS_USER = "__status_as_user"
-RESULTS = (AS_ROOT, AS_USER)
+RESULTS = (STATUS_AS_ROOT.name, STATUS_AS_USER.name)
 
 
 class ActionModule(ActionBase):
@@ -50,7 +50,7 @@ class ActionModule(ActionBase):
             return refusal(self, [str(error)])
         if step == "choose":
             return {"manager": status.manager, "has_become": _has_become(run, status.manager)}
-        return self._show(run, replace(status, answers=read_answers(run.result("__checks_notes").get("found", ()))))
+        return self._show(run, replace(status, answers=read_answers(run.result(CHECKS_NOTES).get("found", ()))))
 
     def _read(self, variables: Json) -> Json:
         """Read this host, or return its error, which does not fail the run. Without sudo, the next task reads it as the user."""
@@ -105,13 +105,13 @@ def _collect(run: Run) -> Status:
 
 
 def _has_become(run: Run, host: str) -> bool:
-    return bool(run.site[host].result(AS_ROOT).get("has_become"))
+    return bool(run.site[host].result(STATUS_AS_ROOT).get("has_become"))
 
 
 def _error(run: Run, host: str) -> str:
     """Return why a host did not report, or why its Engine did not."""
-    as_root = run.site[host].result(AS_ROOT)
-    as_user = run.site[host].result(AS_USER)
+    as_root = run.site[host].result(STATUS_AS_ROOT)
+    as_user = run.site[host].result(STATUS_AS_USER)
     last = as_root if as_user.get("skipped") else as_user
     return str(last.get("status", last).get("error", "Ansible cannot reach it."))
 
@@ -122,5 +122,5 @@ def _omissions(run: Run, status: Status) -> list[str]:
     if without_root and run.own.source("volume_backups_list"):
         omitted.append(f"The backups on {', '.join(without_root)}, which only root can read.")
     if not status.answers:
-        omitted += run.result("__checks_notes").get("failing", ())
+        omitted += run.result(CHECKS_NOTES).get("failing", ())
     return omitted

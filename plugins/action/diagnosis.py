@@ -46,6 +46,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_che
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import check_routes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import CHECKS_FOUND
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.files import replace_file, write_file
@@ -72,7 +73,7 @@ class ActionModule(ActionBase):
             return self._plan_checks(cluster, variables)
         defined, notes = self._against_inventory(cluster, variables)
         planned = variables.get("__doctor_checks") or {}
-        answers = read_answers(variables["checks_found"]["results"]) if planned.get("send") else []
+        answers = read_answers(variables[CHECKS_FOUND.name]["results"]) if planned.get("send") else []
         notes += [Note(NOT_CHECKED, "swarm", "checks", problem) for problem in planned.get("problems", ())]
         cases = [*find_causes(cluster, answers, planned.get("undeployed")), *defined]
         findings = investigate(cluster, cases)

@@ -19,6 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import host_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.untested import untested
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
@@ -88,7 +89,7 @@ class ActionModule(ActionBase):
 
     def _record(self, run: Run, path: str) -> dict[str, Any]:
         """Record the plan as applied, after the last phase. A host that failed since the plan can lack its changes."""
-        before = run.result("site_plan")
+        before = run.result(SITE_PLAN)
         if set(before["_planned"]) - set(run.active):
             return {"changed": False}
         try:

@@ -11,7 +11,7 @@ from typing import Any
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.site import Site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_reports
@@ -41,5 +41,5 @@ def run_of(hosts: Mapping[str, Mapping[str, Any]], host: str = "", common: Mappi
     variables = {name: {"ansible_host": f"10.0.0.{n}", **(common or {}), **own} for n, (name, own) in enumerate(hosts.items(), 1)}
     given = {"host": host or next(iter(hosts)), "targeted": list(hosts), "active": list(hosts), **options}
     found = compare_reports(Run(site(variables), **given))
-    facts = {HOSTS_RESULT: found, "live_manager_host": found["live_manager"], "live_manager_view": found["view"]}
+    facts = {"__live_manager_hosts": found, "live_manager_host": found["live_manager"], "live_manager_view": found["view"]}
     return Run(site({name: {**facts, **own} for name, own in variables.items()}, strict=options.get("planning", False)), **given)

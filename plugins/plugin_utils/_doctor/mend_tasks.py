@@ -9,20 +9,21 @@ from __future__ import annotations
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
+from .._results.diagnosis import DOCTOR_DIAGNOSIS
 from .mend import mend_state
 
 
 @decision(in_any_play=True)
 def collect_findings(run: Run) -> Json:
     """Return the state from the findings alone."""
-    return {"state": mend_state(run.result("doctor_diagnosis")["findings"])}
+    return {"state": mend_state(run.result(DOCTOR_DIAGNOSIS)["findings"])}
 
 
 @decision(in_any_play=True)
 def combine_mend_results(run: Run) -> Json:
     """Return the state with the tests and the repairs of all hosts."""
     hosts = [run.site[name].raw for name in run.variable("ansible_play_hosts")]
-    return {"state": mend_state(run.result("doctor_diagnosis")["findings"], hosts)}
+    return {"state": mend_state(run.result(DOCTOR_DIAGNOSIS)["findings"], hosts)}
 
 
 @last_lines()

@@ -14,6 +14,7 @@ from ...module_utils._networks.connectivity.model import Result, skip
 from .._doctor.findings.cases import CHECK, Case
 from .._doctor.findings.model import HINT, NOT_CHECKED, UNKNOWN, Finding, Note, listed
 from .._model.run import Run
+from .._results.objects import EDGE_ANSWERS
 from .._verify.report import ROUTES
 from .deploys import titles
 from .follow import Edge
@@ -138,6 +139,6 @@ def _hints(edge: Edge) -> Iterator[str]:
 
 def check_routes(run: Run) -> tuple[list[Case], list[Note]]:
     """Return the result of `judge` for the diagnosis."""
-    judged = run.result("__edge_answers")
+    judged = run.result(EDGE_ANSWERS)
     findings = [Finding(**{**finding, "explains": (), "evidence": (), "commands": ()}) for finding in judged.get("findings", ())]
     return [Case(finding, CHECK, proven=True) for finding in findings], [Note(**note) for note in judged.get("notes", ())]

@@ -15,6 +15,8 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json, Unfit
 from ...module_utils._hosts.haproxy.model import FILE, Configured
 from .._model.run import Run
+from .._results.common import EDGE_PROBED, EDGE_READ, EDGE_SWARM_NOW, EDGE_WRITTEN
+from .._results.objects import EDGE_REPORT
 from .deploys import OUTSIDE_OF_LIMIT, not_updated, planned_entries, titles
 from .follow import Edge, leads_to, other_addresses
 from .model import Route
@@ -53,11 +55,11 @@ class EdgeHosts:
         self._run = run
         self._allowed = allowed
         self._prepares = prepares
-        listed = with_names(run, run.result("__edge_swarm"))
+        listed = with_names(run, run.result(EDGE_SWARM_NOW))
         self.has_swarm = "services" in listed
         self.swarm_id = listed.get("membership", {}).get("cluster_id", "")
         self.swarm = Swarm(listed.get("nodes", ()), listed.get("services", ()), listed.get("tasks", ()))
-        self.read = by_host(run.result("__edge_read"))
+        self.read = by_host(run.result(EDGE_READ))
 
     @cached_property
     def _later(self) -> Swarm:
@@ -73,7 +75,7 @@ class EdgeHosts:
     @cached_property
     def edges(self) -> dict[str, Edge]:
         """Return the hosts that have a configuration. Without the state of the swarm, nothing follows from it."""
-        probed = by_host(self._run.result("__edge_probed"))
+        probed = by_host(self._run.result(EDGE_PROBED))
         edges = {}
         for host, result in self.read.items():
             if self.has_swarm and result.get("configured"):
@@ -126,7 +128,7 @@ class EdgeHosts:
     def serving(self) -> dict[str, list[str]]:
         """Return where each backend answers at the beginning of the run."""
         if not self._prepares:
-            return dict(self._run.result("__edge_report").get("serving", {}))
+            return dict(self._run.result(EDGE_REPORT).get("serving", {}))
         return {backend.name: sorted(backend.serving(self.swarm)) for backend in valid_backends(self.swarm, {})}
 
     def _moved_routes(self) -> Iterator[Route]:
@@ -151,7 +153,7 @@ class EdgeHosts:
     def report(self) -> Report:
         """Return what has become of the updates."""
         report = Report()
-        written = by_host(self._run.result("__edge_written"))
+        written = by_host(self._run.result(EDGE_WRITTEN))
         for host, reason, routes in self._left_behind(written):
             if routes:
                 report.warnings.append(not_updated(host, reason, routes))

@@ -17,8 +17,8 @@ from ...module_utils._firewall.rules.model import Published, is_address, parse_p
 from .._model.partial_entries import partial_entries
 from .._model.run import Run
 from .._model.variables import Variables
+from .._results.common import SITE_HOST_PLAN
 from .._roles.firewall_role.limits import requested_limits
-from .._roles.services_role.ports import HOST_PLAN_RESULT
 from .._runtime.records import effects_of
 from .deploys import edge_hosts
 from .plan import Backend, valid_backends
@@ -61,7 +61,7 @@ def blocked_edges(run: Run) -> tuple[list[str], list[str]]:
 
 def _leaving_peers(run: Run, manager: str) -> set[str]:
     """Return the peers that the plan of `site` removes. A former node can still be an edge host."""
-    plan = run.site[manager].result(HOST_PLAN_RESULT).get("plans", {}).get("firewall", {})
+    plan = run.site[manager].result(SITE_HOST_PLAN).get("plans", {}).get("firewall", {})
     effects = effects_of([plan])
     if not effects.after.peers:
         return set()

@@ -10,20 +10,22 @@ from ...module_utils._base.core.table import Document, Json
 from .._model.node_names import node_names
 from .._model.run import Run
 from .._model.tasks import decision
+from .._results.common import EDGE_NODE, EDGE_SWARM
+from .._results.objects import EDGE_CONFIG_FILE, EDGE_HOST
 from .role import idle_endpoints, plan_host, refusal
 
 
 @decision(in_any_play=True)
 def plan_haproxy(run: Run) -> Json:
     """Return the files and the ports of HAProxy on this host, or the problems."""
-    swarm = with_names(run, run.result("edge_swarm"))
-    return plan_host(run.variable("__edge_variables"), swarm, run.result("edge_node"), run.result("edge_host"))
+    swarm = with_names(run, run.result(EDGE_SWARM))
+    return plan_host(run.variable("__edge_variables"), swarm, run.result(EDGE_NODE), run.result(EDGE_HOST))
 
 
 @decision(in_any_play=True)
 def list_idle_endpoints(run: Run) -> Json:
     """Return the `endpoints` at which only another program can answer."""
-    return {"endpoints": idle_endpoints(run.variable("__edge_variables"), with_names(run, run.result("edge_swarm")))}
+    return {"endpoints": idle_endpoints(run.variable("__edge_variables"), with_names(run, run.result(EDGE_SWARM)))}
 
 
 def with_names(run: Run, swarm: Document) -> Document:
@@ -43,7 +45,7 @@ def with_names(run: Run, swarm: Document) -> Document:
 @decision(in_any_play=True)
 def explain_haproxy_refusal(run: Run) -> Json:
     """Return why the configuration was not written, as a problem."""
-    return {"problems": [refusal(run.result("edge_config_file"))]}
+    return {"problems": [refusal(run.result(EDGE_CONFIG_FILE))]}
 
 
 @decision(in_any_play=True)

@@ -17,6 +17,7 @@ from ...module_utils._base.core.node_names import Identity, match_names
 from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.addresses import is_address
+from .._results.common import LIVE_MANAGER_INFO
 from .reported import Cluster, ReportedHost, read_host
 from .states import IN_ANOTHER_SWARM, MANAGERS_UNREACHABLE, hosts_of_other_swarms
 
@@ -116,7 +117,7 @@ def read_view(
         addresses=_addresses(inventory, managers),
         networks=tuple(networks),
         errors=errors,
-        become_failed=any((host.get("live_manager_info") or {}).get("become_failed") for host in inventory),
+        become_failed=any((host.get(LIVE_MANAGER_INFO.name) or {}).get("become_failed") for host in inventory),
         lost=tuple(lost),
         node_names=_node_names(inventory, info.get("nodes") or ()),
     )
@@ -151,7 +152,7 @@ def _configured(host: Document) -> str:
 
 def _info(host: Document) -> Mapping[str, Any]:
     """Return the result of cluster_info on a host; {} if the host did not answer."""
-    found: Mapping[str, Any] = host.get("live_manager_info") or {}
+    found: Mapping[str, Any] = host.get(LIVE_MANAGER_INFO.name) or {}
     return found if found.get("membership") else {}
 
 
@@ -159,7 +160,7 @@ def _error(host: Document) -> str:
     """Return the error of cluster_info on a host in one line; empty if there is none."""
     if _info(host):
         return ""
-    result = host.get("live_manager_info") or {}
+    result = host.get(LIVE_MANAGER_INFO.name) or {}
     return " ".join(str(result.get("msg") or "").split())
 
 

@@ -11,13 +11,14 @@ from typing import Any
 
 from .._inventory.source import located
 from .._inventory.variables import VARIABLES, where
+from .._results.common import LIVE_MANAGER_INFO
 from .._runtime.ansible_internals import Call
 from .run import SWARM_ROLES
 from .site import OF_MANAGER, used_variables
 from .variables import OF_INVENTORY, Variables, role_variables
 
 FOR_DEPLOY = (*OF_MANAGER, "swarm_checks", "swarm_job_notifications", "swarm_wait_timeout")
-OF_HOST = ("ansible_", "live_manager_info", "networks_local")
+OF_HOST = ("ansible_", LIVE_MANAGER_INFO.name, "networks_local")
 
 
 def with_own_entries(raw: Mapping[str, Any], call: Call) -> Mapping[str, Any]:

@@ -14,10 +14,11 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._members.addresses import choose_addresses, only_for_ssh
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW, SITE_PHASE, Report, View
+from .._results.result import Fields, Result
 from .site import Site
 from .variables import Variables
 
-HOSTS_RESULT = "__live_manager_hosts"
 SWARM_ROLES = ("ingress", "networks", "services", "stacks")
 """These roles change the swarm through a live manager, also if their play has none."""
 
@@ -134,14 +135,14 @@ class Run:
         return self.site[self.host]
 
     @property
-    def info(self) -> Mapping[str, Any]:
+    def info(self) -> Report:
         """Return what the role live_manager read on the host."""
         return self.info_of(self.host)
 
     @property
-    def view(self) -> Mapping[str, Any]:
+    def view(self) -> View:
         """Return what the role live_manager found in the reports of all hosts."""
-        return self.result("live_manager_view")
+        return self.result(LIVE_MANAGER_VIEW)
 
     @property
     def live_manager(self) -> str:
@@ -151,7 +152,7 @@ class Run:
     @property
     def in_site(self) -> bool:
         """Return whether the playbook `site` included the task, after its plan."""
-        return "site_phase" in self.site[self.caller or self.host].raw
+        return SITE_PHASE.name in self.site[self.caller or self.host].raw
 
     @property
     def changes_swarm(self) -> bool:
@@ -176,7 +177,7 @@ class Run:
     @cached_property
     def hosts(self) -> Hosts:
         """Return the comparison of all hosts."""
-        return Hosts(**self.result(HOSTS_RESULT).get("hosts", {}))
+        return Hosts(**self.result(LIVE_MANAGER_HOSTS).get("hosts", {}))
 
     @cached_property
     def names(self) -> tuple[str, ...]:
@@ -184,7 +185,7 @@ class Run:
         return tuple(dict.fromkeys((*self.site.groups.hosts, *self.site.groups.managers, *self.targeted)))
 
     @cached_property
-    def reports(self) -> dict[str, Mapping[str, Any]]:
+    def reports(self) -> dict[str, Report]:
         """Return what the role live_manager read on each host that answered."""
         return {name: self.info_of(name) for name in self.names if "membership" in self.info_of(name)}
 
@@ -200,13 +201,13 @@ class Run:
         configured = {name: self.configured_address(name) for name in self.names}
         return choose_addresses(configured, self.reports, self.site.groups.managers, self.translated)
 
-    def result(self, name: str) -> Mapping[str, Any]:
+    def result(self, result: Result[Fields]) -> Fields:
         """Return what an earlier task registered, {} if nothing."""
-        return self.site[self.caller or self.host].result(name)
+        return self.site[self.caller or self.host].result(result)
 
-    def info_of(self, host: str) -> Mapping[str, Any]:
+    def info_of(self, host: str) -> Report:
         """Return what the role live_manager read on a host, {} if nothing."""
-        return self.site[host].result("live_manager_info")
+        return self.site[host].result(LIVE_MANAGER_INFO)
 
     def variable(self, name: str) -> Any:
         """Return a variable that a role defines for the task, with its templates rendered. Raises SwarmError if it is not set."""
@@ -237,7 +238,7 @@ class Run:
                     "ansible_host": ssh_address,
                     "swarm_address": chosen.get(name) or own.cluster_advertise_addr,
                     "swarm_data_path_addr": own.cluster_data_path_addr,
-                    "live_manager_info": self.info_of(name),
+                    LIVE_MANAGER_INFO.name: self.info_of(name),
                 }
             )
         return documents

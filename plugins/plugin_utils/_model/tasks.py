@@ -6,15 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic
 
 from ...module_utils._base.core.table import Json
-from .results import Result
+from .._results.result import Fields
 from .run import Run
 
-Fields = TypeVar("Fields", bound=Mapping[str, Any])
 Options = Callable[[Run], "Json | None"]
 
 
@@ -23,7 +22,6 @@ class ModuleTask:
     """A task whose `function` returns the options of its module, or None if there is nothing to do."""
 
     function: Options
-    leaves: Result[Any] | None = None
     problems: Callable[[Run], Sequence[str]] = lambda _run: ()
     """Returns why the module must not run."""
     after: Callable[[Run, Json], Json] = lambda _run, result: result
@@ -45,7 +43,6 @@ class Decision(Generic[Fields]):
     """A task that runs on the controller alone. It fails if the result of its `function` has `problems`."""
 
     function: Callable[[Run], Fields]
-    leaves: Result[Fields] | None = None
     in_any_play: bool = False
     """True if it reads only the variables and results of its role. It works with `serial`, any strategy and any inventory then."""
     before_plan: bool = False

@@ -23,6 +23,8 @@ from .._inventory.names import PREFIX, common_default
 from .._inventory.source import located
 from .._inventory.templates import explain
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
+from .._results.common import LIVE_MANAGER_INFO
+from .._results.result import Fields, Result
 from .._runtime.ansible_internals import extra_variables
 from .._stacks.request import load_stacks
 from .other_roles import FOREIGN_VALUES, HINT, IGNORED, SECOND_NAMES, ignore_problem
@@ -228,10 +230,9 @@ class Variables:
         """Return the value of any variable as text, "" if it is not set."""
         return str(self.template(self.raw[name]) or "") if name in self.raw else ""
 
-    def result(self, name: str) -> Mapping[str, Any]:
+    def result(self, result: Result[Fields]) -> Fields:
         """Return what a task registered for this host, {} if nothing."""
-        found = self.raw.get(name)
-        return found if isinstance(found, Mapping) else {}
+        return result.of(self.raw)
 
     def options(self, role: str, *names: str) -> Json:
         """Return options of a module that are the variables of a role without its prefix. Those without a value are left out."""
@@ -268,7 +269,7 @@ class Variables:
         if of_facts:
             if has_facts(self.raw):
                 return [*problems[:-1], f"{problems[-1]} `ansible {host} -m setup` shows the facts of {host}."]
-            if source in ADDRESSES and "membership" not in self.result("live_manager_info"):
+            if source in ADDRESSES and "membership" not in self.result(LIVE_MANAGER_INFO):
                 self._unanswered.add(source)
             fix = "Make sure that Ansible reaches it, and that a play of your own gathers facts. Or set the value without facts."
             others = [problem for problem in problems if not problem.endswith(of_facts)]

@@ -22,8 +22,10 @@ from ...module_utils._cluster.nodes.model import NODE, read_node
 from ...module_utils._cluster.nodes.plan import RequestedNodes, joining_node, plan_nodes
 from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
-from .._model.run import HOSTS_RESULT, Run
+from .._model.run import Run
 from .._model.without_effect import variables_without_effect
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN, STACKS_PLAN
+from .._results.objects import STACKS_HOSTS
 from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
 from .._roles.engine_role.restarts import planned_restarts
@@ -38,26 +40,24 @@ from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
 from .._roles.preflight_role.hosts import REGISTERED
 from .._roles.preflight_role.tasks import collect_preflight_messages
 from .._roles.stacks_role.one_manager import deploy_warnings
-from .._roles.stacks_role.selection import HOSTS
 from .._roles.volumes_role.tasks import loose_databases
 from .._runtime.messages import without_positions
 from .combined import SitePlan, plan_site
 from .phases import PHASES, selected
 
-RESULT = "site_host_plan"
 Plans = dict[str, dict[str, Json]]
 """The plans of each host, by their names."""
 
 
 def host_results(run: Run) -> dict[str, Mapping[str, Any]]:
     """Return the results of host_plan by host."""
-    found = {name: run.site[name].result(RESULT) for name in run.active}
+    found = {name: run.site[name].result(SITE_HOST_PLAN) for name in run.active}
     if not run.selection:
         return found
     results = {}
-    if run.result(HOSTS)["all"]:
+    if run.result(STACKS_HOSTS)["all"]:
         results = {name: result for name, result in found.items() if "plans" in result}
-    results[run.live_manager] = run.result("__stacks_plan")
+    results[run.live_manager] = run.result(STACKS_PLAN)
     return results
 
 
@@ -71,7 +71,7 @@ def whole_plan(run: Run) -> SitePlan:
     problems = _inventory_problems(run, results, unknown)
     warnings = [text for result in results.values() for text in result["notes"]]
     if run.selection:
-        warnings += deploy_warnings(run, run.result(HOSTS))
+        warnings += deploy_warnings(run, run.result(STACKS_HOSTS))
         warnings += unknown
     warnings += variables_without_effect(run.site, run.active)
     warnings += missed_limits(run, manager or run.host)
@@ -84,7 +84,7 @@ def whole_plan(run: Run) -> SitePlan:
         warnings += found.get("warnings", ())
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
-        compared = judge_local_networks(run, "live_manager_info")
+        compared = judge_local_networks(run, LIVE_MANAGER_INFO.name)
         parent_problems, parent_warnings = judge_parents(run, manager or run.host)
         problems = [*compared["problems"], *parent_problems]
         warnings += [*compared["warnings"], *parent_warnings]
@@ -146,7 +146,7 @@ def _other_phases(run: Run) -> list[str]:
 def _failures(run: Run) -> Iterator[str]:
     """Yield the errors of hosts that answered, but could not be planned. Without them, the plan would not be the one of the whole site."""
     for host in set(run.targeted).difference(run.active):
-        for result in map(run.site[host].result, (RESULT, *REGISTERED)):
+        for result in map(run.site[host].result, (SITE_HOST_PLAN.name, *REGISTERED)):
             if result.get("failed") and not result.get("unreachable"):
                 yield f"{host}: {result['msg']}"
 
@@ -176,7 +176,7 @@ def _unseen(run: Run) -> list[str]:
 
 def _preflight(run: Run) -> tuple[list[str], list[str]]:
     """Return the problems and warnings of the role preflight, if the run has tested new hosts or ESP."""
-    if not any(file["role"] == "preflight" for file in run.result(HOSTS_RESULT).get("before_plan", ())):
+    if not any(file["role"] == "preflight" for file in run.result(LIVE_MANAGER_HOSTS).get("before_plan", ())):
         return [], []
     try:
         found = collect_preflight_messages(run)

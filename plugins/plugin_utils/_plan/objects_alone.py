@@ -16,8 +16,8 @@ from .._compose.plan import PREFIX
 from .._model.facts import fact_use
 from .._model.node_names import hosts_of_nodes
 from .._model.run import Run
+from .._results.common import SITE_HOST_PLAN
 from .._roles.networks_role.tasks import uses_local_networks
-from .._roles.services_role.ports import HOST_PLAN_RESULT
 from .._roles.stacks_role.one_manager import deploy_needs, inventory_reasons
 from .._roles.volumes_role.tasks import mounting_services
 
@@ -29,7 +29,7 @@ WITHOUT_HOSTS = ("secrets", "configs", "services", "absent_secrets", "absent_con
 
 def is_alone(run: Run) -> bool:
     """Return whether the plan of site has left out all hosts but the manager."""
-    return ALONE in run.result(HOST_PLAN_RESULT)
+    return ALONE in run.result(SITE_HOST_PLAN)
 
 
 def inventory_needs_hosts(run: Run) -> bool:

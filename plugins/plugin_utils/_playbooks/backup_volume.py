@@ -12,6 +12,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.tasks import decision
+from .._results.operations import BACKUP_VOLUME_CHOICE, BACKUP_VOLUME_MADE
 from .._roles.entries import present
 
 CHOSEN_BACKUP = "backup_volume_backup"
@@ -45,12 +46,12 @@ def choose_backups(run: Run) -> Json:
 @decision()
 def judge_backups(run: Run) -> Json:
     """Sum up the attempts of all hosts. `failures` has each backup that has failed, or that no host has made."""
-    missing = dict(run.result("__backup_volume_choice")["services"])
+    missing = dict(run.result(BACKUP_VOLUME_CHOICE)["services"])
     lines = []
     warnings = []
     failures = []
     for host in run.active:
-        for document in run.site[host].result("__backup_volume_made").get("attempts", ()):
+        for document in run.site[host].result(BACKUP_VOLUME_MADE).get("attempts", ()):
             attempt = read_record(Attempt, document)
             missing.pop(attempt.name, None)
             warnings += [f"backup {attempt.name}: {warning}." for warning in attempt.warnings]

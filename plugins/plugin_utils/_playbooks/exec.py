@@ -16,6 +16,7 @@ from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.tasks import decision
 from .._model.variables import Variables
+from .._results.operations import EXEC_AS_ROOT, EXEC_AS_USER
 
 EXAMPLE = """-e "exec_command='ls -l /data'\""""
 _QUOTED = re.compile(r"""\\.|'[^']*'|"(?:\\.|[^"\\])*\"""", re.DOTALL)
@@ -55,8 +56,8 @@ def choose_exec_task(run: Run) -> Json:
     """Return the task for the command, from what the hosts have reported."""
     reports = {}
     for host in run.active:
-        report = run.site[host].result("__exec_as_user")
-        reports[host] = run.site[host].result("__exec_as_root") if report.get("denied") else report
+        report = run.site[host].result(EXEC_AS_USER)
+        reports[host] = run.site[host].result(EXEC_AS_ROOT) if report.get("denied") else report
     return choose(run.own.text("exec_service"), run.own.text("exec_node"), reports)
 
 

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from .._model.run import Run
 from .._model.tasks import Outcome, last_lines
+from .._results.operations import REBALANCE_RESULT
 
 
 @last_lines()
 def rebalance_outcome(run: Run) -> Outcome:
     """Say whether tasks were moved."""
-    return Outcome(["Moved the tasks as shown above." if run.result("rebalance_result")["changed"] else "No task was moved."])
+    return Outcome(["Moved the tasks as shown above." if run.result(REBALANCE_RESULT)["changed"] else "No task was moved."])

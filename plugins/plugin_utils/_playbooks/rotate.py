@@ -13,12 +13,13 @@ from ...module_utils._base.core.table import Json
 from .._model.playbook_variables import playbook_variable
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines, next_command
+from .._results.operations import ROTATE_PLAN
 
 
 @last_lines()
 def rotate_outcome(run: Run) -> Outcome:
     """Name what was rotated, and what to save again."""
-    secrets, following = run.result("rotate_plan")["rotate"], []
+    secrets, following = run.result(ROTATE_PLAN)["rotate"], []
     if "unlock_key" in secrets:
         following.append(f"Save the new unlock key: run `docker swarm unlock-key` on {run.live_manager}.")
     following.append(next_command("Earlier archives have the old values. Make a new one", "backup"))

@@ -13,6 +13,7 @@ from ...module_utils._base.core.table import Json
 from .._model.playbook_variables import playbook_variable
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
+from .._results.operations import SCALE_PLAN
 from .._roles.networks_role.tasks import address_problems
 from .._roles.services_role.options import volume_nodes
 from .._roles.volume_backups_role.service_backups import backups_option
@@ -21,7 +22,7 @@ from .._roles.volume_backups_role.service_backups import backups_option
 @last_lines()
 def scale_outcome(run: Run) -> Outcome:
     """Name the new replicas."""
-    counts = ", ".join(f"{service['name']} to {service['replicas']}" for service in run.result("scale_plan")["services"])
+    counts = ", ".join(f"{service['name']} to {service['replicas']}" for service in run.result(SCALE_PLAN)["services"])
     return Outcome([f"Scaled {counts}."], (), ["If the inventory or a Compose file sets the replicas, change them there, too."])
 
 

@@ -9,13 +9,14 @@ from __future__ import annotations
 from ...module_utils._base.core.wording import list_names
 from .._model.run import Run
 from .._model.tasks import VERIFY, Outcome, last_lines, next_command
+from .._results.common import SITE_PLAN
 from .._roles.firewall_role.outdated_nodes import missed_changes, missed_lines
 
 
 @last_lines()
 def site_outcome(run: Run) -> Outcome:
     """Say whether the plan was applied, and which hosts it has missed."""
-    plan = run.result("site_plan")
+    plan = run.result(SITE_PLAN)
     missed = missed_changes(run)
     behind = list(dict.fromkeys([*missed, *plan["_unplanned"]]))
     following = [] if run.selection else [VERIFY]

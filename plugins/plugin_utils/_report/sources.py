@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._base.core.table import Document
 from .._model.run import Run
-from .._runtime.evidence import VARIABLE as EVIDENCE
+from .._results.diagnosis import DOCTOR_DIAGNOSIS, DOCTOR_EVIDENCE, VERIFY_REPORT
 
 GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"
 """The states of what the page shows. Each is a class of its style sheet."""
@@ -54,17 +54,17 @@ def plain(value: Any) -> Any:
 
 def read_sources(run: Run, now: float) -> Sources:
     """Return the results of the role `report`."""
-    evidence = {host: run.site[host].result(EVIDENCE).get("evidence") or {} for host in run.targeted}
+    evidence = {host: run.site[host].result(DOCTOR_EVIDENCE).get("evidence") or {} for host in run.targeted}
     info = plain(run.info_of(run.live_manager)) if run.live_manager else {}
     parts = {}
     for host, shown in evidence.items():
         parts[host] = {part: plain(shown.get(part)) for part in ("membership", "host", "containers")}
-    verify = plain(run.result("verify_report")) if run.live_manager and run.own.value("report_verify") else {}
+    verify = plain(run.result(VERIFY_REPORT)) if run.live_manager and run.own.value("report_verify") else {}
     return Sources(
         info=info,
         evidence=parts,
         verify=verify,
-        diagnosis=plain(run.result("doctor_diagnosis")),
+        diagnosis=plain(run.result(DOCTOR_DIAGNOSIS)),
         now=now,
         title=run.own.value("report_title"),
         zone_label=run.own.value("nodes_zone_label"),

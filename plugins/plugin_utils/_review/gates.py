@@ -23,10 +23,11 @@ from .._inventory.playbooks import playbook_variables
 from .._inventory.variables import parse_variable
 from .._model.run import Run
 from .._model.variables import role_variables
-from .._plan.across_hosts import RESULT, host_results, whole_plan
+from .._plan.across_hosts import host_results, whole_plan
 from .._plan.combined import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
 from .._plan.objects_alone import is_alone
 from .._plan.scope import scope_of, scope_warnings
+from .._results.common import SITE_HOST_PLAN
 from .._roles.cluster_role import paths
 from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.former_jobs import former_job_warnings
@@ -179,7 +180,7 @@ def _with_variables(run: Run, changes: Sequence[Change]) -> Iterator[Change]:
 
 def _unlisted(run: Run, host: str) -> Iterator[tuple[str, str, str]]:
     """Yield the kind and the name of each object, and the host of a container. A stack without an entry stands for all its objects."""
-    for entry in run.site[host].result(RESULT).get("_unlisted", ()):
+    for entry in run.site[host].result(SITE_HOST_PLAN).get("_unlisted", ()):
         if entry["stack"] and all(stack.get("name") != entry["stack"] for stack in run.site[host].stacks_list):
             yield "stack", entry["stack"], ""
         else:

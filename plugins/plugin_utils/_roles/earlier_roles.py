@@ -15,15 +15,16 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.variables import Variables
+from .._results.objects import NETWORKS_RESULT, SERVICES_CONFIGS_RESULT, SERVICES_RESULT, SERVICES_SECRETS_RESULT, STACKS_RESULT
 from .entries import absent, names, present
 from .networks_role.requested import defined_network
 
 REGISTERED = {
-    "networks": "networks_result",
-    "secrets": "services_secrets_result",
-    "configs": "services_configs_result",
-    "services": "__services_result",
-    "stacks": "__stacks_result",
+    "networks": NETWORKS_RESULT.name,
+    "secrets": SERVICES_SECRETS_RESULT.name,
+    "configs": SERVICES_CONFIGS_RESULT.name,
+    "services": SERVICES_RESULT.name,
+    "stacks": STACKS_RESULT.name,
 }
 CREATED = ("networks", "secrets", "configs")
 

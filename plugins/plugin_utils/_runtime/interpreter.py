@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from .._results.common import LIVE_MANAGER_INFO
 from .this_run import keep_lock_here
 
 FALLBACK = "_python"
@@ -27,7 +28,7 @@ def execute_module(action: Any, module: str, options: Mapping[str, Any], variabl
     if not options.get("read", options).get("offline"):
         if "gather" in options:
             return execute(None)
-        info = variables.get("live_manager_info") or {}
+        info = variables.get(LIVE_MANAGER_INFO.name) or {}
         return execute(info.get(FALLBACK))
     result = execute(None)
     # without a Python, there is output, but no result

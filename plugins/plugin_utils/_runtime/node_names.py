@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from ...module_utils._base.core.node_names import OPTION
+from .._results.common import LIVE_MANAGER_HOSTS
 from .ansible_internals import COLLECTION, modules_run_by
 
 
@@ -32,6 +33,6 @@ def with_node_names(action: Any) -> Iterator[None]:
 
 def _identities(variables: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the field `identities` of `Hosts`. It is empty until the run has compared the hosts."""
-    compared = variables.get("__live_manager_hosts") or {}
+    compared = variables.get(LIVE_MANAGER_HOSTS.name) or {}
     identities: Mapping[str, Any] = compared.get("hosts", {}).get("identities", {})
     return identities

@@ -21,6 +21,8 @@ from ansible import constants, context
 from ...module_utils._base.core.apply_lock import BOOT_ID
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.lock_holder import HELD
+from .._results.common import LIVE_MANAGER_INFO
+from .._results.objects import STACKS_HOSTS, STACKS_SELECTION
 from .lock_keeper import MODULE, Keeper, LockState
 from .output import warn
 
@@ -97,7 +99,7 @@ def keep_lock_here(action: Any, variables: Mapping[str, Any]) -> None:
         return
     if keeper_marker(host).exists() or host not in variables["hostvars"] or "deploy" in describe_run(variables):
         return
-    membership = (variables["hostvars"][host].get("live_manager_info") or {}).get("membership") or {}
+    membership = (variables["hostvars"][host].get(LIVE_MANAGER_INFO.name) or {}).get("membership") or {}
     if membership.get("role") == "manager" or host == variables.get("live_manager_host"):
         _start_keeper(action, variables, host)
 
@@ -144,11 +146,11 @@ def describe_run(variables: Mapping[str, Any]) -> dict[str, Any]:
     # each run of Ansible has its own temporary folder
     run = f"{controller}/{os.path.basename(constants.DEFAULT_LOCAL_TMP)}"
     described = {"id": run, "user": f"{user}@{controller}", "command": command, "playbook": playbook}
-    selection = variables.get("__stacks_selection")
+    selection = variables.get(STACKS_SELECTION.name)
     # the result of an earlier play does not count
     if selection and "__stacks_kind" in variables:
         ticket = {**selection["ticket"], "controller": _process_table(), "controller_process": os.getppid()}
-        ticket["claims"] = [*ticket["claims"], *variables["__stacks_hosts"].get("claims", ())]
+        ticket["claims"] = [*ticket["claims"], *variables[STACKS_HOSTS.name].get("claims", ())]
         described.update(command=selection["subject"], deploy=ticket)
     return described
 

@@ -12,6 +12,7 @@ from typing import Any
 from ...module_utils._base.core.plan import planned
 from ...module_utils._base.core.table import Json
 from .._plan.phases import PHASES
+from .._results.hosts import ENGINE_CONFIG
 from .._runtime.ansible_internals import host_variables, without_log
 
 WITHOUT_ENGINE = ("daemon_config", "host", "firewall", "_floating", "stacks")
@@ -40,7 +41,7 @@ def run_or_plan(action: Any, variables: Mapping[str, Any], run_module: Callable[
 def _awaits_engine(action: Any, variables: Mapping[str, Any]) -> bool:
     delegate = action._task.delegate_to
     own = host_variables(action._task, delegate, variables) if delegate in variables["groups"]["all"] else variables
-    engine = own.get("engine_config") or {}
+    engine = own.get(ENGINE_CONFIG.name) or {}
     return "_install" in engine and bool(engine["_install"] or engine.get("changed"))
 
 

@@ -21,6 +21,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import DeployReport, DeployRequest
+from .._results.common import SITE_PHASE
 from .._roles.checks_role.failed_checks import SERVICES, STACKS
 from .._runtime.messages import without_causes
 from .._runtime.output import UNREAD_HEALTH, is_ours, remember
@@ -64,7 +65,7 @@ class ModuleRuns:
         self._action = action
         self._variables = variables
         self._in_background = in_background
-        self._follows_plan = variables.get("site_phase") in RELEASE_FILES
+        self._follows_plan = variables.get(SITE_PHASE.name) in RELEASE_FILES
         self._pause = TERMINAL_PAUSE if ON_TERMINAL else PAUSE
         self._lines: dict[str, str] = {}
         self._logs: dict[str, list[str]] = {}

@@ -12,7 +12,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._plan.objects_alone import ALONE, inventory_needs_hosts, plan_needs_hosts, swarm_needs_hosts
-from .._roles.stacks_role.selection import SELECTION
+from .._results.objects import STACKS_SELECTION
 from .._runtime.role_calls import playbooks_of_user
 from .planning import plan_alone, read_host
 from .task import current_run
@@ -25,7 +25,7 @@ def plan_objects(action: Any, variables: Json) -> Json:
         return {}
     # the plan of all hosts reports an error
     with suppress(SwarmError):
-        return _plan_objects(action, {**variables, SELECTION: {}})
+        return _plan_objects(action, {**variables, STACKS_SELECTION.name: {}})
     return {}
 
 

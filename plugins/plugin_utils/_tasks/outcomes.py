@@ -12,12 +12,13 @@ from .._model.run import Run
 from .._model.tasks import LastLines, Outcome
 from .._plan.objects_alone import is_alone
 from .._playbooks.site import site_outcome
+from .._results.common import SITE_PLAN
 
 
 def outcome_of(last: LastLines, run: Run) -> Outcome:
     """Return the outcome of a playbook. Ansible also reaches its last task if only some hosts have failed."""
     gone = [host for host in run.targeted if host not in run.active]
-    planned = run.result("site_plan")["_planned"] if last is site_outcome else ()
+    planned = run.result(SITE_PLAN)["_planned"] if last is site_outcome else ()
     if run.selection or (last is site_outcome and is_alone(run)):
         # these runs leave out the hosts that they do not need
         gone = [host for host in gone if host in planned]

@@ -12,11 +12,12 @@ from typing import Any
 
 from ...module_utils._base.core.table import Json
 from .._model.call_variables import hidden_entries
-from .._model.run import HOSTS_RESULT, SWARM_ROLES, OwnPlay, Run
+from .._model.run import SWARM_ROLES, OwnPlay, Run
 from .._model.tasks import ModuleTask
 from .._model.without_effect import variables_without_effect
 from .._plan.across_hosts import no_manager_warning
 from .._plan.phases import PHASES
+from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
 from .._roles.firewall_role.missed_limits import missed_limits
 from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
@@ -42,7 +43,7 @@ def find_skipping(variables: Mapping[str, Any]) -> Json:
     if not call or _ours(call["roles"])[-1:] != our_roles(variables)[-1:] or in_our_playbook(variables):
         return {}
     # so that the task of each host does not read all others
-    compared = variables.get(HOSTS_RESULT) or {}
+    compared = variables.get(LIVE_MANAGER_HOSTS.name) or {}
     if compared.get("call") == call["id"]:
         return {"call": call["id"], "skipping": compared["skipping"]}
     calls = {host: variables["hostvars"][host].get(CALL_FACT) for host in variables["ansible_play_batch"]}

@@ -18,8 +18,9 @@ from ...module_utils._base.core.apply_lock import process_has_ended
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import DeployReport, DeployRequest
-from .._model.run import HOSTS_RESULT, Run
+from .._model.run import Run
 from .._plan.on_each_host import HostPlans, explained, requested_plans
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_VIEW
 from .._review.gates import compared_kinds
 from .._roles.checks_role.early_checks import baseline_option, keep_baseline
 from .._roles.live_manager_role.tasks import compare_reports, read_membership
@@ -70,7 +71,7 @@ def plan_alone(action: Any, variables: Mapping[str, Any]) -> Json:
     compared = decide(action, alone, compare_reports)
     if compared["before_plan"]:
         return {}
-    alone.update({HOSTS_RESULT: compared, "live_manager_host": host, "live_manager_view": compared["view"]})
+    alone.update({LIVE_MANAGER_HOSTS.name: compared, "live_manager_host": host, LIVE_MANAGER_VIEW.name: compared["view"]})
     return {"compared": compared, "plan": plan_host(action, alone)}
 
 

@@ -13,7 +13,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from ...module_utils._base.core.table import Json
-from .._model.run import HOSTS_RESULT, Run
+from .._model.run import Run
+from .._results.common import LIVE_MANAGER_HOSTS
+from .._results.hosts import ENGINE_CONFIG
 from .._roles.cluster_role.tasks import joining_hosts, prepare_cluster
 from .._roles.host_role.tasks import configure_gwbridge
 from .._roles.networks_role.tasks import uses_local_networks
@@ -27,7 +29,7 @@ def _host(run: Run) -> Json:
 
 def _firewall(run: Run) -> Json:
     """After the role engine, no task must look for Docker."""
-    results = [run.site[name].result("engine_config") for name in run.active]
+    results = [run.site[name].result(ENGINE_CONFIG) for name in run.active]
     return {"docker_runs": all(result.get("running") and not result.get("changed") for result in results)}
 
 
@@ -53,7 +55,7 @@ def _services(run: Run) -> Json:
 
 
 def _must_read(run: Run) -> bool:
-    return bool(run.result(HOSTS_RESULT)["read"])
+    return bool(run.result(LIVE_MANAGER_HOSTS)["read"])
 
 
 WORK_OF_ROLES: Mapping[str, Callable[[Run], Json]] = {

@@ -23,6 +23,7 @@ from .._model.site import Site
 from .._model.tasks import ModuleTask
 from .._model.variables import Variables, role_variables
 from .._plan.scope import with_play_tags
+from .._results.common import SITE_DRAINS
 from .._review.gates import GUARDS
 from .._roles.engine_role.restarts import planned_drains
 from .._roles.services_role.role_timers import missing_timers
@@ -135,7 +136,7 @@ def planning_run(action: Any, variables: Mapping[str, Any]) -> Run:
         drains = execute_module(action, f"{COLLECTION}_drain_impact", options, variables)
         action._remove_tmp_path(action._connection._shell.tmpdir)
         unread = {"downtimes": [f"The plan does not show which services the restarts of Docker interrupt: {drains.get('msg')}"]}
-        run = current_run(action, {**variables, "site_drains": unread if drains.get("failed") else drains}, planning=True)
+        run = current_run(action, {**variables, SITE_DRAINS.name: unread if drains.get("failed") else drains}, planning=True)
     return replace(run, host=run.caller)
 
 

@@ -15,9 +15,10 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.model import Membership, show_membership
-from .._model.run import HOSTS_RESULT, Hosts, Run
+from .._model.run import Hosts, Run
 from .._model.site import Site
 from .._model.variables import Variables
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW
 from .._roles.live_manager_role.tasks import compare_reports
 from .report import Report
 from .unknown import tolerant_template
@@ -35,7 +36,7 @@ def assumed_run(site: Site, templar: Any, report: Report) -> Run:
     variables: list[Json] = []
 
     def as_new(own: Variables) -> Variables:
-        raw = {**own.raw, "live_manager_info": _new_host(), "live_manager_host": "", "live_manager_needs": ["swarm"]}
+        raw = {**own.raw, LIVE_MANAGER_INFO.name: _new_host(), "live_manager_host": "", "live_manager_needs": ["swarm"]}
         variables.append(raw)
         return Variables(raw, tolerant_template(templar, raw, report), strict=True)
 
@@ -73,9 +74,9 @@ def _compared(run: Run, report: Report) -> Mapping[str, Any]:
     if not run.site.groups.managers:
         raise SwarmError("\n".join(compared["problems"]))
     hosts = Hosts(**compared["hosts"])
-    results: Json = {"live_manager_view": compared["view"]}
+    results: Json = {LIVE_MANAGER_VIEW.name: compared["view"]}
     if hosts.address_problems:
         report.skip("The addresses of the hosts: only a host knows the address of an interface or of its name.")
         results["networks_skip_encryption_check"] = True
     hosts = replace(hosts, address_problems=(), join_problems=(), peers=hosts.peers or [ANY_PEER])
-    return {**results, HOSTS_RESULT: {"hosts": asdict(hosts)}}
+    return {**results, LIVE_MANAGER_HOSTS.name: {"hosts": asdict(hosts)}}

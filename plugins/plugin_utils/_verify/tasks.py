@@ -19,6 +19,9 @@ from ...module_utils._services.http_checks.answers import read_answers
 from .._model.node_names import named_nodes
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
+from .._results.common import VERIFY_OUTSIDE
+from .._results.diagnosis import CHECKS_FOUND, DOCTOR_DIAGNOSIS, VERIFY_PROBE, VERIFY_REPORT
+from .._results.objects import EDGE_ANSWERS
 from .._roles.checks_role.answers import limited_ports
 from .._roles.firewall_role.tasks import rule_options
 from .across_the_border import SWARM, Border
@@ -57,8 +60,8 @@ def plan_isolation_tests(run: Run) -> Json:
 @decision(before_plan=True)
 def combine_test_results(run: Run) -> Json:
     """Return the report. The tests follow from the same reports of the hosts as in `plan`."""
-    probed = {name: run.site[name].result("verify_probe") for name in run.active}
-    outside = {result["item"]: result for result in run.result("__verify_outside").get("results", ())}
+    probed = {name: run.site[name].result(VERIFY_PROBE) for name in run.active}
+    outside = {result["item"]: result for result in run.result(VERIFY_OUTSIDE).get("results", ())}
     outcomes = {name: result.get("_outcomes") or {} for name, result in (outside | probed).items()}
     lost = {name: str(result.get("msg") or "no answer").strip() for name, result in outside.items() if "_outcomes" not in result}
     outsiders = _outsiders(run)
@@ -75,7 +78,7 @@ def combine_test_results(run: Run) -> Json:
         node = {**result["node"], "hostname": name}
         nodes.append({"node": node, "results": [*result["results"], *judged.pop(name, ())]})
     others = [{"node": {"hostname": name}, "results": results} for name, results in judged.items() if name in outsiders]
-    answers = read_answers(run.result("checks_found").get("results", ()))
+    answers = read_answers(run.result(CHECKS_FOUND).get("results", ()))
     untested = [] if outsiders else [skip(CLOSED_PORTS, "from outside", run.live_manager, NO_OUTSIDER).shown()]
     others.append({"node": {"hostname": run.live_manager}, "results": [*check_results(answers, run.live_manager), *untested]})
     others += [{"node": {"hostname": test["to"] or run.live_manager}, "results": [test]} for test in _route_tests(run)]
@@ -86,14 +89,14 @@ def combine_test_results(run: Run) -> Json:
 
 
 def _route_tests(run: Run) -> list[Json]:
-    return list(run.result("__edge_answers").get("tests", ()))
+    return list(run.result(EDGE_ANSWERS).get("tests", ()))
 
 
 @decision(in_any_play=True)
 def summarize_tests(run: Run) -> Json:
     """Return the last lines of a run."""
-    findings = run.result("doctor_diagnosis").get("findings", [])
-    return {"lines": message(run.result("verify_report"), run.view["hidden"], findings, bool(run.variable("ansible_verbosity")))}
+    findings = run.result(DOCTOR_DIAGNOSIS).get("findings", [])
+    return {"lines": message(run.result(VERIFY_REPORT), run.view["hidden"], findings, bool(run.variable("ansible_verbosity")))}
 
 
 def _outsiders(run: Run) -> list[str]:
@@ -159,5 +162,5 @@ def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Hos
 @last_lines(only_reads=True)
 def verify_outcome(run: Run) -> Outcome:
     """Count the tests that were left out."""
-    skipped = len(run.result("verify_report")["skipped"])
+    skipped = len(run.result(VERIFY_REPORT)["skipped"])
     return Outcome(["No test has failed."], [f"{skipped} of the tests. See the lines `not tested` above."] if skipped else [])

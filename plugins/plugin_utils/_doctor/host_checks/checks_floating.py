@@ -11,12 +11,11 @@ from collections.abc import Iterator
 from ....module_utils._diagnosis.evidence.cluster import Cluster, addresses_of
 from ....module_utils._hosts.floating_addresses.model import UNIT
 from ..._model.run import Run
+from ..._results.common import FLOATING_EDGE
 from ..._roles.floating_role.tasks import misplaced
 from ..findings.cases import TASKS, Case
 from ..findings.model import UNKNOWN, Finding, listed
 from .failed_units import failure
-
-EDGE_RESULT = "floating_edge"
 
 
 def check_floating(cluster: Cluster, run: Run) -> Iterator[Case]:
@@ -25,7 +24,7 @@ def check_floating(cluster: Cluster, run: Run) -> Iterator[Case]:
     A node can also have an address without our keepalived.
     """
     reports = {host.name: dict(host.evidence.get("floating") or {}) for host in cluster.hosts}
-    reports |= {result["item"]: result.get("addresses") or {} for result in run.result(EDGE_RESULT).get("results", ())}
+    reports |= {result["item"]: result.get("addresses") or {} for result in run.result(FLOATING_EDGE).get("results", ())}
     sharing = {address: entry["hosts"] for report in reports.values() for address, entry in report.items()}
     if not sharing:
         return

@@ -13,6 +13,7 @@ from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import Cluster
 from ....module_utils._firewall.ruleset.matches import inside
 from ....module_utils._networks.definitions.address_plan import UsedSubnet, collect_host_addresses
+from ..._results.common import LIVE_MANAGER_INFO
 from ..findings.cases import BALANCER, NAMES, NETWORK, PATH, SIZE, TASKS, Case
 from ..findings.model import HINT, Finding, Note, listed
 from .checks_networks import RECREATE, SWARM
@@ -56,7 +57,7 @@ def wide_route_hints(cluster: Cluster) -> Iterator[Note]:
 
 def _overlaps(cluster: Cluster) -> Iterator[tuple[Document, list[UsedSubnet]]]:
     hosts = [
-        {"inventory_hostname": host.name, "live_manager_info": {"addresses": host.evidence["addresses"], "membership": host.membership}}
+        {"inventory_hostname": host.name, LIVE_MANAGER_INFO.name: {"addresses": host.evidence["addresses"], "membership": host.membership}}
         for host in cluster.active
         if host.evidence.get("addresses")
     ]

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import ATTACHMENTS_INFO
 from ..earlier_roles import with_planned
 from ..entries import names, present
 from ..exclusive import is_exclusive
@@ -29,7 +30,7 @@ def read_swarm_containers(run: Run) -> Json | None:
 
 def usable_networks(run: Run) -> Json:
     """Return the networks for the containers of this host. A worker does not know those of the swarm, so it gets them from a manager."""
-    info = run.result("attachments_info")
+    info = run.result(ATTACHMENTS_INFO)
     if run.check_mode and run.info_of(run.hosts.manager).get("membership", {}).get("state") == "inactive":
         info = {"networks": [], "attachments": []}
     options: Json = {

@@ -16,6 +16,7 @@ from ....module_utils._base.core.table import Json
 from ..._members.rolling_restart import DRAINED
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
+from ..._results.operations import BACKUP_RESULT, BACKUP_SWARM
 from ..._runtime.ansible_internals import extra_variables
 from ..maintenance_role.turns import Operation, plan_turns, reason_for_each_host
 from .archives import controller_path
@@ -27,7 +28,7 @@ DEFAULT_FOLDER = "swarm-backups"
 def backup_outcome(run: Run) -> Outcome:
     """Name the archive, and how to restore it."""
     host = run.own.text("backup_host")
-    file, manifest = run.site[host].text("backup_file"), run.site[host].result("backup_result")["manifest"]
+    file, manifest = run.site[host].text("backup_file"), run.site[host].result(BACKUP_RESULT)["manifest"]
     done = [f"{file} contains the state of swarm {manifest['cluster_id']} at {manifest['created']}, from {host}."]
     if manifest["autolock"]:
         done.append("To restore it, you need the unlock key.")
@@ -51,7 +52,7 @@ def check_backup_folder(run: Run) -> Json:
 def name_archive(run: Run) -> Json:
     """Return the path of a new archive. The host reports the parts of its name, so these must not lead to another directory."""
     folder = controller_path(run.variable("backup_folder"), run.variable("__backup_current"))
-    manifest = run.result("backup_result")["manifest"]
+    manifest = run.result(BACKUP_RESULT)["manifest"]
     name = re.sub("[^A-Za-z0-9-]", "", f"{manifest['cluster_id']}-{manifest['created']}")
     return {"path": f"{folder}/{name}.tar.gz"}
 
@@ -71,7 +72,7 @@ def choose_backup_manager(run: Run) -> Json:
 
     Services with local data are down while their manager stops, and a stop of the leader costs an election.
     """
-    data = Counter(node for service in run.result("backup_swarm").get("services", {}).values() for node in service["data"])
+    data = Counter(node for service in run.result(BACKUP_SWARM).get("services", {}).values() for node in service["data"])
     leaders = {node["id"] for node in run.info_of(run.live_manager)["nodes"] if node["leader"]}
 
     def cost(host: str) -> tuple[bool, int, bool]:

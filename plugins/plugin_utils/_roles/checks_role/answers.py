@@ -30,6 +30,9 @@ from ....module_utils._services.http_checks.model import LABEL, Check, collect_c
 from ....module_utils._services.http_checks.urls import with_owners
 from ..._model.run import Run
 from ..._model.variables import Variables
+from ..._results.common import SITE_PLAN
+from ..._results.objects import CHECKS_NOTES
+from ..._results.operations import MOVE_VOLUME_NEXT
 
 DEFAULT_TIMEOUT = 120
 VARIABLES = ("swarm_checks", "swarm_compare", "swarm_compare_timeout", "swarm_require_answer")
@@ -67,7 +70,7 @@ def has_checks(run: Run) -> bool:
     """Return whether the run sends any check of the user: from the inventory, or from a label that its note found."""
     if not compares(run):
         return False
-    note = run.result("__checks_notes").get("notes", {}).get("run", {})
+    note = run.result(CHECKS_NOTES).get("notes", {}).get("run", {})
     return bool(settings(run).value("swarm_checks")) or any(answer["is_check"] for answer in note.get("answers", ()))
 
 
@@ -95,7 +98,7 @@ def first_request(run: Run, ports: bool) -> Request:
     request = whole_request(run, ports)
     if is_role_release(run):
         return replace(request, deployed=role_services(run), only_services=role_services(run))
-    if run.selection and only_waits(run.result("site_plan").get("_includes", ())):
+    if run.selection and only_waits(run.result(SITE_PLAN).get("_includes", ())):
         return request.without_changes()
     return request
 
@@ -139,7 +142,7 @@ def deploys_checks(run: Run) -> bool:
 
 def switch_options(run: Run) -> Json:
     """Return the options of the current step of a restore or a move; {} in any other run."""
-    options: Json = run.result("__move_volume_next").get("step", {}).get("options", {})
+    options: Json = run.result(MOVE_VOLUME_NEXT).get("step", {}).get("options", {})
     return options
 
 
@@ -159,7 +162,7 @@ def demanding_note(run: Run, note: CheckResults) -> CheckResults:
 def comparing_request(run: Run, note: CheckResults, removes_nodes: bool) -> Request:
     """Return the request that waits until nothing is worse than in the note."""
     timeout = settings(run).value("swarm_compare_timeout")
-    changes_nodes = run.in_site and "nodes" in run.result("site_plan").get("roles", ())
+    changes_nodes = run.in_site and "nodes" in run.result(SITE_PLAN).get("roles", ())
     return replace(
         first_request(run, ports=True),
         before=demanding_note(run, note),

@@ -16,6 +16,7 @@ from ....module_utils._services.http_checks.answers import PASSED
 from ....module_utils._services.http_checks.check_results import CheckResults, Request
 from ....module_utils._site.model import Baseline, BaselineRequest
 from ..._model.run import Run
+from ..._results.common import SITE_PLAN
 from ..._runtime.output import remember, take
 from . import answers as rules
 
@@ -31,7 +32,7 @@ def baseline_option(run: Run) -> BaselineRequest | None:
 
 def is_settled(run: Run, baseline: CheckResults) -> bool:
     """Return whether a comparison cannot tell anything new: all checks have just passed, and the run has only sent them."""
-    for file in run.result("site_plan")["_includes"]:
+    for file in run.result(SITE_PLAN)["_includes"]:
         if file["role"] != "checks" and file["tasks"] != "applied":
             return False
     return bool(baseline.answers) and all(answer.state == PASSED for answer in baseline.answers)

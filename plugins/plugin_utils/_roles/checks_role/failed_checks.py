@@ -14,6 +14,8 @@ from ....module_utils._services.http_checks.check_results import CheckResults
 from ....module_utils._services.rollout.on_failure import ROLLBACK_ALL
 from ....module_utils._services.rollout.release import Release
 from ..._model.run import Run
+from ..._results.common import SITE_PHASE, SITE_PLAN
+from ..._results.objects import SERVICES_RESULT, STACKS_RESULT
 from ..._stacks.failed_release import RunServices, end_failed_release, end_restart_or_rollback, read_release
 from .answers import compares, is_role_release, settings
 
@@ -26,14 +28,14 @@ def with_unchecked(run: Run, result: Json) -> Json:
     """Add the updated services that stay after a failed task. The run does not reach its comparison, which would check them."""
     if not result.get("failed") or not run.in_site:
         return result
-    if run.result("site_phase")["role"] == "services" and STACKS in run.result("site_plan")["_includes"]:
+    if run.result(SITE_PHASE)["role"] == "services" and STACKS in run.result(SITE_PLAN)["_includes"]:
         names = ", ".join(stack.name for stack in settings(run).stacks)
         result = {**result, "msg": f"{result.get('msg')}\nThe run has not reached the services of these stacks: {names}."}
     if not compares(run):
         return result
     release = Release()
     release.add(read_release(result))
-    if run.result("site_phase")["role"] == "stacks" and SERVICES in run.result("site_plan")["_includes"]:
+    if run.result(SITE_PHASE)["role"] == "stacks" and SERVICES in run.result(SITE_PLAN)["_includes"]:
         release.add(release_of_files(run, [SERVICES]))
     staying = set(release.updated).difference(release.returned, release.failed)
     return {**result, "_unchecked": sorted(staying)} if staying else result
@@ -87,7 +89,7 @@ def _release_of(run: Run) -> Release:
     unchecked = unchecked_services(run)
     if unchecked:
         return Release(updated=unchecked)
-    return release_of_files(run, run.result("site_plan")["_includes"])
+    return release_of_files(run, run.result(SITE_PLAN)["_includes"])
 
 
 def release_of_role(run: Run) -> Release:
@@ -99,9 +101,9 @@ def release_of_files(run: Run, files: Sequence[Document]) -> Release:
     """Return what these files of tasks did to services."""
     release = Release()
     if SERVICES in files:
-        release.add(read_release(run.result("__services_result")))
+        release.add(read_release(run.result(SERVICES_RESULT)))
     if STACKS in files:
-        release.add(read_release(run.result("__stacks_result")))
+        release.add(read_release(run.result(STACKS_RESULT)))
     return release
 
 

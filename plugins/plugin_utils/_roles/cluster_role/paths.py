@@ -16,11 +16,13 @@ from ....module_utils._base.core.wording import list_names
 from ....module_utils._diagnosis.preflight.peers import ESP, GOSSIP_TCP, MANAGEMENT
 from ..._model.run import Hosts, Run
 from ..._model.tasks import decision
+from ..._results.common import CLUSTER_TESTED_PATHS
+from ..._results.hosts import FIREWALL_RESULT
 from ..nodes_role.tasks import promoted_hosts
 from .tasks import joining_hosts, stranded_hosts
 
 JOIN, PROMOTION, ENCRYPTION = "join", "promotion", "encryption"
-STEPS, TESTED = "__cluster_paths_of", "__cluster_tested_paths"
+STEPS = "__cluster_paths_of"
 """The variable with which a role names its steps, and the result of the test."""
 
 
@@ -69,7 +71,7 @@ def _opened_later(run: Run, host: str) -> bool:
     if host not in run.active or run.site[host].value("firewall_state") == "absent":
         return False
     if run.own_play:
-        return run.check_mode and bool(run.site[host].result("firewall_result"))
+        return run.check_mode and bool(run.site[host].result(FIREWALL_RESULT))
     return STEPS not in run.own.raw and run.selects("firewall") and not run.selection
 
 
@@ -118,7 +120,7 @@ def list_needed_paths(run: Run) -> Json:
 def _closed(run: Run) -> Iterator[Path]:
     """Yield the paths that a host has found closed. One that did not answer says nothing about them."""
     for name in run.active:
-        for answer in run.site[name].result(TESTED).get("results", ()):
+        for answer in run.site[name].result(CLUSTER_TESTED_PATHS).get("results", ()):
             request = answer["cluster_request"]
             yield from (Path(*path) for sent, path in zip(request["paths"], request["_paths"]) if sent in answer.get("closed", ()))
 
@@ -175,7 +177,7 @@ def _fix(run: Run, paths: Sequence[Path]) -> str:
 
 def _has_run_firewall(run: Run, host: str) -> bool:
     is_in_plan = not run.own_play and run.selects("firewall") and host in run.active and not run.selection
-    return is_in_plan or bool(run.site[host].result("firewall_result"))
+    return is_in_plan or bool(run.site[host].result(FIREWALL_RESULT))
 
 
 def _run_firewall(run: Run, step: str, hosts: Sequence[str], outside: Sequence[str]) -> str:

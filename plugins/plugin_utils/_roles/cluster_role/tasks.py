@@ -21,6 +21,8 @@ from ..._members.old_nodes import old_managers
 from ..._members.states import ADDRESS_DIFFERS, compare_states, read_cluster
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.common import CLUSTER_MESH, CLUSTER_TOKENS, CLUSTER_UNLOCK_RESULT
+from ..._results.hosts import CLUSTER_PROCESS, CLUSTER_RESULT, CLUSTER_STATES, HOST_GWBRIDGE_RESULT
 from ..engine_role.joining_engines import engine_messages
 from ..host_role.bridges import bridge_option, bridge_warnings
 from ..host_role.tasks import configure_gwbridge
@@ -58,7 +60,7 @@ def restart_option(run: Run) -> Json:
 def first_bridge_option(run: Run) -> Json:
     """Return what a host that enters the swarm must know for its docker_gwbridge."""
     # in check mode, the role host has not created the bridge
-    follows_host = run.check_mode and bool(run.own.result("host_gwbridge_result"))
+    follows_host = run.check_mode and bool(run.own.result(HOST_GWBRIDGE_RESULT))
     if run.planning:
         follows_host = run.selects("host")
     is_planned = follows_host and configure_gwbridge(run) is not None
@@ -147,9 +149,9 @@ def prepare_cluster(run: Run) -> Json:
 @module_task()
 def unlock_manager(run: Run) -> Json | None:
     """Return the options that unlock a manager. The key comes from a live manager, else from the inventory."""
-    if run.host not in run.result("cluster_states")["unlock"]:
+    if run.host not in run.result(CLUSTER_STATES)["unlock"]:
         return None
-    key = run.result("cluster_unlock_result").get("unlock_key") or run.own.cluster_unlock_key
+    key = run.result(CLUSTER_UNLOCK_RESULT).get("unlock_key") or run.own.cluster_unlock_key
     return {"role": "manager", "unlock_key": key, "wait_timeout": run.own.cluster_wait_timeout}
 
 
@@ -211,14 +213,14 @@ def _join_options(run: Run, role: str) -> Json | None:
     """Return the options for the hosts that join with this role."""
     if joins(run, run.host) != role:
         return None
-    manager = run.result("cluster_result").get("membership") or run.info_of(run.hosts.manager)["membership"]
+    manager = run.result(CLUSTER_RESULT).get("membership") or run.info_of(run.hosts.manager)["membership"]
     address = str(manager["node_addr"])
     if ":" in address:
         address = f"[{address}]"
     return {
         "role": role,
         "remote_addrs": [f"{address}:{MANAGEMENT_PORT}"],
-        "join_token": run.result("cluster_tokens").get("join_tokens", {}).get(role, ""),
+        "join_token": run.result(CLUSTER_TOKENS).get("join_tokens", {}).get(role, ""),
         OPTION: first_bridge_option(run),
         **addresses(run, run.host),
         **restart_option(run),
@@ -270,6 +272,6 @@ def list_node_repairs(run: Run) -> Json:
 @decision()
 def list_mesh_restarts(run: Run) -> Json:
     """Return the hosts that have not set up the ingress network without a restart, unless their last restart did not help."""
-    untried = [name for name in run.active if OF_CLUSTER not in run.site[name].result("__cluster_process")["state"]["faults"]]
-    reports = {name: run.site[name].result("cluster_mesh") for name in untried}
+    untried = [name for name in run.active if OF_CLUSTER not in run.site[name].result(CLUSTER_PROCESS)["state"]["faults"]]
+    reports = {name: run.site[name].result(CLUSTER_MESH) for name in untried}
     return {"restarts": {name: NO_MESH for name, info in reports.items() if info["host"]["routing_mesh"] is False}}

@@ -16,8 +16,8 @@ from ....module_utils._cluster.nodes.model import read_node
 from ....module_utils._services.spec.placement import meets
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import CLUSTER_MACHINE
 
-RESULT = "__cluster_machine"
 KNOWN_KEYS = (HOSTNAME, ROLE, NODE_LABELS)
 """What constraints can ask about a host that has not joined yet."""
 
@@ -52,7 +52,7 @@ def judge_joins(run: Run, roles: dict[str, str]) -> tuple[list[str], list[str]]:
     warnings = []
     for host, role in roles.items():
         own = run.site[host]
-        machine = own.result(RESULT).get("_machine")
+        machine = own.result(CLUSTER_MACHINE).get("_machine")
         if not machine:
             continue
         node = {"hostname": machine["hostname"], "role": role, "labels": labels(own.nodes_labels)}

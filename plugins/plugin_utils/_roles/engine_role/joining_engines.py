@@ -16,10 +16,9 @@ from ....module_utils._hosts.daemon.role import SwarmEngines
 from ..._members.engine_versions import split_by_join
 from ..._members.newer_engines import NextEngine, judge_engines
 from ..._model.run import Run
-from ..services_role.ports import HOST_PLAN_RESULT, listeners_of, new_ports
-
-ASKED = "__engine_managers"
-"""The reports of the managers, if the role engine runs before any role has read the hosts."""
+from ..._results.common import ENGINE_MANAGERS, SITE_HOST_PLAN
+from ..._results.hosts import ENGINE_CONFIG
+from ..services_role.ports import listeners_of, new_ports
 
 
 def _node_versions(manager: Mapping[str, Any]) -> dict[str, str]:
@@ -30,7 +29,7 @@ def _node_versions(manager: Mapping[str, Any]) -> dict[str, str]:
 
 def swarm_engines(run: Run) -> Json:
     """Return the fields of SwarmEngines. A new swarm follows the host that creates it."""
-    live = [report for report in run.result(ASKED).get("results", ()) if report.get("nodes")]
+    live = [report for report in run.result(ENGINE_MANAGERS).get("results", ()) if report.get("nodes")]
     manager = live[0] if live else run.info_of(run.hosts.manager or run.host)
     versions = set(_node_versions(manager).values())
     versions.add(manager.get("membership", {}).get("engine_version", ""))
@@ -51,9 +50,9 @@ def after_engine(run: Run, result: Json) -> Json:
 
 
 def _engine_results(run: Run, host: str) -> Mapping[str, Any]:
-    results = run.site[host].result("engine_config")
+    results = run.site[host].result(ENGINE_CONFIG)
     if run.planning:
-        plans = run.site[host].result(HOST_PLAN_RESULT).get("plans", {})
+        plans = run.site[host].result(SITE_HOST_PLAN).get("plans", {})
         results = plans.get("engine", {}).get("results", {})
     return results
 

@@ -14,6 +14,7 @@ from ..._members.engine_versions import broken_encryption, broken_ipv6
 from ..._members.rolling_restart import DRAINED, plan_restarts, read_hosts, why_not_now
 from ..._model.node_names import node_names
 from ..._model.run import Run
+from ..._results.common import SITE_DRAINS, SITE_HOST_PLAN
 from ..cluster_role.tasks import joins, must_restart
 from .host_updates import pending_version, update_warnings
 from .joining_engines import newer_engine_messages, version_at_join
@@ -42,7 +43,7 @@ def incompatible_versions(run: Run, versions: Mapping[str, str]) -> tuple[list[s
 
 def _planned(run: Run, phase: str) -> dict[str, Json]:
     """Return the results of a phase in the plan of `site`, for the active nodes."""
-    plans = {name: run.site[name].result("site_host_plan").get("plans", {}).get(phase) for name in run.active}
+    plans = {name: run.site[name].result(SITE_HOST_PLAN).get("plans", {}).get(phase) for name in run.active}
     return {name: plan["results"] for name, plan in plans.items() if plan and run.info_of(name)["membership"]["state"] == "active"}
 
 
@@ -74,7 +75,7 @@ def planned_restarts(run: Run) -> Json:
     # the roles start stopped Engines and unlock managers first, so the majority is not known yet
     if run.live_manager and all(run.info_of(name)["membership"]["state"] not in ("unknown", "locked") for name in run.active):
         problems += _majority_problems(run, {name: results["_restart_reason"] for name, results in engines.items()})
-    drains = run.result("site_drains")
+    drains = run.result(SITE_DRAINS)
     problems += drains.get("problems", ())
     warnings += drains.get("downtimes", ())
     return {"problems": problems, "warnings": warnings}

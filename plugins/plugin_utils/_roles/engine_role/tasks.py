@@ -12,6 +12,7 @@ from ....module_utils._hosts.daemon.role import VARIABLES
 from ..._members.rolling_restart import DRAINED
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.hosts import ENGINE_CONFIG
 from ..host_role.bridges import bridge_option
 from ..maintenance_role.turns import Operation, plan_turns
 from .joining_engines import after_engine, swarm_engines
@@ -27,7 +28,7 @@ def engine_hosts(run: Run) -> list[Json]:
     repairs = run.own.template(run.own.raw.get("engine_repairs") or {})
     hosts = []
     for name in run.active:
-        found = run.site[name].result("engine_config")
+        found = run.site[name].result(ENGINE_CONFIG)
         can_repair = repairs and found["member"] and run.site[name].engine_restart != "never"
         repair = repairs.get(name, "") if can_repair else ""
         hosts.append({**found, "host": name, "reason": found.get("_restart_reason", repair)})
@@ -90,6 +91,6 @@ def plan_engine_restarts(run: Run) -> Json:
 @decision()
 def find_engine_work(run: Run) -> Json:
     """Return whether `any` host needs packages or a restart. All hosts take part in a restart."""
-    results = [run.site[name].result("engine_config") for name in run.active]
+    results = [run.site[name].result(ENGINE_CONFIG) for name in run.active]
     installs = any(result.get("_ask") or result.get("_install") for result in results)
     return {"any": installs or find_waiting_engines(run)["any"]}

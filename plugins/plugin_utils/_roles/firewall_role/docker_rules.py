@@ -10,13 +10,14 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._hosts.daemon.zones import RELOAD, RESTART
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.hosts import FIREWALL_DOCKER, FIREWALL_RESULT
 from ..maintenance_role.next_starts import zone_problems
 from ..maintenance_role.turns import Operation, plan_turns
 
 
 def after_docker_rules(run: Run, result: Json) -> Json:
     """Add the rules of Docker that are still `lost`, and whether others are `returning`, so that a wait can spare the restart."""
-    before = run.result("firewall_result")
+    before = run.result(FIREWALL_RESULT)
     if not before["left"].get("at_risk"):
         return {**result, "lost": [], "returning": False, "stops": False}
     existed = before.get("docker_rules", ()) if before.get("reloads_firewalld") else ()
@@ -35,18 +36,18 @@ def after_docker_rules(run: Run, result: Json) -> Json:
 @module_task(after=after_docker_rules)
 def await_docker_rules(run: Run) -> Json | None:
     """Return the options that, in check mode, only read which rules of Docker exist."""
-    result = run.result("firewall_result")
+    result = run.result(FIREWALL_RESULT)
     return {"state": "absent", "backend": result["backend"], "_without_swarm": True} if result["left"].get("at_risk") else None
 
 
 @decision()
 def plan_firewall_restart(run: Run) -> Json:
     """Plan the restart on this host alone. If no manager can drain it, the plan has only `problems`."""
-    starts_firewalld = run.result("firewall_result").get("left", {}).get("start")
+    starts_firewalld = run.result(FIREWALL_RESULT).get("left", {}).get("start")
     starts = (RELOAD,) if starts_firewalld else (RESTART,)
     if not run.live_manager or run.info.get("membership", {}).get("state") != "active":
         return {"problems": zone_problems(run, [run.host], starts)}
-    lost = ", ".join(run.result("firewall_docker")["lost"])
+    lost = ", ".join(run.result(FIREWALL_DOCKER)["lost"])
     reason = f"rules that a reload or flush removed: {lost}" if lost else "the start of firewalld"
     operation = Operation(
         "maintenance",

@@ -16,9 +16,11 @@ from ....module_utils._firewall.limits import is_enforced
 from ....module_utils._firewall.rules.model import Published, parse_published
 from ..._model.run import Run
 from ..._model.tasks import decision
+from ..._results.common import FIREWALL_LIMITS
+from ..._results.hosts import FIREWALL_RESULT
 from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
 from .closed_ports import closed_port_warnings
-from .limits import CHECKED, RUN_THE_ROLE, WAY_AROUND, Request, deploys_services, inventory_problems, new_limits
+from .limits import RUN_THE_ROLE, WAY_AROUND, Request, deploys_services, inventory_problems, new_limits
 
 UNLISTED = "the node is not in the inventory"
 
@@ -37,7 +39,7 @@ class _Findings:
 @decision()
 def judge_limits(run: Run) -> Json:
     """Return the `requests` to apply, their `steps` for the plan, and the problems and warnings."""
-    answers = run.result(CHECKED).get("results", ()) if run.hosts.limits else ()
+    answers = run.result(FIREWALL_LIMITS).get("results", ()) if run.hosts.limits else ()
     read = [answer for answer in answers if answer.get("_lacks") is not None]
     lacked = {subject for answer in read for subject in answer["_lacks"]}
     nodes = nodes_of(run, run.info_of(run.hosts.manager or run.host))
@@ -124,10 +126,10 @@ def failed_node_problems(run: Run) -> list[str]:
     if not run.in_site or "firewall" in run.skipped_tags:
         return []
     # the plan has judged these hosts, and a failure to set their limits ends the run
-    judged = [answer["firewall_request"]["host"] for answer in run.result(CHECKED).get("results", ())]
+    judged = [answer["firewall_request"]["host"] for answer in run.result(FIREWALL_LIMITS).get("results", ())]
     problems = []
     for host, report in _failed_members(run).items():
-        applied = run.site[host].result("firewall_result")
+        applied = run.site[host].result(FIREWALL_RESULT)
         has_rules = "rules" in applied and not applied.get("failed") and not applied.get("left")
         if host in judged or has_rules:
             continue

@@ -22,12 +22,11 @@ from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._model.variables import Variables
 from ..._model.without_effect import unapplied_limits
+from ..._results.hosts import FIREWALL_RESULT
 from ..._runtime.messages import with_variables
 from ..services_role.ports import container_ports, listening_ports, ports_of, requested_ports, requested_services, swarm_ports
 from .absent_nodes import DOWN, absent_problem, is_down, lost_hosts, nodes_by_name, nodes_of, opening_on
 
-CHECKED = "__firewall_limits"
-"""The result of the task that asks the nodes."""
 RUN_THE_ROLE = "the playbook site with `--tags firewall`, or the role firewall, as root on all nodes"
 WAY_AROUND = "To continue without the limit, add `--skip-tags firewall`."
 
@@ -107,7 +106,7 @@ def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
     needed = cut_to(requested_limits(own), ports)
     reported = run.info_of(manager).get("_limits")
     # an earlier role of the play can have changed the rules since the report
-    if reported is None or own.result("firewall_result").get("changed"):
+    if reported is None or own.result(FIREWALL_RESULT).get("changed"):
         return bool(needed) and _is_role(run)
     current = parse_published(reported)
     return not all(is_enforced(limit, current) for limit in needed)
@@ -248,7 +247,7 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
 def apply_limits(run: Run) -> Json | None:
     """Return the options of the module firewall. A host that has rules keeps its role and its peers."""
     request: Request = run.variable("firewall_request")
-    is_planned = run.own.raw.get("ansible_check_mode") and run.own.result("firewall_result").get("changed")
+    is_planned = run.own.raw.get("ansible_check_mode") and run.own.result(FIREWALL_RESULT).get("changed")
     if is_planned or not request["limits"]:
         return None
     peers = [*(run.own.firewall_peers or run.hosts.peers), *run.hosts.node_addresses]

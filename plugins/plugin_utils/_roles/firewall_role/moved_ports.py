@@ -20,8 +20,8 @@ from ....module_utils._services.spec.ports import Port, parse_ports
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.without_effect import unread_limits
+from ..._results.common import SITE_HOST_PLAN
 from ..._runtime.records import effects_of
-from ..services_role.ports import HOST_PLAN_RESULT
 from .closed_ports import closed_port_warnings
 from .limit_verdict import judge_limits
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, limits_for, requested_limits
@@ -133,11 +133,11 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
 
 def old_limits(run: Run, host: str) -> list[Json]:
     """Return the limits that the plan of `site` removes from a host, and whose ports it closes."""
-    plan = run.site[host].result(HOST_PLAN_RESULT).get("plans", {}).get("firewall", {})
+    plan = run.site[host].result(SITE_HOST_PLAN).get("plans", {}).get("firewall", {})
     removed = parse_published(plan.get("results", {}).get("_removed_limits", ()))
     if not removed or not run.hosts.manager:
         return []
-    moves = _moves(run.site[run.hosts.manager].result(HOST_PLAN_RESULT).get("plans", {}))
+    moves = _moves(run.site[run.hosts.manager].result(SITE_HOST_PLAN).get("plans", {}))
     closed = [port for move in moves for port in move.closed]
     return [limit.shown() for limit in limits_for(removed, closed)]
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.rules.model import parse_published
 from ..._model.run import Run
-from ..services_role.ports import HOST_PLAN_RESULT
+from ..._results.common import FIREWALL_LIMITS, SITE_HOST_PLAN
 from .absent_nodes import lost_hosts, nodes_of
-from .limits import CHECKED, deploys_services, new_limits
+from .limits import deploys_services, new_limits
 
 
 def missed_changes(run: Run) -> dict[str, list[str]]:
@@ -22,7 +22,7 @@ def missed_changes(run: Run) -> dict[str, list[str]]:
     if of_others:
         return dict.fromkeys(absent, of_others)
     missed = {name: _needs_of_objects(run, name) for name in absent if name in nodes.down}
-    for answer in run.result(CHECKED).get("results", ()):
+    for answer in run.result(FIREWALL_LIMITS).get("results", ()):
         request = answer["firewall_request"]
         if answer.get("_error") and request["host"] in nodes.members:
             subjects = answer.get("_lacks") or [limit.subject for limit in parse_published(request["limits"])]
@@ -31,7 +31,7 @@ def missed_changes(run: Run) -> dict[str, list[str]]:
 
 
 def _planned_changes(run: Run) -> list[str]:
-    plans = [run.site[name].result(HOST_PLAN_RESULT).get("plans", {}).get("firewall", {}) for name in run.active]
+    plans = [run.site[name].result(SITE_HOST_PLAN).get("plans", {}).get("firewall", {}) for name in run.active]
     return list(dict.fromkeys(text for plan in plans for _action, text in plan.get("summary", ())))
 
 

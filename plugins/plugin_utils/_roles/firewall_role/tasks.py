@@ -13,7 +13,8 @@ from ....module_utils._firewall.rules.model import parse_published
 from ..._members.user_rules import Drop, find_drops
 from ..._model.run import Run
 from ..._model.tasks import module_task
-from ..services_role.ports import HOST_PLAN_RESULT, planned_ports
+from ..._results.common import SITE_HOST_PLAN, SITE_PHASE
+from ..services_role.ports import planned_ports
 from .closed_ports import host_warnings
 from .hidden_clients import client_warnings
 from .limits import limits_for, requested_limits
@@ -123,8 +124,8 @@ def _open_after_run(run: Run, open_now: Sequence[str]) -> Sequence[str]:
     """Correct the open ports by those that later phases of `site` publish or close."""
     if not run.in_site or not open_now:
         return open_now
-    own_plans = run.own.result(HOST_PLAN_RESULT).get("plans", {})
-    of_manager = run.site[run.hosts.manager or run.host].result(HOST_PLAN_RESULT).get("plans", {})
+    own_plans = run.own.result(SITE_HOST_PLAN).get("plans", {})
+    of_manager = run.site[run.hosts.manager or run.host].result(SITE_HOST_PLAN).get("plans", {})
     plans = [*own_plans.values(), *(plan for plan in of_manager.values() if plan.get("phase") in ("services", "stacks"))]
     before, after = planned_ports(plans, "before"), planned_ports(plans, "after")
     limits = requested_limits(run.own)
@@ -147,6 +148,6 @@ def apply_firewall_rules(run: Run) -> Json:
     options = rule_options(run)
     if run.hosts.leaving_ports:
         options["_leaving"] = run.hosts.leaving_ports
-    if run.in_site and "published" in options and run.variable("site_phase") != REMOVES_LATER:
+    if run.in_site and "published" in options and run.variable(SITE_PHASE.name) != REMOVES_LATER:
         options["published"] = [*options["published"], *old_limits(run, run.host)]
     return options

@@ -17,6 +17,8 @@ from ..._inventory.source import located, where
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import ROLES
+from ..._results.common import FLOATING_NODE
+from ..._results.hosts import FLOATING_STATE
 
 EDGE = "edge"
 SECONDS = 15
@@ -139,7 +141,7 @@ def configure_floating_addresses(run: Run) -> Json | None:
 
 def edge_problems(run: Run) -> list[str]:
     """Return the problems of an edge host. The rules for an edge host would replace those of a node."""
-    member = run.result("floating_node").get("membership", {}).get("node_id")
+    member = run.result(FLOATING_NODE).get("membership", {}).get("node_id")
     fix = f"Run the playbook site for its swarm, which applies {VARIABLE} there."
     found = floating_problems(run)
     if member:
@@ -178,7 +180,7 @@ def misplaced(reports: Reports) -> Iterator[tuple[str, list[str], str]]:
 @decision()
 def check_floating_holders(run: Run) -> Json:
     """Fail a run that leaves an address on several hosts, or on none. On nodes, HAProxy comes only with the playbook `edge`."""
-    reports = {name: run.site[name].result("floating_state").get("addresses") or {} for name in run.active}
+    reports = {name: run.site[name].result(FLOATING_STATE).get("addresses") or {} for name in run.active}
     found: dict[str, list[str]] = {"problems": [], "warnings": []}
     for address, holders, reasons in misplaced(reports):
         hosts = next(report[address]["hosts"] for report in reports.values() if address in report)

@@ -10,6 +10,7 @@ from ....module_utils._base.core.bridge_subnets import OPTION
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.hosts import HOST_GWBRIDGE_RESULT
 from ..maintenance_role.turns import Operation, plan_turns, reason_for_each_host
 from .bridges import bridge_option
 from .gwbridge_mtu import fitted_mtu
@@ -66,7 +67,7 @@ def replace_gwbridge(run: Run) -> Json:
 @decision()
 def list_gwbridge_members(run: Run) -> Json:
     """Return the hosts on which the bridge must be replaced, or on which an interrupted run left the node drained."""
-    results = {name: run.site[name].result("host_gwbridge_result") for name in run.active}
+    results = {name: run.site[name].result(HOST_GWBRIDGE_RESULT) for name in run.active}
     found = [name for key in ("needs_drain", "saved_availability") for name, result in results.items() if result.get(key)]
     return {"hosts": [] if run.check_mode else list(dict.fromkeys(found))}
 
@@ -77,7 +78,7 @@ def plan_gwbridge_replacements(run: Run) -> Json:
 
     The module recreates the bridge only on a drained node, also if no other node accepts its tasks.
     """
-    differing = [name for name in run.active if run.site[name].result("host_gwbridge_result").get("needs_drain")]
+    differing = [name for name in run.active if run.site[name].result(HOST_GWBRIDGE_RESULT).get("needs_drain")]
     operation = Operation(
         "maintenance",
         "host",

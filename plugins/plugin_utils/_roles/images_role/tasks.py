@@ -14,6 +14,7 @@ from ....module_utils._services.registries.image_references import requested_ima
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
+from ..._results.objects import IMAGES_FOUND, IMAGES_LOCAL_FOLDER, IMAGES_REFERENCES, IMAGES_SOURCE
 from ..._stacks.request import load_stacks
 
 
@@ -42,14 +43,14 @@ def resolve_images(run: Run) -> Json:
     copied = _policy(own, "copy", [])
     if isinstance(copied, str):
         copied = [copied]
-    found = requested_images(services, copied, run.result("images_source").get("stdout_lines", ()))
+    found = requested_images(services, copied, run.result(IMAGES_SOURCE).get("stdout_lines", ()))
     return {"images": found, "digests": _policy(own, "digests", False), "registries": own.images_registries}
 
 
 @module_task()
 def find_missing_images(run: Run) -> Json | None:
     """Return the images that this host must have."""
-    references, acting = run.result("images_references"), run.site[run.hosts.manager or run.host]
+    references, acting = run.result(IMAGES_REFERENCES), run.site[run.hosts.manager or run.host]
     if "images" not in references:
         return None
     options = {"images": references["images"], "used": references["used"], "prune": _policy(acting, "prune", False)}
@@ -59,7 +60,7 @@ def find_missing_images(run: Run) -> Json | None:
 @decision()
 def list_missing_images(run: Run) -> Json:
     """Return the images that any host lacks, and that must be copied."""
-    missing = [*dict.fromkeys(image for name in run.active for image in run.site[name].result("images_found").get("missing", ()))]
+    missing = [*dict.fromkeys(image for name in run.active for image in run.site[name].result(IMAGES_FOUND).get("missing", ()))]
     excluded = [name for name in run.site.groups.hosts if name not in run.targeted]
     message = f"The new images would not be copied to {list_names(excluded)}, so that tasks fail there. Run again without --limit."
     return {"images": missing, "problems": [message] if missing and excluded else []}
@@ -68,7 +69,7 @@ def list_missing_images(run: Run) -> Json:
 @module_task()
 def load_images(run: Run) -> Json | None:
     """Return the options of `images`, with the archive, and what the host already has of it."""
-    found, folder = run.result("images_found"), run.result("images_local_folder")
+    found, folder = run.result(IMAGES_FOUND), run.result(IMAGES_LOCAL_FOLDER)
     archive = {"archive": f"{folder['path']}/images.tar"} if found["missing"] and not run.check_mode else {}
     if not found["steps"]:
         return None

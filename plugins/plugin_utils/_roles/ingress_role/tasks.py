@@ -11,6 +11,7 @@ from ....module_utils._networks.definitions.address_plan import parse_host_addre
 from ....module_utils._networks.definitions.free_subnets import first_ingress_subnet
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.objects import INGRESS_RESULT
 from ..networks_role.addresses import earlier_phases, host_addresses
 from ..networks_role.requested import encryption_problems, requested_ingress
 
@@ -26,7 +27,7 @@ def configure_ingress(run: Run) -> Json | None:
 @module_task()
 def start_bypass(run: Run) -> Json | None:
     """Return the options that start the bypass, if the manager chose this node."""
-    return _bypass(run, "present") if _node_id(run, run.host) in run.result("ingress_result")["_bypass"]["start"] else None
+    return _bypass(run, "present") if _node_id(run, run.host) in run.result(INGRESS_RESULT)["_bypass"]["start"] else None
 
 
 @module_task()
@@ -36,7 +37,7 @@ def remove_bypass(run: Run) -> Json | None:
 
 
 def _bypass(run: Run, state: str) -> Json:
-    return {"state": state, "routes": run.result("ingress_result")["_bypass"]["routes"], **run.own.options("ingress", "wait_timeout")}
+    return {"state": state, "routes": run.result(INGRESS_RESULT)["_bypass"]["routes"], **run.own.options("ingress", "wait_timeout")}
 
 
 def _node_id(run: Run, host: str) -> str:

@@ -24,6 +24,7 @@ from ..._model.local_hosts import with_local_hosts
 from ..._model.node_names import identities
 from ..._model.run import Hosts, Run
 from ..._model.tasks import decision, module_task
+from ..._results.common import LIVE_MANAGER_VIEW
 from ..attachments_role.tasks import has_containers
 from ..cluster_role.join_addresses import ADDRESSES, join_problems
 from ..cluster_role.paths import needed_paths
@@ -125,7 +126,7 @@ def compare_for_role(run: Run) -> Json:
 def _was_read(run: Run, host: str) -> bool:
     """Return whether an earlier role has read a host. One that skipped this role has only its results for all hosts."""
     raw = run.site[host].raw
-    has_skipped = "live_manager_view" in raw and "membership" not in run.info_of(host)
+    has_skipped = LIVE_MANAGER_VIEW.name in raw and "membership" not in run.info_of(host)
     return "live_manager_host" in raw and not (run.own_play and has_skipped)
 
 

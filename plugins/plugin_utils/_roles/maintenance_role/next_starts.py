@@ -15,11 +15,12 @@ from ....module_utils._hosts.daemon.zones import Zones
 from ....module_utils._services.spec.listeners import Listeners
 from ..._members.newer_engines import NextEngine
 from ..._model.run import Run
+from ..._results.operations import MAINTENANCE_FOUND
 
 
 def host_report(run: Run, host: str) -> Mapping[str, Any]:
     """Return what the module _maintenance_host has read."""
-    return run.site[host].result("maintenance_found")
+    return run.site[host].result(MAINTENANCE_FOUND)
 
 
 def zone_problems(run: Run, hosts: Iterable[str], starts: Collection[str]) -> list[str]:

@@ -16,6 +16,8 @@ from ....module_utils._base.core.table import Json
 from ..._members.rolling_restart import why_not_now
 from ..._model.run import Run
 from ..._model.tasks import decision
+from ..._results.common import MAINTENANCE_MESH
+from ..._results.operations import MAINTENANCE_INFO
 
 Node = Mapping[str, Any]
 NODES = "__maintenance_nodes"
@@ -25,7 +27,7 @@ NODES = "__maintenance_nodes"
 def check_before_drain(run: Run) -> Json:
     """Return the problems that keep the nodes in service."""
     allowed = run.variable("__maintenance_allowed")
-    return {"problems": refusals(run.result("maintenance_info"), run.variable(NODES), run.variable("maintenance_reason"), allowed)}
+    return {"problems": refusals(run.result(MAINTENANCE_INFO), run.variable(NODES), run.variable("maintenance_reason"), allowed)}
 
 
 @decision(in_any_play=True)
@@ -56,7 +58,7 @@ def choose_leaving_availability(run: Run) -> Json:
 def choose_returning_availability(run: Run) -> Json:
     """Return the option of the module nodes for the time in which the tasks start (`first`), and for the end (`last`)."""
     nodes = run.variable(NODES)
-    return {"first": returning(nodes, run.result("maintenance_mesh")["results"]), "last": returning(nodes)}
+    return {"first": returning(nodes, run.result(MAINTENANCE_MESH)["results"]), "last": returning(nodes)}
 
 
 def returning(nodes: Sequence[Node], reports: Sequence[Node] = ()) -> list[dict[str, str]]:

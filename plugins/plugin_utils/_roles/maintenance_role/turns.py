@@ -22,6 +22,7 @@ from ..._members.newer_engines import judge_engines
 from ..._members.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
 from ..._model.run import Run
 from ..._model.tasks import decision
+from ..._results.operations import MAINTENANCE_BEFORE
 from ..engine_role.host_updates import update_warnings
 from .next_starts import changing_engines, host_report, zone_problems
 
@@ -55,7 +56,7 @@ class Operation:
 
 def listed_nodes(run: Run) -> Sequence[Node]:
     """Return the nodes as the live manager last listed them."""
-    nodes: Sequence[Node] = run.result("maintenance_before").get("nodes") or (
+    nodes: Sequence[Node] = run.result(MAINTENANCE_BEFORE).get("nodes") or (
         run.info_of(run.live_manager).get("nodes", ()) if run.live_manager else ()
     )
     return nodes
@@ -75,7 +76,7 @@ def plan_turns(run: Run, operation: Operation) -> Json:
     engines = changing_engines(run, stopping, operation.versions)
     # a node that needs a repair is worse off without it
     is_accepted = operation.repair or bool(run.own.value("engine_allow_incompatible"))
-    problems, warnings = judge_engines(engines, run.result("maintenance_before"), is_accepted)
+    problems, warnings = judge_engines(engines, run.result(MAINTENANCE_BEFORE), is_accepted)
     problems += zone_problems(run, stopping, operation.starts)
     warnings += update_warnings(run, {host: operation.versions.get(host, "") for host in stopping})
     guards = [engine.host.name for engine in engines if host_report(run, engine.host.name).get("_has_guard")]
@@ -90,7 +91,7 @@ def _plan_order(run: Run, operation: Operation) -> Json:
     allowed = operation.allow_interruption is not False
     plan = plan_restarts(hosts, nodes, operation.method, allowed, run.view["managers"], operation.prefix)
     restarts = [_described(run, restart, operation.descriptions.get(restart.host, ""), nodes) for restart in plan.restarts]
-    batches = group(restarts, nodes, operation.batch_size, run.result("maintenance_before").get("together", ()))
+    batches = group(restarts, nodes, operation.batch_size, run.result(MAINTENANCE_BEFORE).get("together", ()))
     working = [batch for batch in batches if batch[0].restart]
     lines = [f"{number}. {_line(restart)}" for number, batch in enumerate(batches, 1) for restart in batch]
     if plan.outdated:

@@ -11,12 +11,13 @@ from dataclasses import replace
 from ....module_utils._services.http_checks.answers import FAILED, PASSED
 from ....module_utils._services.http_checks.check_results import CheckResults
 from ..._model.run import Run
+from ..._results.objects import CHECKS_NOTES
 from ..checks_role.answers import switch_options
 
 
 def passed_checks(run: Run) -> tuple[str, ...]:
     """Name the ports and checks of the baseline that have passed, and have failed on no node."""
-    answers = run.result("__checks_notes").get("notes", {}).get("run", {}).get("answers", ())
+    answers = run.result(CHECKS_NOTES).get("notes", {}).get("run", {}).get("answers", ())
     passed = {answer["name"] for answer in answers if answer["state"] == PASSED}
     failed = {answer["name"] for answer in answers if answer["state"] == FAILED}
     return tuple(sorted(passed - failed))

@@ -14,6 +14,7 @@ from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.operations import MOVE_VOLUME_DONE, MOVE_VOLUME_NEXT, MOVE_VOLUME_STORED
 from ..volume_backups_role.tasks import registries
 from .switch_baseline import passed_checks
 from .switch_steps import Operation, Step
@@ -43,9 +44,9 @@ def begin_move(run: Run) -> Json:
 @decision()
 def choose_data_step(run: Run) -> Json:
     """Add the result of the last step to the earlier ones, and choose the next step. Raises SwarmError at the end of a failed run."""
-    earlier = run.result("__move_volume_next")
+    earlier = run.result(MOVE_VOLUME_NEXT)
     results = list(earlier["done"])
-    last = run.result("__move_volume_done")
+    last = run.result(MOVE_VOLUME_DONE)
     # a drill imports the tasks of each step that it can need
     if "step" in earlier and not last.get("skipped"):
         results.append({name: value for name, value in last.items() if name not in OF_ANSIBLE})
@@ -58,7 +59,7 @@ def choose_data_step(run: Run) -> Json:
 def with_history(run: Run, request: LocationRequest) -> LocationRequest:
     """Add the entries that the hosts have stored for this service."""
     for node, host in request.hosts.items():
-        request = with_history_of(request, node, run.site[host].result("__move_volume_stored").get("histories", {}))
+        request = with_history_of(request, node, run.site[host].result(MOVE_VOLUME_STORED).get("histories", {}))
     return request
 
 
@@ -82,7 +83,7 @@ def member_id(run: Run, variable: str, host: str) -> str:
 @module_task()
 def run_data_step(run: Run) -> Json:
     """Return the options of the chosen step of a restore or a move. Credentials must not be in the registered choice."""
-    options = dict(run.result("__move_volume_next")["step"]["options"])
+    options = dict(run.result(MOVE_VOLUME_NEXT)["step"]["options"])
     if options["step"] == "temporary":
         options.update(registries(run))
     return options

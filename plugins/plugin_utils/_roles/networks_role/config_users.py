@@ -15,6 +15,7 @@ from ....module_utils._base.core.table import Json, differences
 from ....module_utils._networks.definitions.model import NETWORK, POLICY
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.objects import NETWORKS_STOPPED
 from ..entries import absent, names, present
 from .requested import requested_local
 from .tasks import can_run, local_report, users_follow
@@ -66,4 +67,4 @@ def stop_config_users(run: Run) -> Json | None:
 def start_config_users(run: Run) -> Json | None:
     """Return the config-only networks whose services can be stopped. After an interruption, the hosts can have replaced them already."""
     options = _options(run, "start", [config for config in _configs(run) if config["replace"] == "rolling"])
-    return options and {**options, "failing": run.result("__networks_stopped").get("failing", [])}
+    return options and {**options, "failing": run.result(NETWORKS_STOPPED).get("failing", [])}

@@ -12,6 +12,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.objects import NETWORKS_PINGED, NETWORKS_RESULT, NETWORKS_STARTED
 
 FAULTS = (
     (
@@ -30,13 +31,13 @@ def _hosts(run: Run) -> list[str]:
 
 
 def _takes_part(run: Run, host: str) -> bool:
-    return run.info_of(host).get("membership", {}).get("node_id") in run.result("networks_result")["_test"]["nodes"]
+    return run.info_of(host).get("membership", {}).get("node_id") in run.result(NETWORKS_RESULT)["_test"]["nodes"]
 
 
 @module_task()
 def discard_parallel_network(run: Run) -> Json:
     """Return the options that all stages of the module `_network_test` have."""
-    return {"network": run.result("networks_result")["_test"]["network"], **run.own.options("networks", "wait_timeout")}
+    return {"network": run.result(NETWORKS_RESULT)["_test"]["network"], **run.own.options("networks", "wait_timeout")}
 
 
 @module_task()
@@ -46,7 +47,7 @@ def run_network_test(run: Run) -> Json | None:
 
 
 def _owners(run: Run) -> dict[str, str]:
-    started = {name: run.site[name].result("__networks_started") for name in _hosts(run)}
+    started = {name: run.site[name].result(NETWORKS_STARTED) for name in _hosts(run)}
     return {result["address"]: name for name, result in started.items() if result.get("address")}
 
 
@@ -62,8 +63,8 @@ def judge_network_test(run: Run) -> Json:
     network = discard_parallel_network(run)["network"]
     containers, warnings = [], []
     for name in _hosts(run):
-        started = run.site[name].result("__networks_started")
-        pinged = run.site[name].result("__networks_pinged")
+        started = run.site[name].result(NETWORKS_STARTED)
+        pinged = run.site[name].result(NETWORKS_PINGED)
         if "container" in started:
             containers.append(started["container"])
         if "silent" not in pinged:
@@ -75,9 +76,7 @@ def judge_network_test(run: Run) -> Json:
 def _failures(run: Run, network: str) -> Iterator[str]:
     owners = _owners(run)
     for key, check, fault, fix in FAULTS:
-        lost = [
-            f"{name} to {owners[address]}" for name in _hosts(run) for address in run.site[name].result("__networks_pinged").get(key, ())
-        ]
+        lost = [f"{name} to {owners[address]}" for name in _hosts(run) for address in run.site[name].result(NETWORKS_PINGED).get(key, ())]
         if lost and check not in run.own.preflight_ignore:
             yield (
                 f"network {network}: {fault} from {list_names(lost)}. The services stay on their network. {fix}. "

@@ -18,6 +18,8 @@ from ..._members.shared_addresses import SharedAddresses
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
+from ..._results.common import NETWORKS_INFO, SITE_PLAN
+from ..._results.objects import NETWORKS_RESULT, NETWORKS_VERDICT
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from ..exclusive import exclusive_options, is_exclusive
@@ -45,8 +47,8 @@ def swarm_network_options(run: Run) -> Json | None:
     rolling = run.active if can_replace else ()
     nodes = [listed_node(run, name).get("id") for name in rolling if availability(run, name) == "active"]
     if rolling and "preflight" not in run.skipped_tags:
-        was_tested = "_test" in run.result("networks_result")
-        options["_tested_networks"] = run.result("__networks_verdict").get("proved", {}) if was_tested else {}
+        was_tested = "_test" in run.result(NETWORKS_RESULT)
+        options["_tested_networks"] = run.result(NETWORKS_VERDICT).get("proved", {}) if was_tested else {}
     addresses = host_addresses(run)
     frees = bool(absent(own.networks_list) or options["exclusive"]) and users_follow(run)
     addresses["_site"].update(_other_tasks(frees=frees, absent_configs=_absent_local(own)))
@@ -98,7 +100,7 @@ def _removed_containers(run: Run) -> list[str]:
 
 def local_report(run: Run, host: str) -> Mapping[str, Any]:
     """Return the latest result of cluster_info that can have the local networks of a host."""
-    return run.site[host].result("networks_info") or run.info_of(host)
+    return run.site[host].result(NETWORKS_INFO) or run.info_of(host)
 
 
 def can_run(run: Run, role: str) -> bool:
@@ -110,13 +112,13 @@ def users_follow(run: Run) -> bool:
     """Return whether later tasks of the run can remove services or containers from a network."""
     if run.planning:
         return any(map(run.selects, USER_ROLES))
-    return not set(USER_ROLES).isdisjoint(run.result("site_plan")["roles"]) if run.in_site else run.own.networks_services_follow
+    return not set(USER_ROLES).isdisjoint(run.result(SITE_PLAN)["roles"]) if run.in_site else run.own.networks_services_follow
 
 
 def _services_follow(run: Run) -> bool:
     if run.planning:
         return run.selects("services")
-    return "services" in run.result("site_plan")["roles"] if run.in_site else run.own.networks_services_follow
+    return "services" in run.result(SITE_PLAN)["roles"] if run.in_site else run.own.networks_services_follow
 
 
 def _networks_of_services(own: Variables) -> dict[str, list[str]]:
@@ -145,7 +147,7 @@ def remove_unused_local_networks(run: Run) -> Json | None:
     """Return what the role removes at its end. If services follow, the rest waits for `tasks_from: removed`."""
     if not users_follow(run):
         return _local(run, absent(requested_local(run.own)))
-    is_needed = bool(run.result("networks_result").get("_needs_configs"))
+    is_needed = bool(run.result(NETWORKS_RESULT).get("_needs_configs"))
     return _local(run, absent(requested_local(run.own)), frees=True, removes_configs=is_needed)
 
 
@@ -219,7 +221,7 @@ def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> lis
 def after_networks(run: Run, result: Json) -> Json:
     """Fail the task if the hosts did not do the last move. The module ends whenever the hosts must move their containers."""
     move = result.get("_move")
-    if move and move == run.result("networks_result").get("_move"):
+    if move and move == run.result(NETWORKS_RESULT).get("_move"):
         network = move["target" if move["action"] == "connect" else "source"]
         message = f"network {network}: the hosts did not {move['action']} these containers: {', '.join(move['containers'])}."
         result = {**result, "failed": True, "msg": f"{message} Check them with `docker ps --all`, restart them, and run again."}
@@ -229,7 +231,7 @@ def after_networks(run: Run, result: Json) -> Json:
 @module_task()
 def move_containers(run: Run) -> Json:
     """Return the move of the containers of this host for which the module `networks` ended."""
-    move = run.result("networks_result")["_move"]
+    move = run.result(NETWORKS_RESULT)["_move"]
     return {"attachments": [], "_move": move, "cluster_info": move["cluster_info"], **run.own.options("networks", "wait_timeout")}
 
 
@@ -261,4 +263,4 @@ def find_local_networks(run: Run) -> Json:
 @decision()
 def compare_local_networks(run: Run) -> Json:
     """Return the problems and warnings of the local networks that the role has just read."""
-    return judge_local_networks(run, "networks_info")
+    return judge_local_networks(run, NETWORKS_INFO.name)

@@ -10,6 +10,8 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.common import NODES_INFO
+from ..._results.hosts import NODES_CHOICE
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
 
 
@@ -68,7 +70,7 @@ def update_nodes(run: Run) -> Json:
 @module_task()
 def demote_last_manager(run: Run) -> Json:
     """Return the demotion of the manager that changed the other nodes."""
-    name = run.result("nodes_choice")["manager"]
+    name = run.result(NODES_CHOICE)["manager"]
     node = {"id": run.info_of(name)["membership"]["node_id"], "name": name, "role": "worker"}
     return {"nodes": [node], **run.own.options("nodes", "zone_label", "wait_timeout")}
 
@@ -79,7 +81,7 @@ def list_demoted_restarts(run: Run) -> Json:
 
     If Docker reconnected to the swarm as a manager, it cannot create networks as a worker.
     """
-    reports = {name: run.site[name].result("nodes_info") for name in run.active}
+    reports = {name: run.site[name].result(NODES_INFO) for name in run.active}
     return {"restarts": {name: NO_NETWORKS for name, info in reports.items() if info.get("membership", {}).get("restart_needed")}}
 
 
@@ -91,4 +93,4 @@ def other_manager(run: Run, host: str) -> str:
 @decision()
 def choose_successor(run: Run) -> Json:
     """Return the manager that demotes the one that has changed the other nodes."""
-    return {"manager": other_manager(run, run.result("nodes_choice")["manager"])}
+    return {"manager": other_manager(run, run.result(NODES_CHOICE)["manager"])}

@@ -21,6 +21,7 @@ from ....module_utils._hosts.settings.model import FEATURES
 from ....module_utils._hosts.settings.outer_host import missing_modules
 from ....module_utils._networks.definitions.address_plan import collect_host_addresses
 from ....module_utils._networks.definitions.model import DEFAULT_MTU, container_mtu, is_encrypted, underlay_mtu
+from ..._results.common import LIVE_MANAGER_INFO
 from .model import Preflight, PreflightProblem, Result, name_hosts
 from .reachability import own_addresses, port_reachable
 
@@ -69,7 +70,7 @@ def _largest_packet(network: Document) -> int:
 def subnet_overlap(preflight: Preflight) -> Iterator[PreflightProblem]:
     """Find the subnets of networks that hosts use."""
     hosts = [
-        {"inventory_hostname": name, "live_manager_info": {"addresses": facts["addresses"]}} for name, facts in preflight.facts.items()
+        {"inventory_hostname": name, LIVE_MANAGER_INFO.name: {"addresses": facts["addresses"]}} for name, facts in preflight.facts.items()
     ]
     used = collect_host_addresses(hosts)["used_subnets"]
     subnets = []

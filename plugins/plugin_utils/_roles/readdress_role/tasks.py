@@ -15,6 +15,7 @@ from ....module_utils._operations.swarm.node_addresses import key_problem
 from ..._model.node_names import named_nodes
 from ..._model.run import Run
 from ..._model.tasks import VERIFY, Outcome, decision, last_lines
+from ..._results.operations import MAINTENANCE_FOUND, READDRESS_PLAN
 from ..cluster_role.tasks import addresses as addresses_of_site
 from ..maintenance_role.turns import detached
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
@@ -42,7 +43,7 @@ def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPa
         old = host_part(found.data_path_addr or found.node_addr)
         separate = "" if old == found.node_addr else old
         new = host_part(wanted.data_path_addr or separate or wanted.advertise_addr or old)
-        sources = run.site[member.host].result("maintenance_found").get("sources", {})
+        sources = run.site[member.host].result(MAINTENANCE_FOUND).get("sources", {})
         paths.append(DataPath(member.host, old, new, member.interfaces, sources))
     return paths
 
@@ -95,7 +96,7 @@ def plan_address_moves(run: Run) -> dict[str, Any]:
 @last_lines()
 def readdress_outcome(run: Run) -> Outcome:
     """Name the nodes that were moved."""
-    plan = run.result("readdress_plan")
+    plan = run.result(READDRESS_PLAN)
     if not plan["changes"]:
         return Outcome(["No node was moved."])
     return Outcome([f"These nodes use the addresses of the inventory: {', '.join(plan['_compared'])}."], (), [VERIFY])

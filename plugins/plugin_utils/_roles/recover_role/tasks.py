@@ -17,6 +17,8 @@ from ....module_utils._operations.swarm.recovery import unreadable_state
 from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
+from ..._results.common import RECOVER_LISTED
+from ..._results.operations import RECOVER_LOST, RECOVER_MESH, RECOVER_PLAN, RECOVER_WAITS
 from ..readdress_role.tasks import requested_addresses
 
 CONFIRMATION = "force a new cluster"
@@ -127,7 +129,7 @@ def _second_swarm(run: Run, host: str) -> Iterator[str]:
 @decision()
 def list_lost_nodes(run: Run) -> Json:
     """Return the entries of the module nodes that remove the lost nodes. Raises SwarmError."""
-    names, listed = _lost(run, run.host), run.result("recover_listed")["nodes"]
+    names, listed = _lost(run, run.host), run.result(RECOVER_LISTED)["nodes"]
     shown = node_names(run, listed)
     found = {
         name: [node for node in listed if name in (node["id"], shown[node["id"]], node["hostname"], node["address"])] for name in names
@@ -153,12 +155,12 @@ def list_lost_nodes(run: Run) -> Json:
 @last_lines()
 def recover_outcome(run: Run) -> Outcome:
     """Name the new manager, and what is left to do."""
-    host, plan = run.result("recover_waits")["node"], run.result("recover_plan")
+    host, plan = run.result(RECOVER_WAITS)["node"], run.result(RECOVER_PLAN)
     done, following = [f"{host} is the only manager, and the swarm has a leader again."], []
-    removed = run.site[host].result("recover_lost").get("names", ())
+    removed = run.site[host].result(RECOVER_LOST).get("names", ())
     if removed:
         done.append(f"Removed the lost nodes {', '.join(removed)}.")
-    silent = [f"{name}: {problem} yet." for name in run.active for problem in run.site[name].result("__recover_mesh").get("problems", ())]
+    silent = [f"{name}: {problem} yet." for name in run.active for problem in run.site[name].result(RECOVER_MESH).get("problems", ())]
     if silent:
         done += silent
         following.append(next_command("If this stays so, find the cause", "doctor"))

@@ -9,11 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..._model.run import Run
+from ..._results.operations import MAINTENANCE_FOUND
 
 
 def kept_addresses(run: Run, host: str) -> Iterator[str]:
     """Yield a warning for each virtual address that another program manages, or can manage."""
-    found = run.site[host].result("maintenance_found")
+    found = run.site[host].result(MAINTENANCE_FOUND)
     interfaces = found.get("interfaces", {}).values()
     virtual = found.get("foreign_addresses", {})
     impact = "Outside of the swarm, no published port answers there."

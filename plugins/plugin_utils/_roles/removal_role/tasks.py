@@ -18,6 +18,7 @@ from ..._members.old_nodes import has_lost_vote
 from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
+from ..._results.operations import REMOVAL_PLAN
 from ..maintenance_role.turns import detached
 from .kept_addresses import kept_addresses
 
@@ -138,13 +139,13 @@ def _check_lost(run: Run, name: str, ready: bool) -> None:
 def remove_node_outcome(run: Run) -> Outcome:
     """Name the removed node, and what is left to do."""
     node = run.own.value("removal_node")
-    done = f"Removed {node} from the swarm." if run.result("removal_plan")["remove"] else f"{node} is not in the swarm."
-    successors = run.result("removal_plan").get("successors")
+    done = f"Removed {node} from the swarm." if run.result(REMOVAL_PLAN)["remove"] else f"{node} is not in the swarm."
+    successors = run.result(REMOVAL_PLAN).get("successors")
     if successors:
         return Outcome([done, f"{', '.join(successors)} stays in the swarm as another node."], (), [])
     guard = (
         "The firewall rules and their guard stay on its host, and admit only the old peers. To remove both: "
         "ansible HOST --become -m meshwork.swarm.firewall -a state=absent"
     )
-    kept = run.result("removal_plan").get("_kept_addresses", ())
+    kept = run.result(REMOVAL_PLAN).get("_kept_addresses", ())
     return Outcome([done], (), [*kept, next_command("Remove its host from the inventory, then update the firewalls", "site"), guard])

@@ -10,6 +10,7 @@ from ....module_utils._backups.restore_and_move.commands import command, start_c
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision
+from ..._results.operations import RESTORE_HELD
 from ..._runtime.vault import is_vault_file
 from ..backup_role.archives import controller_path
 from ..entries import present
@@ -25,7 +26,7 @@ def find_archive(run: Run) -> Json:
 @decision()
 def list_steps_after_restore(run: Run) -> Json:
     """Say what follows the restore of a swarm, beginning with the services that wait for their data."""
-    held = run.result("restore_held").get("held", {})
+    held = run.result(RESTORE_HELD).get("held", {})
     entries = present(run.own.volume_backups_list)
     omitted = []
     commands = []

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import STACKS_PLAN
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from .options import USERS
@@ -28,7 +29,7 @@ def _plan_of_deploy(run: Run, kind: str) -> Json:
     """Return the plan that a deploy has shown for secrets or configs; {} in any other run. Its lock keeps that plan true."""
     if not run.selection or run.planning:
         return {}
-    return dict(run.result("__stacks_plan").get("plans", {}).get(kind, {}))
+    return dict(run.result(STACKS_PLAN).get("plans", {}).get(kind, {}))
 
 
 def _has_nothing_to_do(plan: Json) -> bool:

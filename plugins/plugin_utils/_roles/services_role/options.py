@@ -12,6 +12,8 @@ from ....module_utils._base.core.table import Json
 from ..._compose.plan import planned_networks
 from ..._model.run import Run
 from ..._model.variables import Variables
+from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
+from ..._results.objects import IMAGES_REFERENCES
 from ..checks_role.answers import compares, service_checks
 from ..entries import names, present
 from ..exclusive import exclusive_options
@@ -26,7 +28,7 @@ USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
 
 
 def _references(run: Run, role: str) -> Json:
-    resolved = {image["name"]: image["reference"] for image in run.result("images_references").get("images", ())}
+    resolved = {image["name"]: image["reference"] for image in run.result(IMAGES_REFERENCES).get("images", ())}
     return {"image_references": run.own.value(f"{role}_image_references") or resolved}
 
 
@@ -106,7 +108,7 @@ def stacks_options(run: Run) -> Json | None:
 
 def _first_phase(run: Run) -> Json:
     """Return the first file of tasks that changes something after the plan; {} if the run has shown no plan."""
-    files = run.result("site_plan")["_includes"] if run.in_site and not run.planning else ()
+    files = run.result(SITE_PLAN)["_includes"] if run.in_site and not run.planning else ()
     return next((file for file in files if file["role"] != "checks"), {})
 
 
@@ -117,6 +119,6 @@ def _shown_plans(run: Run) -> Json:
     """
     if _first_phase(run).get("role") != "stacks" or not (run.selects("networks") and run.selects("services")):
         return {}
-    result = run.result("__stacks_plan") if run.selection else run.own.result("site_host_plan")
+    result = run.result(STACKS_PLAN) if run.selection else run.own.result(SITE_HOST_PLAN)
     plans = result.get("plans", {})
     return {"_plans": {name: plan for name, plan in plans.items() if plan["phase"] == "stacks"}}

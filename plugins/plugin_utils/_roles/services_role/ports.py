@@ -20,7 +20,6 @@ from ..._model.variables import Variables
 from ..._runtime.records import effects_of
 from ..entries import present
 
-HOST_PLAN_RESULT = "site_host_plan"
 PUBLISHING = ("services", "stacks", "containers", "stack_containers")
 
 

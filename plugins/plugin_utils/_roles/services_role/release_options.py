@@ -10,6 +10,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._services.http_checks.answers import read_answers, show_answers
 from ....module_utils._services.rollout.unverified import summarize
 from ..._model.run import Run
+from ..._results.objects import CHECKS_NOTES
 from ..._runtime.this_run import COMMON_TIMEOUT
 from ..checks_role.answers import compares, requires_answer, role_services
 
@@ -19,7 +20,7 @@ def release_options(run: Run) -> Json:
     options: Json = {name: True for name in ("supersede_updates", "allow_interruption") if run.own.value(f"services_{name}")}
     if run.planning:
         return options
-    note = run.result("__checks_notes").get("notes", {}).get("run")
+    note = run.result(CHECKS_NOTES).get("notes", {}).get("run")
     if note and (run.in_site or role_services(run)) and compares(run):
         options["_noted"] = show_answers(summarize(read_answers(note["answers"])))
         if requires_answer(run):

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import SITE_PLAN
 from ..._stacks.request import load_stacks
 from .options import services_options, stacks_options
 
@@ -17,7 +18,7 @@ LATER = {"services": "await_services", "stacks": "await_stacks"}
 
 
 def _awaited(run: Run, phase: str) -> list[str]:
-    found: list[str] = run.result("site_plan").get("_awaited", {}).get(phase, []) if run.in_site else []
+    found: list[str] = run.result(SITE_PLAN).get("_awaited", {}).get(phase, []) if run.in_site else []
     return found
 
 

@@ -12,6 +12,7 @@ from typing import Any
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision
+from ..._results.objects import STACKS_FIRST, STACKS_MANAGERS
 from ..entries import names, present
 from ..networks_role.requested import stack_networks
 from ..services_role.jobs import has_schedules
@@ -26,8 +27,8 @@ def choose_needed_hosts(run: Run) -> Json:
 
     The `first` runs the tasks for the manager, also if `--limit` excludes this one.
     """
-    tried = dict(run.result("__stacks_first").get("reports", {}))
-    for report in run.result("__stacks_managers").get("results", ()):
+    tried = dict(run.result(STACKS_FIRST).get("reports", {}))
+    for report in run.result(STACKS_MANAGERS).get("results", ()):
         tried[report["stacks_host"]] = report
     manager = next((name for name, info in tried.items() if info.get("membership", {}).get("live_manager")), "")
     first = manager if manager in run.active else run.active[0]

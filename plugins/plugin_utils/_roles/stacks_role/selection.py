@@ -24,6 +24,7 @@ from ..._inventory.variables import VARIABLES, Parsed, parse_variable
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.variables import OF_INVENTORY, Variables
+from ..._results.objects import STACKS_HOSTS, STACKS_SELECTION
 from ..._stacks.kept_env import LAST_DEPLOY
 from ..entries import names, present
 from ..volume_backups_role.service_backups import backups_option
@@ -31,8 +32,8 @@ from .claims import IDLE_SECONDS, deploy_ticket, queue_timeout
 from .last_deploy import RELEASES, WithLastDeploy
 from .running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 
-KIND, SELECTION, HOSTS = "__stacks_kind", "__stacks_selection", "__stacks_hosts"
-"""The variable of the play with the name of the playbook, and the results of `select` and of `needed_hosts`."""
+KIND = "__stacks_kind"
+"""The variable of the play with the name of the playbook."""
 LISTS = {
     "stacks_list": "stack",
     "services_list": "service",
@@ -148,12 +149,12 @@ class Running(Selected):
 
 def limited(run: Run) -> Run:
     """Return the run with only the selected entries, if its play has any. Results of an earlier play do not count."""
-    selection = run.result(SELECTION)
+    selection = run.result(STACKS_SELECTION)
     if not selection or KIND not in run.site[run.caller or run.host].raw:
         return run
     # the volumes of one host would be a part of the truth
     skipped = tuple(run.skipped_tags)
-    if not run.result(HOSTS).get("all"):
+    if not run.result(STACKS_HOSTS).get("all"):
         skipped += ("volumes",)
     view = Running if "action" in selection else Selected
     site = run.site.changed(lambda whole: view(whole, selection))

@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import ModuleTask
+from ..._results.common import SITE_PHASE, SITE_PLAN
 from ..checks_role.failed_checks import SERVICES
 from ..services_role.contents import create_configs, create_secrets, remove_old_configs, remove_old_secrets
 
@@ -48,7 +49,7 @@ def shared_files(run: Run, files: Sequence[Json]) -> list[Json]:
 
 def current_shares(run: Run) -> list[Share]:
     """Return what goes with the file of tasks that the run has reached."""
-    if run.planning or not run.in_site or run.result("site_phase") != SERVICES:
+    if run.planning or not run.in_site or run.result(SITE_PHASE) != SERVICES:
         return []
-    files = run.result("site_plan").get(SHARED, ())
+    files = run.result(SITE_PLAN).get(SHARED, ())
     return [share for share in SHARES if share.file in files]

@@ -15,6 +15,7 @@ from ....module_utils._hosts.daemon.series import untested_lines
 from ....module_utils._hosts.daemon.upgrade import RECORD
 from ..._model.run import Run
 from ..._model.tasks import VERIFY, Outcome, decision, last_lines
+from ..._results.operations import MAINTENANCE_PLAN, MAINTENANCE_WORK
 from ..engine_role.restarts import incompatible_versions
 from ..maintenance_role.turns import Operation, listed_nodes, plan_turns
 
@@ -32,7 +33,7 @@ def batch_size(name: str, value: object, workers: int) -> int:
 def plan_batches(run: Run, role: str) -> Json:
     """Return the plan for the role maintenance."""
     own = run.own
-    found = {name: run.site[name].result("maintenance_work") for name in run.active}
+    found = {name: run.site[name].result(MAINTENANCE_WORK) for name in run.active}
     workers = sum(node["role"] == "worker" for node in listed_nodes(run))
     reasons = {name: REASONS[role] if result["work"] else "" for name, result in found.items()}
     versions = {name: result["engine_version"] for name, result in found.items()}
@@ -75,7 +76,7 @@ def _own_host(run: Run, members: Iterable[str], found: Mapping[str, Mapping[str,
 
 
 def _outcome(run: Run, verb: str) -> Outcome:
-    plan = run.result("maintenance_plan")
+    plan = run.result(MAINTENANCE_PLAN)
     hosts = [host for step in plan["steps"] for host in step["hosts"]]
     omitted = [f"{host}: it is not in the swarm." for host in run.active if host not in plan["members"]]
     if not hosts:

@@ -12,6 +12,8 @@ from ....module_utils._services.spec.local_data import AWAITS_LABEL
 from ..._compose.plan import PREFIX
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import SITE_HOST_PLAN
+from ..._results.operations import VOLUME_BACKUPS_SNAPSHOTS
 from ..._stacks.request import load_stacks
 from ..entries import absent, present
 from ..firewall_role.limit_verdict import failed_node_problems
@@ -102,7 +104,7 @@ def with_restored_pins(run: Run) -> Json | None:
 
 def _awaiting(run: Run) -> set[str]:
     """Return the new services of which the repository has a snapshot."""
-    saved = run.result("volume_backups_snapshots").get("saved", ())
+    saved = run.result(VOLUME_BACKUPS_SNAPSHOTS).get("saved", ())
     return {entry["service"] for entry in _restored_on_create(run) if entry["name"] in saved}
 
 
@@ -160,6 +162,6 @@ def create_awaiting_services(run: Run) -> Json | None:
 
 def _removed_services(run: Run) -> list[Json]:
     """Return the entries of the services that the plan of site removes."""
-    plan = run.own.result("site_host_plan").get("plans", {}).get(f"{PREFIX}services", {})
+    plan = run.own.result(SITE_HOST_PLAN).get("plans", {}).get(f"{PREFIX}services", {})
     removed = absent(run.own.services_list) if run.selects("services") else []
     return [*removed, *plan.get("pruned", ())]

@@ -12,9 +12,8 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._services.volumes.model import service_user
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import VOLUMES_SERVICES
 from ..entries import absent
-
-RESULT = "__volumes_services"
 
 
 def removes_volumes(run: Run) -> bool:
@@ -33,7 +32,7 @@ def volume_users(run: Run, defined: Sequence[Json], changed: Collection[str]) ->
 
     The plan takes those that are `defined` in the inventory in place of those that the run will have `changed`. The run reads them again.
     """
-    listed = run.result(RESULT).get("services")
+    listed = run.result(VOLUMES_SERVICES).get("services")
     if listed is None:
         return {"needs_services": bool(run.site.groups.managers)}
     if run.planning:

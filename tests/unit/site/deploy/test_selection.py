@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import find_scaled_volumes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import choose_needed_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import HOSTS, KIND, SELECTION, limited, select
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import KIND, limited, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import waits_last
 from fakes.site import report, run_of
@@ -33,7 +33,9 @@ def shop(tmp_path):
 def selected(kind, **variables):
     hosts = {"m1": {"live_manager_info": INFO}, "w1": {}}
     selection = select(run_of(hosts, common={KIND: kind, **variables}))
-    return limited(run_of(hosts, common={KIND: kind, SELECTION: selection, HOSTS: {"all": False}, **variables}, planning=True))
+    return limited(
+        run_of(hosts, common={KIND: kind, "__stacks_selection": selection, "__stacks_hosts": {"all": False}, **variables}, planning=True)
+    )
 
 
 def planned(run):
@@ -77,7 +79,7 @@ def test_a_deploy_knows_which_backups_only_site_restores(shop, kind, name, plan)
 
 
 def test_the_selection_of_an_earlier_play_does_not_limit_site():
-    run = limited(run_of({"m1": {SELECTION: {"service": ["web"]}, "swarm_services": [DB, WEB]}}))
+    run = limited(run_of({"m1": {"__stacks_selection": {"service": ["web"]}, "swarm_services": [DB, WEB]}}))
     assert len(run.own.services_list) == 2
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.site import report, run_of
@@ -32,7 +32,7 @@ def without_worker(nodes: Any, swarm: Any = (), variables: Any = (), worker: Any
     common, options = {**INVENTORY, **dict(variables)}, {"active": ["m1"], **options}
     requests = run_of(hosts, common=common, **options).hosts.limits
     results = [{**(HAS if request["host"] == "m1" else DOWN), "firewall_request": request} for request in requests]
-    return run_of(hosts, common={limits.CHECKED: {"results": results}, **common}, **options)
+    return run_of(hosts, common={"__firewall_limits": {"results": results}, **common}, **options)
 
 
 @pytest.mark.parametrize("way", WAYS)
@@ -84,7 +84,7 @@ def test_a_rollback_to_a_limited_port_waits_for_the_node() -> None:
 @pytest.mark.parametrize(("result", "stops"), [({}, True), ({"failed": True}, True), ({"unreachable": True}, True), ({"rules": []}, False)])
 def test_a_node_that_fails_before_it_has_the_limit_stops_the_deploy(task: str, result: Any, stops: bool) -> None:
     worker = {"live_manager_info": report(2, "worker"), "firewall_result": result}
-    run = without_worker([READY], variables={"site_phase": {}, limits.CHECKED: {}}, worker=worker)
+    run = without_worker([READY], variables={"site_phase": {}, "__firewall_limits": {}}, worker=worker)
     assert ("w1: swarm_published limits 9000/tcp" in str(TASKS[task].problems(run))) == stops
 
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import HOSTS_RESULT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import addresses, judge_member_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states as cluster_states
@@ -116,7 +115,7 @@ def test_a_wrong_address_is_one_problem_with_the_line_that_corrects_it(variable,
     problem = f"m1: {variable} {address} {reason}. Set `{variable}: eth0` for this host, or remove the variable."
     assert judge_member_states(run)["problems"] == [problem]
     # the test packets and the plans of these modules would report what follows from it
-    assert run.result(HOSTS_RESULT)["before_plan"] == []
+    assert run.result("__live_manager_hosts")["before_plan"] == []
     assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
 
 
@@ -150,7 +149,7 @@ def test_a_member_with_an_address_that_it_lacks_gets_a_line_that_works(variable,
     (problem,) = judge_member_states(run)["problems"]
     assert problem.startswith(f"m1: {variable} {address} {reason}")
     assert problem.endswith(f"Set `{variable}: {value}` for this host.")
-    assert run.result(HOSTS_RESULT)["before_plan"] == []
+    assert run.result("__live_manager_hosts")["before_plan"] == []
     assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
     assert judge_member_states(with_member({variable: value.strip('"')}))["problems"] == []
 

@@ -60,7 +60,7 @@ def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> 
     requests = run_with(swarm, variables, **ROLE).hosts.limits
     results = [{**answer, "firewall_request": request} for answer, request in zip(answers, requests, strict=True)]
     return limit_verdict.judge_limits(
-        run_with(swarm, {**variables, limits.CHECKED: {"results": results}}, own_play=OwnPlay("services", limit=allowed), **ROLE)
+        run_with(swarm, {**variables, "__firewall_limits": {"results": results}}, own_play=OwnPlay("services", limit=allowed), **ROLE)
     )
 
 

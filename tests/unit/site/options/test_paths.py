@@ -30,7 +30,7 @@ def verdict(closed: tuple[str, str], options: dict[str, Any], **variables: Any) 
     given = hosts_with(**variables, **({paths.STEPS: [paths.JOIN]} if "own_play" in options else {}))
     answer = {"closed": [dict(zip(("peer", "port"), closed, strict=True))]}
     requests = paths.list_needed_paths(run_of(given, **options))["requests"]["w2"]
-    given["w2"][paths.TESTED] = {"results": [{"cluster_request": request, **answer} for request in requests]}
+    given["w2"]["__cluster_tested_paths"] = {"results": [{"cluster_request": request, **answer} for request in requests]}
     return paths.judge_paths(run_of(given, **options))
 
 

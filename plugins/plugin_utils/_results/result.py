@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The name and the type of a result."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Generic, TypedDict, TypeVar, cast
+
+Fields = TypeVar("Fields", bound=Mapping[str, Any])
+
+
+class Registered(TypedDict, total=False):
+    """What any result can have. Each field is optional, since a task that has not run leaves none."""
+
+    changed: bool
+    failed: bool
+    skipped: bool
+    unreachable: bool
+    msg: str
+    problems: list[str]
+    warnings: list[str]
+
+
+@dataclass(frozen=True)
+class Result(Generic[Fields]):
+    """The `name` under which YAML registers a result, and the type of its `fields`."""
+
+    name: str
+    fields: type[Fields]
+
+    def of(self, variables: Mapping[str, Any]) -> Fields:
+        """Return the result in the variables of a host, {} if they have none."""
+        found = variables.get(self.name)
+        return cast(Fields, found if isinstance(found, Mapping) else {})
