@@ -13,5 +13,6 @@ bugfixes:
     on one parent.
   - validate - it refuses a service on the network ``none``, as the plan does.
   - containers - the plan says that a new network is not attachable. It said that the network does not exist.
+  - doctor - it no longer reports F71 for an unused subnet of an encrypted network.
   - doctor - it no longer reports F107 for a container whose default route belongs to a macvlan, ipvlan or bridge network. Its repair
     replaced that route.

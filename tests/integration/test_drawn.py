@@ -26,6 +26,8 @@ from stories.playing import LOGS, Ansible, Run
 
 FIXED_SEED = "28"
 """Of the first 39 seeds, it has the most pairs of networks and publishing modes."""
+EXPECTED = ("F129 ", "F147 ", "F110 ", "F13 ")
+"""Dead ports and virtual IPs have their warnings. Only the judge serves UDP, and the lab has no router for IPv6."""
 STARTING = ("new", "pending", "assigned", "accepted", "preparing", "ready", "starting")
 OBJECTS = (
     "docker network ls --format '{{.Name}}'; docker ps --all --format '{{.Names}}'; docker service ls --format '{{.Name}}' 2>/dev/null;"
@@ -141,6 +143,7 @@ def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, 
             faults.append(f"validate says {words!r} of {named(validated, words)}, and the plan of {named(warnings, words)}")
     if seed == FIXED_SEED:
         diagnosis = drawn.play("doctor.yml", drawn.accepted).output
+        faults += [f"doctor finds {line}" for line in re.findall(r"^F\d+ .*", diagnosis, re.MULTILINE) if not line.startswith(EXPECTED)]
         found = {subject(line) for line in re.findall("^F129 .*", diagnosis, re.MULTILINE)}
         if found != named(warnings):
             faults.append(f"doctor names dead ports of {found}, and the plan of {named(warnings)}")

@@ -217,9 +217,11 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
     # the rules for IPv6 are in ip6tables, which is not read
     encrypted = [network for network in networks if ":" not in own and network["encrypted"] and _is_here(network, namespaces)]
     overlays = [namespaces.get(overlay_of(network, namespaces)) for network in networks]
-    ports = [link["port"] for state in overlays if state for link in state["links"].values() if link["kind"] == "vxlan"]
+    vxlans = [link for state in overlays if state for link in state["links"].values() if link["kind"] == "vxlan"]
+    ports = [link["port"] for link in vxlans]
     gateway = next((address for address in addresses_of(links.get(GWBRIDGE, {})) if ":" not in address), "")
-    vnis = {vni for network in encrypted for vni in network["vnis"]}
+    # of several subnets, Docker sets up each one with its rules only for its first endpoint
+    vnis = {vni for network in encrypted for vni in {link["vni"] for link in vxlans}.intersection(network["vnis"]) or network["vnis"]}
     return Swarm(
         address=own,
         interface=interface,

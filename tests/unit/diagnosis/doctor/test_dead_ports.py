@@ -9,6 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_swarm import read_swarm
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
@@ -26,10 +27,10 @@ def test_a_dead_port_is_one_finding_with_its_cause(run_module, network, cause):
     run_module("networks", engine, {"networks": [{"name": "back", "internal": True}]})
     port = {"published_port": 8003, "target_port": 8080, "mode": "host"}
     run_module("services", engine, {"services": [{"name": "web", "image": "app", "networks": [{"name": network}], "publish": [port]}]})
-    (read,) = read_swarm(engine, 0)["services"]
+    (shown,) = read_swarm(engine, 0)["services"]
     hosts = recorded()
     web = next(each for each in hosts["node1"]["swarm"]["services"] if each["name"] == "web")
-    web.update(ports=web["ports"] + read["ports"], dead_ports=read["dead_ports"])
+    web.update(ports=web["ports"] + shown["ports"], dead_ports=shown["dead_ports"])
     addresses = [each["membership"]["node_addr"] for each in hosts.values()]
     for evidence in hosts.values():
         evidence["requests"] = [{"address": address, "port": 8003, "sent": 2, "failed": {"refused": 2}} for address in addresses]
@@ -68,3 +69,11 @@ def test_an_alias_on_a_bridge_is_a_note(driver, subjects):
     next(each for each in swarm["services"] if each["name"] == "web")["aliases"] = {"nat": ["www"]}
     notes = find_notes(read_cluster(hosts))
     assert [note.subject for note in notes if "www will never resolve on nat" in note.text] == subjects
+
+
+def test_an_unused_subnet_of_an_encrypted_network_needs_no_rules():
+    evidence = recorded()["node1"]
+    back = evidence["networks"]["back"]
+    (used,) = back["vnis"]
+    back["vnis"].append(5000)
+    assert read._swarm(evidence, evidence["kernel"], evidence["namespaces"], "10.97.0.11", []).encrypted == {used}
