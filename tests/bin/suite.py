@@ -53,6 +53,8 @@ SSH_ROLLBACK = ("firewall/test_rollback.py", "test_a_host_without_ssh_restores_i
 """It starts a lab with one node, and changes its firewall."""
 EACH_PLAYBOOK = ("test_credentials.py",)
 """It leaves packages and an edge on the hosts, which those of a first run do not have."""
+TAGS_AND_ROLES_ALONE = ("test_alone.py",)
+"""It builds a swarm without services, and changes its members."""
 WITH_NEW_CLUSTERS = (
     ("test_before_change.py", "test_a_stack_cannot_take_ssh"),
     ("test_first_run.py",),
@@ -75,6 +77,8 @@ ON_ONE_CLUSTER = (
         "test_site_keeps_the_data_that_a_node_has_and_pins_the_service_there",
     ),
     ("test_trace.py",),
+    ("test_new_ports.py",),
+    ("test_macvlan_changes.py",),
     (
         "test_network_replacement.py",
         "test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
@@ -88,6 +92,7 @@ ON_THEIR_OWN_LABS = (
     ("test_container_scenario.py",),
     ("test_stock_hosts.py",),
     ("test_changes.py",),
+    ("test_drawn.py",),
     ("test_guard.py",),
     ("test_takeover.py",),
     ("test_takeover_firewalld.py",),
@@ -186,7 +191,7 @@ def release() -> list[Iterable[Phase]]:
     def lab_down(name: str) -> Phase:
         return Phase(f"remove the lab: {name}", ["make", "--no-print-directory", "lab-down"], RESULTS / f"lab-down-{name}.log")
 
-    alone = [story(SSH_ROLLBACK), contract(), story(EACH_PLAYBOOK)]
+    alone = [story(SSH_ROLLBACK), contract(), story(EACH_PLAYBOOK), story(TAGS_AND_ROLES_ALONE)]
     on_new_labs = chain.from_iterable((phase, lab_down(phase.log.stem)) for phase in alone)
     queue = map(story, ON_THEIR_OWN_LABS)
     return [
