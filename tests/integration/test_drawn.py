@@ -162,6 +162,7 @@ def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, 
     eventually(lambda: objects(machines), before.__eq__, 120, f"only {before} are left")
     faults += judge.open_ports()
     counts = f"{len(drawn.accepted)} entries built, {len(named(warnings))} of them with a warning, {len(drawn.refused)} refused"
-    figures.append(f"seed {seed}: {counts}, {len(faults)} faults, {time.monotonic() - began:.0f} s")
+    figures.append(f"seed {seed}: {counts}, asked {dict(judge.asked)}, {len(faults)} faults, {time.monotonic() - began:.0f} s")
     print(figures[-1], flush=True)
     assert faults == []
+    assert {"tcp", "dns"} <= judge.asked.keys()

@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 import json
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
@@ -35,6 +35,8 @@ class DrawnJudge(Judge):
         self._drawn_networks = [entry for entry in entries if entry.kind.endswith("network")]
         self._warnings = warnings
         self._swarm = read(machines, "swarm")
+        self.asked: Counter[str] = Counter()
+        """The number of questions of each kind."""
         self.dead_tcp: set[str] = set()
         """The tokens of the entries with a TCP port that must not answer."""
         listed = machines.everywhere("docker ps --quiet | xargs --no-run-if-empty docker inspect")
@@ -56,6 +58,7 @@ class DrawnJudge(Judge):
             for asker, question, answer in (*self._of_ports(entry), *self._of_networks(entry)):
                 questions[asker][question] = answer
                 owners[str(question)] = entry.token
+                self.asked[question[0]] += 1
         with ExitStack() as stack, ThreadPoolExecutor(4) as pool:
             capture = stack.enter_context(captured(self._machines, folder / "packets"))
             for node in self._machines.nodes:
