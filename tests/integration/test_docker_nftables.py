@@ -22,13 +22,11 @@ from pathlib import Path
 import pytest
 from stories.docker_nftables import (
     BACKEND,
-    CURRENT_NFT,
     ENGINE_TABLE,
     IPTABLES,
     NFTABLES,
     by_node,
     has_swarm_with_nftables,
-    offer_current_nft,
 )
 from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible, Run
@@ -37,7 +35,7 @@ from stories.wire import ESP, VXLAN, captured
 
 KEPT = os.environ.get("NFTABLES_LAB")
 NAME = KEPT or f"{LAB_NAME}-nftables"
-MESH, LIMITED_MESH, HOST_MODE, LIMITED_HOST_MODE = 8080, 9000, 9100, 9101
+MESH, LIMITED_MESH, HOST_MODE, LIMITED_HOST_MODE = 8000, 9000, 9100, 9101
 LIMITED = (LIMITED_MESH, LIMITED_HOST_MODE)
 ROUTED = "198.51.100.9"
 OWN_UNIT = "/etc/systemd/system/docker.service.d/own.conf"
@@ -118,10 +116,6 @@ class Swarm:
 
 
 def create(swarm: Swarm) -> None:
-    offer_current_nft(swarm.machines)
-    swarm.machines.everywhere(CURRENT_NFT)
-    # the Engine of the packages has turned forwarding on, so only a boot gives the policy of a stock host
-    boot(swarm.machines)
     swarm.play("site.yml", {}).succeeded()
     swarm.judge("iptables", "iptables")
 
@@ -164,15 +158,11 @@ def flush(swarm: Swarm) -> None:
     machines.everywhere("nft list table ip docker-bridges")
 
 
-def boot(machines: Machines) -> None:
-    machines.everywhere("sync")
-    machines.fault("kill", *machines.nodes)
-    machines.fault("start", "--timeout", "540", *machines.nodes)
-
-
 def reboot(swarm: Swarm) -> None:
     """All nodes boot at once, and no run follows."""
-    boot(swarm.machines)
+    swarm.machines.everywhere("sync")
+    swarm.machines.fault("kill", *swarm.machines.nodes)
+    swarm.machines.fault("start", "--timeout", "540", *swarm.machines.nodes)
     swarm.judge("nftables", "nftables")
 
 
@@ -200,10 +190,6 @@ def join(swarm: Swarm) -> None:
     """A new host has nftables from its first run on, beside nodes with iptables."""
     run([str(LAB), "--name", NAME, "up", "--nodes", "3", "--timeout", "900"], timeout=1800)
     swarm.machines = Machines(NAME)
-    offer_current_nft(swarm.machines)
-    swarm.machines.shell("node3", f"{CURRENT_NFT} && sync")
-    swarm.machines.fault("kill", "node3")
-    swarm.machines.fault("start", "--timeout", "540", "node3")
     swarm.play("site.yml", {}, **by_node({"node1": IPTABLES, "node2": IPTABLES, "node3": NFTABLES})).succeeded()
     swarm.judge("iptables", "iptables", "nftables")
 

@@ -28,12 +28,15 @@ class DaemonAndRules(DaemonWork):
         has_table = any(chain["table"] == TABLE for chain in netlink.nftables_chains())
         facts = BackendFacts(drop_in=host.read(DROP_IN), rules=host.read(RULES_FILE), has_table=has_table)
         if uses_nftables:
-            from .read_forwarding import read_forwarding, try_balancer
+            from .read_forwarding import read_forwarding, read_same_ports, try_balancer
 
             facts = read_forwarding(host, settings, facts)
             # the packages of Docker can bring nft
             if (self.requested.swarm or found.member) and (found.installed or host.has("nft")):
                 facts = replace(facts, nft_error=try_balancer(host))
+            is_changed = not selects_nftables(found.settings or {}, found.arguments)
+            if is_changed and found.member and not (self._role and self._role.allow_incompatible):
+                facts = replace(facts, same_ports=read_same_ports(host))
         return replace(found, backend=facts)
 
     def apply(self, step: Step) -> None:

@@ -45,7 +45,8 @@ BALANCER = f"""table ip balancer {{
 }}
 add element ip balancer ports {{ tcp . {PORT} . 0-65535 : {TASK} }}
 """
-"""A published port, as Docker looks it up in the routing mesh. Some pairs of nft and kernel accept the rule, and never match it."""
+"""A published port, as Docker looks it up in the routing mesh. The code that nft 1.0.6 makes of it does not work on Linux 7.3."""
+_SAME_PORT = re.compile(r"Target: (\d+), Publish: \1")
 _POLICY = re.compile(r"^[^#\n]*(:|(-P|--policy)\s+)FORWARD\s+DROP", re.MULTILINE)
 
 
@@ -84,6 +85,17 @@ def read_forwarding(host: Host, settings: Settings, stored: BackendFacts) -> Bac
     # a stopped Engine does not name its bridges
     others = {path.parent.name for path in Path("/sys/class/net").glob("*/bridge")} - bridges
     return replace(stored, families=families, other_bridges=sorted(name for name in others if not re.fullmatch("br-[0-9a-f]{12}", name)))
+
+
+def read_same_ports(host: Host) -> list[str]:
+    """Return the ports of the routing mesh that equal their target port. The gossip brings them to workers, too. Raises SwarmError."""
+    if not docker_pid(host):
+        return []
+    with local_engine() as engine:
+        ingress = [network["Id"] for network in engine.get("/networks") or () if network.get("Ingress")]
+        services = engine.get(f"/networks/{ingress[0]}", {"verbose": "true"}).get("Services") if ingress else None
+    found = ((name, _SAME_PORT.fullmatch(port)) for name, service in (services or {}).items() for port in service.get("Ports") or ())
+    return sorted({f"{same[1]} of service {name}" for name, same in found if same})
 
 
 def read_all_rules(host: Host, family: int) -> Ruleset:

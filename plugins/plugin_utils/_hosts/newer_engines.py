@@ -15,7 +15,7 @@ from ...module_utils._base.core.wording import list_names
 from ...module_utils._hosts.daemon.local_registries import RegistryTrust
 from ...module_utils._hosts.daemon.series import STRICT_REGISTRIES, docker_name, series
 from ...module_utils._services.endpoints.engines import BLOCKS_OWN_NODE, NEEDS_FREE_PORT, Versions, includes
-from ...module_utils._services.endpoints.taken_ports import CLOSES_ALL
+from ...module_utils._services.endpoints.taken_ports import CLOSES_ALL, OTHER_TARGET, REJECTS_SAME_PORT
 from ...module_utils._services.spec.listeners import Listeners
 
 ACCEPT = "To continue anyway, set engine_allow_incompatible: true."
@@ -42,6 +42,11 @@ def judge_engines(
     ports = {port for port, mode in swarm.get("_published", {}).items() if mode == "ingress"}
     ports.update(new_ports)
     harms = list(_taken_ports(engines, sorted(ports), swarm))
+    joining = [engine for engine in engines if engine.host.nftables and not engine.old]
+    if joining and swarm.get("_same_ports"):
+        harms.append(
+            Problem(_names(joining), f"its tasks would not serve {list_names(swarm['_same_ports'])}. {REJECTS_SAME_PORT}", OTHER_TARGET)
+        )
     doubts = list(_own_node(engines)) if ports else []
     for registry in swarm.get("_local_registries", ()):
         strict = [engine for engine in engines if series(engine.new) >= STRICT_REGISTRIES and not engine.trust.allows(registry)]

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 
-from stories.docker_nftables import BACKEND, CURRENT_NFT, NFTABLES, has_swarm_with_nftables
+from stories.docker_nftables import BACKEND, NFTABLES, has_swarm_with_nftables
 from stories.firewalld import RELOAD
 from stories.machines import Machines
 
@@ -76,7 +76,7 @@ FOUNDERS = {
 }
 DOCKER_NFTABLES = Host(
     "Docker's nftables",
-    enable=CURRENT_NFT,
+    enable="true",
     check=f"{BACKEND} | grep nftables",
     reload="nft flush ruleset",
     flushes=True,

@@ -14,7 +14,7 @@ from pathlib import Path
 from changes import probe
 from changes.judge import FOLDER
 from changes.rows import CLIENT, INGRESS, NETWORKS, QUICKLY, Json, on, port, service
-from stories.docker_nftables import ENGINE_TABLE, offer_current_nft
+from stories.docker_nftables import ENGINE_TABLE
 from stories.machines import LAB, Machines, eventually, run
 from stories.packages import offer
 from stories.playing import Run
@@ -75,8 +75,6 @@ def _failure(done: Run) -> Iterator[str]:
 
 def prepare_founders(swarm: Swarm) -> None:
     offer(swarm.machines, "iptables-persistent")
-    if hosts.DOCKER_NFTABLES in FOUNDERS.values():
-        offer_current_nft(swarm.machines)
     swarm.prepare(FOUNDERS)
 
 

@@ -75,7 +75,6 @@ def parser() -> argparse.ArgumentParser:
     serve.add_argument("--programs", metavar="DIR", help="folder with the programs that Debian does not have, such as traefik")
     offer = commands.add_parser("packages", help="give the nodes an apt source with these packages of Debian")
     offer.add_argument("packages", nargs="+", metavar="PACKAGE")
-    offer.add_argument("--suite", choices=SUITES, default="", help="take them from this release of Debian (default: that of each node)")
     unpack = commands.add_parser("unpack", help="unpack packages of Debian on this machine, and print their folder")
     unpack.add_argument("packages", nargs="+", metavar="PACKAGE")
     commands.add_parser("runner", help="prepare node1 for the molecule scenario on containers, and print its environment")
@@ -223,7 +222,7 @@ def _registry(args: argparse.Namespace) -> int:
 def _packages(args: argparse.Namespace) -> int:
     lab = state.need(args.name)
     require(PACKAGES_PROGRAMS, {})
-    packages.offer(lab, args.packages, _print, args.suite)
+    packages.offer(lab, args.packages, _print)
     return 0
 
 

@@ -28,7 +28,7 @@ def check_names(names: Sequence[str]) -> None:
             raise LabError(f"{name!r} is not the name of a Debian package. Use a name as in `apt-get install`, without a version.")
 
 
-def offer(lab: Lab, names: Sequence[str], report: Callable[[str], None], newer_suite: str = "") -> None:
+def offer(lab: Lab, names: Sequence[str], report: Callable[[str], None]) -> None:
     """Add the packages to the apt sources of each running node that does not have them. Installs nothing."""
     check_names(names)
     for node in (name for name, each in lab.nodes.items() if each.ready):
@@ -36,13 +36,13 @@ def offer(lab: Lab, names: Sequence[str], report: Callable[[str], None], newer_s
         missing = [name for name in names if f"meshlab-{name}.list" not in present]
         if missing:
             suite = lab.options.suite_of(node)
-            _send(lab, node, _fetch(newer_suite or suite, Path(lab.images[suite]), missing, report), missing)
+            _send(lab, node, _fetch(suite, Path(lab.images[suite]), missing, report), missing)
         report(f"{node}: apt can install {', '.join(names)}")
 
 
 def _fetch(suite: str, disk: Path, names: Sequence[str], report: Callable[[str], None]) -> Path:
     """The folder with one apt source for each package. It is beside the disk image, since each has only what that image lacks."""
-    folder = disk.with_name(f"packages-{suite}")
+    folder = disk.with_name("packages")
     with locked(cache_folder() / "packages.lock"):
         missing = [name for name in names if not (folder / name).exists()]
         if missing:

@@ -15,6 +15,8 @@ from typing import Any
 
 PID_FILE = "/run/docker.pid"
 PROXY = "docker-proxy"
+DOCKER_TABLE = "docker-bridges"
+"""Has the published ports with `firewall-backend: nftables`."""
 PORT_HOLDERS = ("dockerd", PROXY)
 """The programs that listen on published ports."""
 NAMESPACE_FOLDER = "/var/run/docker/netns"

@@ -172,7 +172,8 @@ def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list
         for address in addresses:
             for port, target in redirected.items():
                 published, _slash, protocol = port.partition("/")
-                original = (address, int(published))
+                # a redirect that changes nothing does not count as DNAT
+                original = (address, int(published)) if int(published) != target else None
                 request = Packet(protocol, target, destination=address, incoming=name, original=original)
                 reply = request.reply()
                 for packet, hooks, own in ((request, INCOMING, f"-d {address}/32"), (reply, OUTGOING, f"-s {address}/32")):

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ..._base.core.bridge_subnets import GWBRIDGE
+from ..._base.core.docker_names import DOCKER_TABLE as DOCKER_TABLE
 from ..._cluster.membership.ports import IPSEC_MARK
 from .changes import SetMark
 from .matches import inside
@@ -24,12 +25,10 @@ USER_CHAIN = "DOCKER-USER"
 PREFIX = "DOCKER"
 PORT_CHAINS = ("DOCKER", "DOCKER-INGRESS")
 ISOLATION_CHAIN = "DOCKER-ISOLATION-STAGE-2"
-DOCKER_TABLE = "docker-bridges"
-"""The table, for each address family, with the published ports of Engines with `firewall-backend: nftables` (29.0.0 and newer)."""
 OVERLAY_TABLE = "docker-overlay"
-"""The table in which these Engines have the rules of encrypted networks."""
+"""The table in which Docker with `firewall-backend: nftables` has the rules of encrypted networks."""
 MESH_MAP, TARGET_MAP = ("docker-lb-nat", "nat-publish-port"), ("docker-container-ingress", "published-ports")
-"""Their tables and maps with the ports of the routing mesh, in its namespace and in that of a task."""
+"""Its tables and maps with the ports of the routing mesh, in its namespace and in that of a task."""
 BRIDGES = ("docker", "br-")
 """The first letters of the bridges of Docker."""
 

@@ -63,6 +63,8 @@ class BackendFacts:
     rules: str | None = None
     has_table: bool = False
     nft_error: str = ""
+    same_ports: Sequence[str] = ()
+    """The ports of the routing mesh that equal their target port, each with its service."""
 
     def filters(self, family: int) -> bool:
         """Return whether the stored table replaces the policy for a family."""
@@ -83,7 +85,11 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
     """Yield what does not work with nftables on this host."""
     if facts.nft_error:
         reason = f"{SETTING} is nftables, but Docker could not balance connections to services on this host: {facts.nft_error}"
-        yield Problem(path, reason, f"install a current version of nftables (1.1.7 works), {KEEP}")
+        yield Problem(path, reason, f"install a current version of nftables (1.1.3 works), {KEEP}")
+    if facts.same_ports:
+        reason = f"with {SETTING}: nftables, tasks reject each port of the routing mesh that equals its target port"
+        fix = f"first deploy other ports or `mode: host`, {KEEP}. If your Engine does not have this fault, set engine_allow_incompatible: true"
+        yield Problem(path, f"{reason}: {', '.join(facts.same_ports)}", fix)
     for family, found in facts.families.items():
         if found.closing:
             reason = f"with {SETTING}: nftables, Docker cannot accept the packets of containers in other tables, and {found.closing}"

@@ -33,6 +33,7 @@ class Role:
     restart: str = "drained"
     wait_for: tuple[str, ...] = ("mounts", "interfaces")
     registry_cas: Mapping[str, Any] = field(default_factory=dict)
+    allow_incompatible: bool = False
     installed: bool = False
     up_to_date: bool = False
 

@@ -25,12 +25,15 @@ from .engines import MISCOUNTS_TASKS, NEEDS_FREE_PORT, nodes_with
 
 OTHER_PORT = "Publish another port"
 CLOSES_ALL = "From Engine 29.8 on, the routing mesh then opens no port of the service on that node"
+REJECTS_SAME_PORT = "With Docker's firewall backend nftables, tasks reject each port of the routing mesh that equals its target port"
+OTHER_TARGET = "Use two different ports, `mode: host`, or firewall-backend: iptables"
 STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
 def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]]) -> Plan[Any]:
     """Return the plan of the services with the problems and warnings about the ports of its `entries`."""
-    before = {_name(port): port.mode for service in plan.before.items for port in published_ports(service)}
+    existing = {port for service in plan.before.items for port in published_ports(service)}
+    before = {_name(port): port.mode for port in existing}
     after = {service.name: service for service in plan.after.items}
     candidates = Candidates(plan.before.nodes)
     strict = {node.id for node in nodes_with(NEEDS_FREE_PORT, plan.before.nodes)}
@@ -59,9 +62,17 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
                 endangered = _endangered(service, port, affected, candidates)
                 problems += _cuts_off(entry.where, port, endangered)
                 warnings += _other_programs(entry.where, port, [host for host in affected if host not in endangered])
+        warnings += _same_ports(entry.where, [port for port in ports if port not in existing], hosts)
         warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
     all_problems = (*plan.problems, *problems)
     return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
+
+
+def _same_ports(where: str, ports: Sequence[Port], hosts: Callable[[], Sequence[Listeners]]) -> Iterator[str]:
+    same = [_name(port) for port in ports if port.mode == "ingress" and port.published == port.target]
+    affected = [host.name for host in hosts() if host.nftables] if same else []
+    if affected:
+        yield str(Problem(where, f"{list_names(same)} will not reach tasks on {list_names(affected)}. {REJECTS_SAME_PORT}", OTHER_TARGET))
 
 
 def _name(port: Port) -> str:

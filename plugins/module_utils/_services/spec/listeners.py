@@ -21,6 +21,7 @@ class OpenPorts(TypedDict):
     ssh: Sequence[str]
     loopback: Sequence[str]
     containers: Mapping[str, str]
+    nftables: bool
 
 
 @dataclass(frozen=True)
@@ -39,6 +40,8 @@ class Listeners:
     """Whether tasks of the user can have stopped a program since the host was read."""
     containers: Mapping[str, str] = field(default_factory=dict)
     """The name of the standalone container that publishes a port."""
+    nftables: bool = False
+    """Whether that is the firewall backend of its Docker."""
 
     def foreign_user(self, port: str) -> str:
         """Name what has this port at any address, "" if it is free or belongs to a service."""

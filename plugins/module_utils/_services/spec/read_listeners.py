@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..._base.core.docker_names import PORT_HOLDERS
+from ..._base.core.docker_names import DOCKER_TABLE, PORT_HOLDERS
 from ..._base.core.table import Json, dig
 from ..._base.core.values import loopback_address
 from ..._base.engine.client import Engine
+from ..._base.kernel.netlink import nftables_chains
 from ..._base.kernel.ports import listening, programs
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
@@ -29,7 +30,9 @@ def read_listeners() -> OpenPorts:
     # with socket activation, the port of this connection belongs to systemd
     connected = (Host().ssh_connection() or "").rpartition(" ")[2]
     ssh = [port for port, name in found.items() if name in SSH_SERVERS or port == f"{connected}/tcp"]
-    return {"programs": found, "ssh": ssh, "loopback": [port for port in listening() if port not in found], "containers": {}}
+    loopback = [port for port in listening() if port not in found]
+    nftables = any(chain["table"] == DOCKER_TABLE for chain in nftables_chains())
+    return {"programs": found, "ssh": ssh, "loopback": loopback, "containers": {}, "nftables": nftables}
 
 
 def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
@@ -50,23 +53,26 @@ def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
 def read_published(engine: Engine) -> Json:
     """Return the mode of each published port, as in {"80/tcp": "ingress"}, and the fixed ports by service. It needs a live manager.
 
-    `_local_registries` are those at a loopback address from which the services have their images.
+    `_local_registries` are those at a loopback address from which the services have their images. `_same_ports` equal their target.
     """
     published = {}
     by_service: dict[str, list[Json]] = {}
     registries = set()
+    same_ports = []
     states = set()
     for service in engine.get("/services") or ():
         states.add(dig(service, ("UpdateStatus", "State")))
         registries.add(registry_of(dig(service, ("Spec", "TaskTemplate", "ContainerSpec", "Image")) or ""))
         for port in dig(service, ("Endpoint", "Ports")) or ():
             published[f"{port.get('PublishedPort')}/{port.get('Protocol') or 'tcp'}"] = port.get("PublishMode") or "ingress"
+            if port.get("PublishMode") != "host" and port.get("PublishedPort") == port.get("TargetPort"):
+                same_ports.append(f"{port.get('PublishedPort')} of service {service['Spec']['Name']}")
         for port in dig(service, ("Spec", "EndpointSpec", "Ports")) or ():
             if port.get("PublishedPort"):
                 fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp"}
                 by_service.setdefault(service["Spec"]["Name"], []).append(fixed)
     ports = {"_published": published, "_service_ports": by_service, "_updates": sorted(filter(None, states))}
-    return {**ports, "_local_registries": sorted(filter(loopback_address, registries))}
+    return {**ports, "_same_ports": same_ports, "_local_registries": sorted(filter(loopback_address, registries))}
 
 
 def known_listeners(engine: Engine, given: Sequence[Json]) -> list[Listeners]:

@@ -117,6 +117,9 @@ def listeners_of(run: Run, name: str) -> Listeners:
     manager = name in run.site.groups.managers or membership.get("role") == "manager"
     # in the plan, a host that joins has its name in place of an ID
     host = Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)
+    backend = run.site[name].engine_daemon.get("firewall-backend") if run.planning and run.selects("engine") else None
+    if backend:
+        host = replace(host, nftables=backend == "nftables")
     changes_containers = (run.planning or run.in_site) and not run.selection and run.selects("containers")
     if host.containers and changes_containers and name in run.active:
         return _after_containers(host, run.site[name].containers_list)
