@@ -16,7 +16,6 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible.plugins.connection.ssh import Connection as OpenSSH
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.renames import with_old_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
@@ -74,7 +73,7 @@ class ActionModule(ActionBase):
 
     def _is_openssh(self) -> bool:
         """Return whether each command starts ssh. Mitogen has the same options and transport, but stays connected, as libssh does."""
-        return isinstance(self._connection, OpenSSH)
+        return any(plugin.__module__.rpartition(".")[2] == "ssh" for plugin in type(self._connection).__mro__)
 
     @contextmanager
     def _new_connection(self) -> Iterator[None]:

@@ -59,4 +59,9 @@ def test_pruned_services_are_removed_first_and_their_networks_last() -> None:
 
 def test_stacks_can_use_objects_that_an_earlier_plan_creates() -> None:
     services = next(entry for entry in plan_entries([SHOP], (), planned={"networks": ["front"]}) if entry["module"] == "services")
-    assert services["options"]["planned"] == {"networks": ["front", "shop_default"], "secrets": ["shop_key"], "configs": []}
+    assert services["options"]["planned"] == {
+        "networks": ["front", "shop_default"],
+        "secrets": ["shop_key"],
+        "configs": [],
+        "_traits": {"shop_default": {}},
+    }

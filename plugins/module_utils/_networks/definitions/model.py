@@ -324,8 +324,3 @@ def changes_of(requested: Item, existing: Item) -> tuple[Difference, ...]:
 def is_allocated(item: Item) -> bool:
     """Return whether an overlay network has its subnet. Docker allocates it after the answer 201, and IPAM.Config is empty until then."""
     return item.values["driver"] != "overlay" or bool(item.values["subnets"])
-
-
-def networks_of(spec: Mapping[str, Any]) -> list[Json]:
-    """Return the networks in the spec of a service, from the current or the deprecated field."""
-    return list((spec.get("TaskTemplate") or {}).get("Networks") or spec.get("Networks") or ())

@@ -13,11 +13,12 @@ from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name, platform
 from ..._cluster.nodes.read import list_nodes
-from .model import Networks, networks_of, read_network
+from .model import Networks, read_network
 from .pools import read_default_pools
 from .read_config_only import with_stored_subnets
 from .read_containers import attached_containers, network_ids
 from .read_overlays import container_name
+from .traits import networks_of
 
 NOT_FOUND = 404
 

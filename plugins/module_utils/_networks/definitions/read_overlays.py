@@ -14,7 +14,8 @@ from ..._base.core.docker_names import endpoint_vtep
 from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
-from .model import networks_of, read_network, subnets_of
+from .model import read_network, subnets_of
+from .traits import networks_of
 
 NOT_FOUND = 404
 ATTACHMENTS = {"runtime": ["attachment"]}

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from ..._base.core.table import Document
+from ..._base.core.table import Document, Json
 
 
 class Traits(NamedTuple):
@@ -41,3 +41,8 @@ def planned_traits(entries: Iterable[Document]) -> dict[str, Document]:
         options = {option: entry[option] for option in Traits._fields if entry.get(option) is not None}
         planned[str(entry["name"])] = options
     return planned
+
+
+def networks_of(spec: Document) -> list[Json]:
+    """Return the networks in the spec of a service, from the current or the deprecated field."""
+    return list((spec.get("TaskTemplate") or {}).get("Networks") or spec.get("Networks") or ())

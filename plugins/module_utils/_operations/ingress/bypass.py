@@ -23,9 +23,10 @@ from ..._base.core.table import Json, dig
 from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, ready, takes_tasks
 from ..._networks.definitions.address_plan import HostAddresses
-from ..._networks.definitions.model import is_allocated, networks_of, subnets_of
+from ..._networks.definitions.model import is_allocated, subnets_of
 from ..._networks.definitions.steps import create_step, network_body
 from ..._networks.definitions.subnets import Pool
+from ..._networks.definitions.traits import networks_of
 from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.model import SECOND, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH

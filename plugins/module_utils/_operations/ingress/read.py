@@ -14,9 +14,10 @@ from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name, paused, ready
 from ..._cluster.nodes.read import HELD_STATES, list_nodes
-from ..._networks.definitions.model import Networks, networks_of, read_network
+from ..._networks.definitions.model import Networks, read_network
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_overlays import ATTACHMENTS, read_endpoints
+from ..._networks.definitions.traits import networks_of
 from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
 from ..._services.spec.model import is_job
 from ..._services.spec.tasks import ingress_networks, tasks_by_service

@@ -16,8 +16,9 @@ from ..._base.engine.tasks import list_tasks
 from ..._cluster.membership.apply_manager import ManagerWork
 from ..._cluster.nodes.model import node_name, ready, takes_tasks
 from ..._cluster.nodes.read import HELD_STATES, list_nodes
-from ..._networks.definitions.model import networks_of, read_network
+from ..._networks.definitions.model import read_network
 from ..._networks.definitions.read_overlays import attachments
+from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.apply import forget_stop
 from ..._services.local_data.data_change import suitable_nodes
 from ..._services.rollout.convergence import progress

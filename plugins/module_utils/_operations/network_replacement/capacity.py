@@ -15,7 +15,7 @@ from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
 from ..._networks.definitions.capacity import Demand, NetworkSpace, count_addresses
-from ..._networks.definitions.model import networks_of
+from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.plan import CONSENT
 from ..._services.rollout.service_progress import Progress
 from ..._services.spec.model import read_service

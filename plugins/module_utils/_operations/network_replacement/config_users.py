@@ -17,7 +17,8 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Document
 from ..._cluster.nodes.model import held_by_paused, node_name, paused
-from ..._networks.definitions.model import SHORT_ID, networks_of
+from ..._networks.definitions.model import SHORT_ID
+from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.stopped import IS_STOPPED, replicas_of, stopped, without_stops
 from ..._services.jobs.running import ACTIVE_STATES
 from ..._services.local_data.data_change import Change

@@ -16,13 +16,14 @@ from ..._base.core.item import JOURNAL, OWNER_LABEL, Item, owner_label
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, read, write
 from ..._networks.definitions.address_plan import HostAddresses
-from ..._networks.definitions.model import NETWORK, Networks, RequestedNetworks, is_allocated, networks_of, subnets_of
+from ..._networks.definitions.model import NETWORK, Networks, RequestedNetworks, is_allocated, subnets_of
 from ..._networks.definitions.parallel import PARALLEL_LABEL, parallel_networks
 from ..._networks.definitions.plan import plan_around
 from ..._networks.definitions.pools import DefaultPools
 from ..._networks.definitions.steps import create_step, describe_network, remove_step
 from ..._networks.definitions.subnets import complete_pools
 from ..._networks.definitions.successors import kept_vnis
+from ..._networks.definitions.traits import networks_of
 from .capacity import INTERRUPTION, capacity_problems, is_full
 from .connectivity_test import connectivity_test_steps, nodes_to_test
 from .containers import container_problems, container_step, container_warnings, containers_on

@@ -16,8 +16,9 @@ from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import node_name, paused, takes_tasks
 from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes
 from ..._networks.definitions.capacity import has_address
-from ..._networks.definitions.model import Networks, networks_of
+from ..._networks.definitions.model import Networks
 from ..._networks.definitions.read_containers import show_attachments
+from ..._networks.definitions.traits import networks_of
 from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
 from ..._services.spec.schedule import between_runs, schedule_of
 from .capacity import lacks_addresses

@@ -14,7 +14,7 @@ from typing import Any
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.item import JOURNAL
 from ..._base.core.table import Json
-from ..._networks.definitions.model import networks_of
+from ..._networks.definitions.traits import networks_of
 from ..._services.local_data.data_change import publishes_host_port
 from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.local_data import written_data

@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from ..._base.core.table import Document, dig
-from ..._networks.definitions.model import networks_of
+from ..._networks.definitions.traits import networks_of
 from ..spec.auto_pin import share_data
 from ..spec.schedule import schedule_of, timeout_of
 

@@ -13,8 +13,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
-from ..._networks.definitions.model import networks_of
-from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, traits_of
+from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, networks_of, traits_of
 from .names import Aliases, aliases_of
 from .ports import Port, port_text, read_port
 
@@ -38,8 +37,9 @@ def dead_ports(spec: Document, networks: Iterable[Document]) -> list[DeadPort]:
     The spec can have the ID or the name of a network. One that is not among the `networks` counts as one that works.
     """
     documents = list(networks)
-    names = {network["Id"]: network["Name"] for network in documents}
-    used = [names.get(network["Target"], network["Target"]) for network in networks_of(spec)]
+    names: dict[str, str] = {network["Id"]: network["Name"] for network in documents}
+    targets = [str(network["Target"]) for network in networks_of(spec)]
+    used = [names.get(target, target) for target in targets]
     return dead_service_ports(_ports(spec), used, {network["Name"]: traits_of(network) for network in documents})
 
 

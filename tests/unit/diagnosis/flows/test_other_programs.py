@@ -19,6 +19,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netlink
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_flows, read_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.activity import FailedConnection
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_attempts import read_unanswered
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.owners import PROGRAMS, Installed

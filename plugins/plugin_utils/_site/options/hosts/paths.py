@@ -81,7 +81,7 @@ def _steps(run: Run) -> Sequence[str]:
 def needed_paths(run: Run, hosts: Hosts) -> list[Path]:
     """Return the paths to test for the steps of a role, or for the plan."""
     steps, manager = _steps(run), hosts.manager
-    if hosts.address_problems or (hosts.join_problems and JOIN in steps):
+    if not manager or hosts.address_problems or (hosts.join_problems and JOIN in steps):
         return []
     run = replace(run, active=[name for name in run.active if name in run.reports])
     nodes = _addresses(run, hosts)
