@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Reads all hosts, shows one plan, and then runs the phases that have steps. plugins/plugin_utils/_site/plan/phases.py has their order.
+# Reads all hosts, shows one plan, and then runs the phases that have steps. plugins/plugin_utils/_plan/phases.py has their order.
 # The plan follows --tags and --skip-tags, so the tasks here always run.
 - name: Configure the swarm
   hosts: "{{ query('meshwork.swarm._hosts', playbook='site') }}"

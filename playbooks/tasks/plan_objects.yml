@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The plan of site for networks, services and stacks alone. plugins/plugin_utils/_site/deploy/objects_alone.py says when it needs all hosts.
+# The plan of site for networks, services and stacks alone. plugins/plugin_utils/_plan/objects_alone.py says when it needs all hosts.
 - name: Plan on the first manager
   meshwork.swarm._deploy:
     objects: true
@@ -13,7 +13,7 @@
 
 - name: Leave out the other hosts
   ansible.builtin.meta: end_host
-  when: __site_first is skipped and hostvars[__site_manager].__site_first.plan is defined
+  when: inventory_hostname != __site_manager and hostvars[__site_manager].__site_first.plan is defined
   vars:
     __site_manager: "{{ query('meshwork.swarm._hosts', 'managers') | first | default(inventory_hostname) }}"
 

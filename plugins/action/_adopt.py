@@ -19,12 +19,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import HOSTS, REVIEW, VAULT, adopt
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import ADOPT_CONNECTED, ADOPT_READ
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import has_vault_password
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import refusal
-
-CONNECTED = "__adopt_connected"
-RESULT = "__adopt_read"
 
 
 class ActionModule(ActionBase):
@@ -63,7 +61,7 @@ class ActionModule(ActionBase):
 
 
 def _host(name: str, variables: Mapping[str, Any]) -> Host:
-    result = variables[RESULT if "ping" in variables[CONNECTED] else CONNECTED]
+    result = variables[ADOPT_READ.name if "ping" in ADOPT_CONNECTED.of(variables) else ADOPT_CONNECTED.name]
     connection = {option: variables[option] for option in ("ansible_host", *CONNECTION) if option in variables}
     if "documents" in result:
         return Host(name, unpacked(result["documents"]), connection)

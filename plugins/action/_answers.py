@@ -34,7 +34,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     read_answers,
     show_answers,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckResults, RemoteCheck, Request
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import (
+    CheckRequest,
+    CheckResults,
+    RemoteCheck,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender, await_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.silent_ports import SilentPort, read_silent_ports
@@ -168,7 +172,7 @@ class ActionModule(ActionBase):
         roles = {file["role"] for file in self._run.result(SITE_PLAN)["_includes"] if file["tasks"] != "await"}
         return any(phase.manager and phase.role in roles for phase in PHASES)
 
-    def _request(self) -> Request:
+    def _request(self) -> CheckRequest:
         if self._step != COMPARE:
             return rules.first_request(self._run, ports=self._step == NOTE)
         baseline = self._baseline()
@@ -187,7 +191,7 @@ class ActionModule(ActionBase):
         baseline = with_stored_baseline(self._run, CheckResults.read(self._notes[self._scope]))
         return resumed_note(self._run, baseline) if self._judges_release else baseline
 
-    def _check_all(self, request: Request) -> Json:
+    def _check_all(self, request: CheckRequest) -> Json:
         """Ask from the manager and from the controller."""
         deadline = time.monotonic() + request.seconds
         # if the URLs answer at once, the same run of the module can record the verification
@@ -225,13 +229,13 @@ class ActionModule(ActionBase):
             return {"errands": remote_checks, "answers": show_answers(answers), "silent_ports": list(map(asdict, silent_ports))}
         return self._judge(request, answers, silent_ports, verified=urls_work and results.verified)
 
-    def _early_results(self, request: Request) -> CheckResults | None:
+    def _early_results(self, request: CheckRequest) -> CheckResults | None:
         """Return what the manager has answered together with the plan."""
         if self._is_role or not self._judges_release:
             return None
         return kept_baseline(request) if self._step == NOTE else None
 
-    def _collect(self, request: Request) -> Json:
+    def _collect(self, request: CheckRequest) -> Json:
         """Add the answers of the remote checks to the baseline, or judge them."""
         answers: list[Answer] = []
         silent_ports: list[SilentPort] = []
@@ -251,7 +255,7 @@ class ActionModule(ActionBase):
         silent_ports += read_silent_ports(self._run.result(CHECKS_COMPARED)["silent_ports"])
         return self._judge(request, answers, silent_ports, verified=False)
 
-    def _keep(self, request: Request, earlier: CheckResults, answers: list[Answer]) -> Json:
+    def _keep(self, request: CheckRequest, earlier: CheckResults, answers: list[Answer]) -> Json:
         baseline = replace(earlier, answers=[*earlier.answers, *answers])
         self._notes[self._scope] = baseline.shown()
         if self._step == READ:
@@ -265,7 +269,7 @@ class ActionModule(ActionBase):
         warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed))
         return {}
 
-    def _judge(self, request: Request, answers: list[Answer], silent_ports: Sequence[SilentPort], verified: bool) -> Json:
+    def _judge(self, request: CheckRequest, answers: list[Answer], silent_ports: Sequence[SilentPort], verified: bool) -> Json:
         """Return the failure of the task if an answer is worse than in the baseline. Otherwise, the release is verified."""
         before = request.before or CheckResults()
         warn_once(rules.warnings_after(before, answers))
@@ -283,10 +287,10 @@ class ActionModule(ActionBase):
         if dead:
             return self._end_release(released_ports.failure_message(dead), released_ports.broken_services(before, dead))
         if not verified and self._services_to_verify():
-            self._ask_services(Request(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
+            self._ask_services(CheckRequest(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
         return {SILENT_PORTS: released_ports.silent_lines(silent_ports)}
 
-    def _fail(self, request: Request, failed: list[Answer], now: CheckResults) -> Json:
+    def _fail(self, request: CheckRequest, failed: list[Answer], now: CheckResults) -> Json:
         """Return the failure of the task, after the rollback of the services whose checks or ports this release has broken."""
         _show_logs(now)
         baseline = self._baseline()
@@ -314,7 +318,7 @@ class ActionModule(ActionBase):
         _since, lock = LockState().read()
         if released and broken and lock != LOST:
             with suppress(SwarmError):
-                self._ask_services(Request(ports=False, only_services=[], blamed=released, broken=broken))
+                self._ask_services(CheckRequest(ports=False, only_services=[], blamed=released, broken=broken))
 
     def _services_to_verify(self) -> list[str]:
         # without the lock, a record can be that of another run's release
@@ -327,9 +331,9 @@ class ActionModule(ActionBase):
         requested = rules.settings(self._run).value("swarm_task_logs")
         return not self._task.no_log and bool(Display().verbosity if requested is None else requested)
 
-    def _look_again(self, request: Request, failed: list[Answer], earlier: CheckResults) -> CheckResults:
+    def _look_again(self, request: CheckRequest, failed: list[Answer], earlier: CheckResults) -> CheckResults:
         """Return the services as they are now, on request with the logs behind the failed checks; `earlier` if no manager answers."""
-        again = Request(request.checks, ports=False, only_services=[])
+        again = CheckRequest(request.checks, ports=False, only_services=[])
         if self._shows_logs():
             urls = rules.url_checks(self._run)
             stacks = dict(earlier.stacks or {})
@@ -348,7 +352,7 @@ class ActionModule(ActionBase):
         result: Json = self._execute_module("meshwork.swarm.services", arguments, task_vars=self._variables)
         return result
 
-    def _await_services(self, request: Request, early: CheckResults | None = None, is_last: bool = False) -> CheckResults:
+    def _await_services(self, request: CheckRequest, early: CheckResults | None = None, is_last: bool = False) -> CheckResults:
         """Run the module until nothing is worse or the time is over. It cannot print while it waits, so it runs several times.
 
         The `early` results count as its first run.
@@ -372,7 +376,7 @@ class ActionModule(ActionBase):
                 return self._ask_services(replace(request, answer_seconds=remaining))
         return rounds[-1]
 
-    def _ask_services(self, request: Request, is_last: bool = False) -> CheckResults:
+    def _ask_services(self, request: CheckRequest, is_last: bool = False) -> CheckResults:
         """Run the module. If the request `is_last` in a deploy and finds nothing worse, the same run releases the locks."""
         options = {**self._connection_options(), "request": asdict(request)}
         run = describe_run(self._variables)
@@ -389,7 +393,7 @@ class ActionModule(ActionBase):
             raise SwarmError(f"{self._run.host}: the ports and checks cannot be tested: {result.get('msg')}")
         return CheckResults.read(result["check_results"])
 
-    def _ask_urls(self, request: Request, now: CheckResults, seconds: float) -> list[Answer]:
+    def _ask_urls(self, request: CheckRequest, now: CheckResults, seconds: float) -> list[Answer]:
         checks = rules.url_checks(self._run)
         if unchecked_services(self._run):
             # the service that has failed can be behind any other URL

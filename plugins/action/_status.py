@@ -26,7 +26,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interprete
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
-RESULTS = (STATUS_AS_ROOT.name, STATUS_AS_USER.name)
+RESULTS = (STATUS_AS_ROOT, STATUS_AS_USER)
 
 
 class ActionModule(ActionBase):
@@ -86,9 +86,9 @@ def _collect(run: Run) -> Status:
     """Return what the hosts reported. Raises SwarmError without a live manager, and for unknown names."""
     hosts = {}
     for host in run.targeted:
-        for name in RESULTS:
-            if "status" in run.site[host].result(name):
-                hosts[host] = run.site[host].result(name)["status"]
+        for result in map(run.site[host].result, RESULTS):
+            if "status" in result:
+                hosts[host] = result["status"]
     manager = next((host for host, status in hosts.items() if "swarm" in status), "")
     if not manager:
         reasons = [f"{host}: {_error(run, host) or 'It is no manager.'}" for host in run.site.groups.managers if host in run.targeted]

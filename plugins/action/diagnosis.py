@@ -46,7 +46,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_che
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import check_routes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import CHECKS_FOUND
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import CHECKS_FOUND, DOCTOR_CHECKS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.files import replace_file, write_file
@@ -72,8 +72,8 @@ class ActionModule(ActionBase):
         if self._task.args.get("_plan_checks"):
             return self._plan_checks(cluster, variables)
         defined, notes = self._against_inventory(cluster, variables)
-        planned = variables.get("__doctor_checks") or {}
-        answers = read_answers(variables[CHECKS_FOUND.name]["results"]) if planned.get("send") else []
+        planned = DOCTOR_CHECKS.of(variables)
+        answers = read_answers(CHECKS_FOUND.of(variables)["results"]) if planned.get("send") else []
         notes += [Note(NOT_CHECKED, "swarm", "checks", problem) for problem in planned.get("problems", ())]
         cases = [*find_causes(cluster, answers, planned.get("undeployed")), *defined]
         findings = investigate(cluster, cases)

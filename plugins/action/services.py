@@ -4,7 +4,7 @@
 
 """Runs the module `services`, shows its progress, and ends a release that has failed. The result is that of the module.
 
-The modules for secrets and configs can run with it: see plugin_utils/_site/deploy/shared_run.py.
+The modules for secrets and configs can run with it: see plugin_utils/_roles/stacks_role/shared_run.py.
 """
 
 from __future__ import annotations

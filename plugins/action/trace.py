@@ -19,6 +19,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.model
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.probe import plan_probe, with_counters
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import TRACE_AFTER, TRACE_ANSWERS, TRACE_BEFORE, TraceProbe
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.result import Result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 
@@ -44,9 +46,9 @@ class ActionModule(ActionBase):
             return {"probe": plan_probe(paths)}
         answers: list[dict[str, Any]] = []
         if options.get("probe") == "results":
-            for result in _results(variables, "trace_answers").values():
+            for result in _results(variables, TRACE_ANSWERS).values():
                 answers += result.get("answers") or ()
-            paths = with_counters(paths, _counters(variables, "trace_before"), _counters(variables, "trace_after"))
+            paths = with_counters(paths, _counters(variables, TRACE_BEFORE), _counters(variables, TRACE_AFTER))
         return self._show(paths, answers)
 
     def _show(self, paths: Sequence[TracedPath], answers: Sequence[dict[str, Any]]) -> dict[str, Any]:
@@ -64,10 +66,10 @@ class ActionModule(ActionBase):
         return {"arrives": arrives, "paths": shown, "answers": answers}
 
 
-def _results(variables: dict[str, Any], name: str) -> dict[str, Any]:
+def _results(variables: dict[str, Any], result: Result[TraceProbe]) -> dict[str, TraceProbe]:
     """Return what a task registered on each host."""
-    return {host: variables["hostvars"].raw_get(host).get(name) or {} for host in variables["ansible_play_hosts"]}
+    return {host: result.of(variables["hostvars"].raw_get(host)) for host in variables["ansible_play_hosts"]}
 
 
-def _counters(variables: dict[str, Any], name: str) -> dict[str, Any]:
-    return {host: result.get("counters") or {} for host, result in _results(variables, name).items()}
+def _counters(variables: dict[str, Any], result: Result[TraceProbe]) -> dict[str, Any]:
+    return {host: found.get("counters") or {} for host, found in _results(variables, result).items()}

@@ -28,7 +28,7 @@ types() (
 uncalled() {
     # Only functions: Ansible finds classes by their names, and the fields of records are read as JSON. Libraries call the ignored ones.
     local found
-    found=$(vulture plugins --ignore-names create_module,exec_module,get_filename,handle_marker,ignore_aliases,path_stats,redirect_request) || [ $? = 3 ] || return
+    found=$(vulture plugins --ignore-decorators @module_task,@decision,@last_lines --ignore-names create_module,exec_module,get_filename,handle_marker,ignore_aliases,path_stats,redirect_request) || [ $? = 3 ] || return
     ! grep -E 'unused (function|method|property)' <<<"$found"
 }
 

@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.r
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.running import running_entries
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import Request, apply_stacks, load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import StackRequest, apply_stacks, load_stacks
 
 from .engine import FakeEngine, Json
 from .module import Runner
@@ -52,13 +52,13 @@ class App:
         self.entry: Json = {"name": "app", "files": [str(self._file)], "env": self.env, "pinned": ["db"], "check_image": False}
         run_module("cluster", self.engine, {})
 
-    def load(self, **given: str) -> Request:
+    def load(self, **given: str) -> StackRequest:
         """Read the last deploy and the files, as before the plan. `given` are the variables that the run sets."""
         self._file.write_text(yaml.safe_dump(self.compose))
         last = last_deploy_of("app", read_releases(self.engine, details=False), list(given))
         return load_stacks({"stacks": [{**self.entry, "env": {**self.env, **given}, LAST_DEPLOY: last}], **OPTIONS})
 
-    def apply(self, request: Request) -> Json:
+    def apply(self, request: StackRequest) -> Json:
         plans = plan_modules(request.entries) if not request.problems else {}
         problems = [*request.problems, *(problem for plan in plans.values() for problem in plan["problems"])]
         if problems:

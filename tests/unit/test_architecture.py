@@ -37,10 +37,22 @@ HOUSE = {
 """The folders of module_utils, and those inside of them, from the bottom to the top. Each imports only those before it."""
 FLOORS = [floor for top, inner in HOUSE.items() for floor in (*(f"{top}.{name}" for name in inner), top)]
 CONTROLLER_FLOORS = (
-    *("_runtime", "__init__", "_compose", "_inventory", "_stacks", "_hosts", "_preflight"),
-    *("_site.model", "_site.options", "_site.deploy", "_site.plan", "_site.review", "_site", "_operations"),
-    *("_doctor.findings", "_doctor.hosts", "_doctor.networks", "_doctor.services", "_doctor.data", "_doctor"),
-    *("_trace", "_verify", "_edge", "_report", "_adopt", "_validate", "_tasks"),
+    *(
+        "_results",
+        "_runtime",
+        "__init__",
+        "_compose",
+        "_inventory",
+        "_stacks",
+        "_members",
+        "_model",
+        "_roles",
+        "_playbooks",
+        "_plan",
+        "_review",
+    ),
+    *("_doctor.findings", "_doctor.host_checks", "_doctor.network_checks", "_doctor.service_checks", "_doctor.data_checks", "_doctor"),
+    *("_packet_trace", "_verify", "_edge", "_report", "_adopt", "_validate", "_tasks"),
 )
 """The same for the folders of plugin_utils."""
 IMPURE_FOLDERS = ("_base.engine", "_base.system", "_base.kernel")
@@ -281,11 +293,23 @@ def test_no_import_of_the_controller_goes_up() -> None:
 
 def test_the_documentation_lists_every_folder() -> None:
     text = (CHECKOUT / "docs" / "contributing" / "architecture.md").read_text(encoding="utf-8")
-    rows = re.findall(r"^\| `(_\w+)/` \|.*\|(.*)\|$", text, re.MULTILINE)
+    rows = re.findall(r"^\| `(_\w+)/` \|[^|]*\|([^|]*)\|$", text, re.MULTILINE)
     listed = [(top, tuple(re.findall(r"`(\w+)/`", inside))) for top, inside in rows]
     folders = {str(path.parent.relative_to(MODULE_UTILS)) for path in MODULE_UTILS.glob("_*/**/__init__.py")}
     assert listed == list(HOUSE.items())
     assert folders == {floor.replace(".", "/") for floor in FLOORS}
+
+
+def test_the_documentation_lists_every_folder_of_the_controller() -> None:
+    text = (CHECKOUT / "docs" / "contributing" / "architecture.md").read_text(encoding="utf-8")
+    listed = re.findall(r"^\| `(_\w+)/` \|[^|]*\|$", text, re.MULTILINE)
+    assert listed == [floor for floor in CONTROLLER_FLOORS if "." not in floor and floor != "__init__"]
+    assert set(listed) == {path.parent.name for path in PLUGINS.glob("plugin_utils/*/__init__.py")}
+
+
+def test_no_two_folders_have_the_same_name() -> None:
+    names = [path.parent.name.strip("_") for path in PLUGINS.glob("*_utils/**/__init__.py")]
+    assert sorted(name for name in names if names.count(name) > 1) == []
 
 
 FORBIDDEN = [
@@ -296,7 +320,7 @@ FORBIDDEN = [
     (pure_imports_only, "from .read import list_networks\n"),
     (imports_go_down, "from ..._services.rollout.plan import Services\n"),
     (imports_go_down, "from .. import gwbridge\n"),
-    (imports_go_down, "from ....plugin_utils._site import plan\n"),
+    (imports_go_down, "from ....plugin_utils._plan import plan\n"),
     (no_module_exit, "module.fail_json(msg='x')\n"),
     (no_module_exit, "stop = module.exit_json\nstop(changed=False)\n"),
     (no_assert, "def f(x):\n    assert x\n"),

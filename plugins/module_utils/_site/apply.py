@@ -71,9 +71,9 @@ def _plan(params: DeployRequest) -> DeployReport:
 
 def _take_baseline(given: Document, has_steps: bool) -> Baseline | None:
     """Return the `check_results` with their `request`; None after an error."""
-    from .._services.http_checks.check_results import Request
+    from .._services.http_checks.check_results import CheckRequest
 
-    request = Request.read(given)
+    request = CheckRequest.read(given)
     if not has_steps:
         request = request.without_changes()
     outcome = run_checks({"request": asdict(request)})

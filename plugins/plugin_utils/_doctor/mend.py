@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from .._results.diagnosis import MEND_PROBE, MEND_REPAIRED
 from .findings.repairs import REMOVE
 
 Finding = Mapping[str, Any]
@@ -50,7 +51,7 @@ def mend_state(findings: Sequence[Finding], hosts: Iterable[Mapping[str, Any]] =
 
     `remaining` is what to fix, and `reasons` has the findings of each host in short.
     """
-    registered = [(host.get("mend_probe") or {}, host.get("mend_repaired") or {}) for host in hosts]
+    registered = [(MEND_PROBE.of(host), MEND_REPAIRED.of(host)) for host in hosts]
     results = [result for probe, _repaired in registered for result in probe.get("results") or ()]
     failures = [text for _probe, repaired in registered for text in repaired.get("failures") or ()]
     remaining = plan_repairs(findings)["remaining"] or [*dict.fromkeys(result["detail"] for result in results if not result["ok"])]

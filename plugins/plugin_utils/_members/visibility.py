@@ -117,7 +117,7 @@ def read_view(
         addresses=_addresses(inventory, managers),
         networks=tuple(networks),
         errors=errors,
-        become_failed=any((host.get(LIVE_MANAGER_INFO.name) or {}).get("become_failed") for host in inventory),
+        become_failed=any((LIVE_MANAGER_INFO.of(host)).get("become_failed") for host in inventory),
         lost=tuple(lost),
         node_names=_node_names(inventory, info.get("nodes") or ()),
     )
@@ -152,7 +152,7 @@ def _configured(host: Document) -> str:
 
 def _info(host: Document) -> Mapping[str, Any]:
     """Return the result of cluster_info on a host; {} if the host did not answer."""
-    found: Mapping[str, Any] = host.get(LIVE_MANAGER_INFO.name) or {}
+    found: Mapping[str, Any] = LIVE_MANAGER_INFO.of(host)
     return found if found.get("membership") else {}
 
 
@@ -160,7 +160,7 @@ def _error(host: Document) -> str:
     """Return the error of cluster_info on a host in one line; empty if there is none."""
     if _info(host):
         return ""
-    result = host.get(LIVE_MANAGER_INFO.name) or {}
+    result = LIVE_MANAGER_INFO.of(host)
     return " ".join(str(result.get("msg") or "").split())
 
 

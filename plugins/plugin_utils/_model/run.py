@@ -55,7 +55,7 @@ class Hosts:
     new_udp_ports: Sequence[int] = ()
     """The UDP ports that the routing mesh does not have yet."""
     limits: Sequence[Mapping[str, Any]] = ()
-    """The limits of published ports that nodes can lack. See `Request` in limits.py."""
+    """The limits of published ports that nodes can lack. See `NeededLimits` in limits.py."""
     leaving_ports: Sequence[Json] = ()
     """The ports that a later role or run will take from their services. They keep their limits."""
     newly_encrypted: Sequence[str] = ()

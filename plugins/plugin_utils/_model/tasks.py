@@ -8,20 +8,20 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic
+from typing import Any, Generic, TypeVar
 
 from ...module_utils._base.core.table import Json
 from .._results.result import Fields
 from .run import Run
 
-Options = Callable[[Run], "Json | None"]
+Options = TypeVar("Options", bound="Json | None", covariant=True)
 
 
 @dataclass(frozen=True)
-class ModuleTask:
+class ModuleTask(Generic[Options]):
     """A task whose `function` returns the options of its module, or None if there is nothing to do."""
 
-    function: Options
+    function: Callable[[Run], Options]
     problems: Callable[[Run], Sequence[str]] = lambda _run: ()
     """Returns why the module must not run."""
     after: Callable[[Run, Json], Json] = lambda _run, result: result
@@ -33,7 +33,7 @@ class ModuleTask:
     only_reads: bool = False
     """True if it continues with the valid variables. The plan reports the others later, all at once."""
 
-    def __call__(self, run: Run) -> Json | None:
+    def __call__(self, run: Run) -> Options:
         """Return the options of the module."""
         return self.function(run)
 
@@ -70,7 +70,7 @@ class LastLines:
     only_reads: bool = False
 
 
-def module_task(**fields: Any) -> Callable[[Options], ModuleTask]:
+def module_task(**fields: Any) -> Callable[[Callable[[Run], Options]], ModuleTask[Options]]:
     """Declare a `ModuleTask`."""
     return lambda function: ModuleTask(function, **fields)
 

@@ -29,7 +29,7 @@ from .._runtime.ansible_internals import extra_variables
 from .._stacks.request import load_stacks
 from .other_roles import FOREIGN_VALUES, HINT, IGNORED, SECOND_NAMES, ignore_problem
 
-ROLES = Path(__file__).resolve().parents[4] / "roles"
+ROLES = Path(__file__).resolve().parents[3] / "roles"
 OF_INVENTORY = {
     "attachments_list": "swarm_attachments",
     "cluster_advertise_addr": "swarm_address",

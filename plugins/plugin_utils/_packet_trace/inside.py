@@ -15,7 +15,7 @@ from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addr
 from .._doctor.findings.cases import BALANCER, INTERFACE, TASKS
 from .._doctor.findings.repairs import RESTART_FIX
 from .container import arrive, attached
-from .model import Hop, Path, Request, Steps, ends, follow
+from .model import Hop, Path, ProbeConnections, Steps, ends, follow
 from .names import Container, Destination, containers
 from .overlay import balance, deliver, listed
 
@@ -48,10 +48,10 @@ def paths_inside(cluster: Cluster, source: Container, to: Destination) -> Iterat
         yield Path(str(source), str(task or address), (*start, *hops), request)
 
 
-def _request(source: Container, address: str, port: int, count: int) -> Request | None:
+def _request(source: Container, address: str, port: int, count: int) -> ProbeConnections | None:
     """Return the test connections of a path. None without a known TCP port."""
     found = source.host.container_namespace(source.document)
-    return Request(source.host.name, str(source), found[0], address, port, min(count, MAX_CONNECTIONS)) if found and port else None
+    return ProbeConnections(source.host.name, str(source), found[0], address, port, min(count, MAX_CONNECTIONS)) if found and port else None
 
 
 def task_at(cluster: Cluster, network: str, address: str) -> Container | None:

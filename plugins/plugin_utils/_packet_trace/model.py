@@ -46,7 +46,7 @@ Steps = Generator[Hop, None, Value]
 
 
 @dataclass(frozen=True)
-class Request:
+class ProbeConnections:
     """TCP connections that test a path. They start in a `namespace` of dockerd, or on the host itself ("")."""
 
     host: str
@@ -69,7 +69,7 @@ class Path:
     source: str
     to: str
     hops: tuple[Hop, ...]
-    request: Request | None = None
+    request: ProbeConnections | None = None
     cause: Finding | None = None
     unchecked: str = ""
     """Why no host can send the `request`."""

@@ -15,7 +15,7 @@ from .._doctor.findings.cases import REQUEST, TASKS
 from .._doctor.network_checks.checks_published import Failure, failed_ports
 from .container import arrive
 from .inside import task_at, to_task
-from .model import Hop, Path, Request, Steps, ends, follow
+from .model import Hop, Path, ProbeConnections, Steps, ends, follow
 from .names import Destination, Source, containers
 from .overlay import listed
 from .ports import enter, is_excluded, leave_container, mesh, reach_host
@@ -111,7 +111,7 @@ def _paths_through(cluster: Cluster, source: Source, host: HostState, port: Docu
         yield Path(source.label, f"{task_at(cluster, network, address) or address}, through {host.name}", (*start, *hops), request)
 
 
-def _request(cluster: Cluster, source: Source, host: HostState, port: Document) -> Request | None:
+def _request(cluster: Cluster, source: Source, host: HostState, port: Document) -> ProbeConnections | None:
     """Return the test connections to a published port. Another host of the swarm sends those of a client. None for UDP."""
     sender = source.host or _stand_in(cluster, host, port)
     own = [host.address, *addresses_of(host.links.get(host.interface, {}))]
@@ -123,7 +123,7 @@ def _request(cluster: Cluster, source: Source, host: HostState, port: Document) 
         return None
     found = sender.container_namespace(source.container.document) if source.container else None
     label = source.label if source.host else sender.name
-    return Request(sender.name, label, found[0] if found else "", address, port["published"], CONNECTIONS, published=True)
+    return ProbeConnections(sender.name, label, found[0] if found else "", address, port["published"], CONNECTIONS, published=True)
 
 
 def _to_port(source: Source, host: HostState, port: Document) -> Steps[tuple[str, list[str]]]:

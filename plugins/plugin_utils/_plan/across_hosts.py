@@ -24,7 +24,7 @@ from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
 from .._model.run import Run
 from .._model.without_effect import variables_without_effect
-from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN, STACKS_PLAN
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN, STACKS_PLAN, HostPlan
 from .._results.objects import STACKS_HOSTS
 from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
@@ -49,7 +49,7 @@ Plans = dict[str, dict[str, Json]]
 """The plans of each host, by their names."""
 
 
-def host_results(run: Run) -> dict[str, Mapping[str, Any]]:
+def host_results(run: Run) -> dict[str, HostPlan]:
     """Return the results of host_plan by host."""
     found = {name: run.site[name].result(SITE_HOST_PLAN) for name in run.active}
     if not run.selection:
@@ -84,7 +84,7 @@ def whole_plan(run: Run) -> SitePlan:
         warnings += found.get("warnings", ())
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
-        compared = judge_local_networks(run, LIVE_MANAGER_INFO.name)
+        compared = judge_local_networks(run, LIVE_MANAGER_INFO)
         parent_problems, parent_warnings = judge_parents(run, manager or run.host)
         problems = [*compared["problems"], *parent_problems]
         warnings += [*compared["warnings"], *parent_warnings]
@@ -146,7 +146,7 @@ def _other_phases(run: Run) -> list[str]:
 def _failures(run: Run) -> Iterator[str]:
     """Yield the errors of hosts that answered, but could not be planned. Without them, the plan would not be the one of the whole site."""
     for host in set(run.targeted).difference(run.active):
-        for result in map(run.site[host].result, (SITE_HOST_PLAN.name, *REGISTERED)):
+        for result in (run.site[host].result(SITE_HOST_PLAN), *map(run.site[host].result, REGISTERED)):
             if result.get("failed") and not result.get("unreachable"):
                 yield f"{host}: {result['msg']}"
 

@@ -48,7 +48,7 @@ class Phase:
     role: str
     tasks: str
     module: str = ""
-    options: ModuleTask = NO_OPTIONS
+    options: ModuleTask[Json | None] = NO_OPTIONS
     manager: bool = False
     follows: tuple[str, ...] = ()
     tags: tuple[str, ...] = ()

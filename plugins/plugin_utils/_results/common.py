@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ...module_utils._base.core.table import Json
 from .result import Registered, Result
 
@@ -53,6 +55,12 @@ class Report(Registered, total=False):
     _volumes: list[str]
     _python: str
     _lost: bool
+    _updates: Any
+    """Of the host, its pending updates. Of the swarm, the states of the updates of its services."""
+    _data: list[Json]
+    _service_ports: dict[str, list[Json]]
+    _endpoints: Json
+    become_failed: bool
 
 
 LIVE_MANAGER_INFO = Result("live_manager_info", Report)
@@ -96,6 +104,7 @@ class View(Registered, total=False):
     all_managers: list[str]
     new_hosts: list[str]
     hidden: list[str]
+    unlisted: list[Json]
     missing: dict[str, list[str]]
 
 

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from ...module_utils._base.core.table import Json
 from .result import Registered, Result
 
@@ -17,6 +19,17 @@ class Evidence(Registered, total=False):
 
 
 DOCTOR_EVIDENCE = Result("doctor_evidence", Evidence)
+DOCTOR_COUNTED = Result("__doctor_counted", Evidence)
+
+
+class PlannedChecks(Registered, total=False):
+    """The checks that the doctor sends, and the services that have none yet."""
+
+    send: list[Json]
+    undeployed: Json
+
+
+DOCTOR_CHECKS = Result("__doctor_checks", PlannedChecks)
 
 
 class Diagnosis(Registered, total=False):
@@ -35,13 +48,16 @@ class Probed(Registered, total=False):
     """The results of tests or checks."""
 
     results: list[Json]
+    node: Json
+    _outcomes: Json
 
 
 VERIFY_PROBE = Result("verify_probe", Probed)
 CHECKS_FOUND = Result("checks_found", Probed)
+MEND_PROBE = Result("mend_probe", Probed)
 
 
-class TestReport(Registered, total=False):
+class TestReport(TypedDict, total=False):
     """The report of the role verify."""
 
     failed: list[str]
@@ -61,3 +77,44 @@ class StatusOfHost(Registered, total=False):
 
 STATUS_AS_ROOT = Result("__status_as_root", StatusOfHost)
 STATUS_AS_USER = Result("__status_as_user", StatusOfHost)
+
+
+class HostFacts(Registered, total=False):
+    """What the module preflight_host has found: in the second result if it ran in the background."""
+
+    facts: Json
+
+
+PREFLIGHT_HOST = Result("preflight_host", HostFacts)
+PREFLIGHT_JOB = Result("preflight_job", HostFacts)
+
+
+class Repaired(Registered, total=False):
+    """The repairs that have failed on a host."""
+
+    failures: list[str]
+
+
+MEND_REPAIRED = Result("mend_repaired", Repaired)
+
+
+class TraceProbe(Registered, total=False):
+    """The answers to the packets of a trace, or the counters of the rules."""
+
+    answers: list[Json]
+    counters: Json
+
+
+TRACE_ANSWERS = Result("trace_answers", TraceProbe)
+TRACE_BEFORE = Result("trace_before", TraceProbe)
+TRACE_AFTER = Result("trace_after", TraceProbe)
+
+
+class Adoption(Registered, total=False):
+    """Whether a host answers, and what the playbook adopt has read on it."""
+
+    ping: str
+
+
+ADOPT_CONNECTED = Result("__adopt_connected", Adoption)
+ADOPT_READ = Result("__adopt_read", Adoption)

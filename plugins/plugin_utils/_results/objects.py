@@ -6,6 +6,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
 from ...module_utils._base.core.table import Json
 from .result import Registered, Result
 
@@ -107,6 +110,7 @@ class Contents(Registered, total=False):
 
 SERVICES_SECRETS_RESULT = Result("services_secrets_result", Contents)
 SERVICES_CONFIGS_RESULT = Result("services_configs_result", Contents)
+CONTENTS: dict[str, Result[Mapping[str, Any]]] = {"secrets": SERVICES_SECRETS_RESULT, "configs": SERVICES_CONFIGS_RESULT}
 
 
 class Deployed(Registered, total=False):
@@ -201,6 +205,8 @@ class EdgeRoutes(Registered, total=False):
     """Which routes the edge serves, and their tests."""
 
     serving: Json
+    findings: list[Json]
+    notes: list[Json]
     tests: list[Json]
 
 

@@ -34,6 +34,8 @@ class OnHost(Registered, total=False):
     containers: list[Json]
     sources: Json
     floating: list[str]
+    interfaces: dict[str, list[str]]
+    foreign_addresses: dict[str, str]
 
 
 MAINTENANCE_FOUND = Result("maintenance_found", OnHost)
@@ -43,6 +45,8 @@ class HostWork(Registered, total=False):
     """What an upgrade or a reboot would do on a host."""
 
     action: str
+    work: Json
+    engine_version: str
 
 
 MAINTENANCE_WORK = Result("maintenance_work", HostWork)

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, TypedDict, TypeVar, cast
 
-Fields = TypeVar("Fields", bound=Mapping[str, Any])
+Fields = TypeVar("Fields", bound=Mapping[str, Any], covariant=True)
 
 
 class Registered(TypedDict, total=False):

@@ -9,22 +9,22 @@ The variables of that role are not visible to a later one. So the registered res
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.variables import Variables
-from .._results.objects import NETWORKS_RESULT, SERVICES_CONFIGS_RESULT, SERVICES_RESULT, SERVICES_SECRETS_RESULT, STACKS_RESULT
+from .._results.objects import CONTENTS, NETWORKS_RESULT, SERVICES_RESULT, STACKS_RESULT
+from .._results.result import Result
 from .entries import absent, names, present
 from .networks_role.requested import defined_network
 
-REGISTERED = {
-    "networks": NETWORKS_RESULT.name,
-    "secrets": SERVICES_SECRETS_RESULT.name,
-    "configs": SERVICES_CONFIGS_RESULT.name,
-    "services": SERVICES_RESULT.name,
-    "stacks": STACKS_RESULT.name,
+REGISTERED: dict[str, Result[Mapping[str, Any]]] = {
+    "networks": NETWORKS_RESULT,
+    **CONTENTS,
+    "services": SERVICES_RESULT,
+    "stacks": STACKS_RESULT,
 }
 CREATED = ("networks", "secrets", "configs")
 
@@ -74,7 +74,7 @@ def _uses(service: Json) -> Json:
 
 def with_planned(run: Run, subject: str, options: Json | None) -> Json | None:
     """Return the options of a task, with what the earlier roles would have changed."""
-    found = [record for name in REGISTERED.values() for record in run.result(name).get("_planned", ())]
+    found = [record for result in REGISTERED.values() for record in run.result(result).get("_planned", ())]
     if not (options and found and run.check_mode) or run.planning:
         return options
     created = {kind: names(record for record in found if record["kind"] == kind) for kind in CREATED}

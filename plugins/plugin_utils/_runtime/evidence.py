@@ -9,16 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .._results.diagnosis import DOCTOR_EVIDENCE
-
-COUNTED = "__doctor_counted"
+from .._results.diagnosis import DOCTOR_COUNTED, DOCTOR_EVIDENCE
 
 
 def all_evidence(variables: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
     """Return the evidence of each host in the play, or the error of the module there."""
     hosts = {host: variables["hostvars"].raw_get(host) for host in variables["ansible_play_hosts_all"]}
     return {
-        host: host_evidence(own.get(DOCTOR_EVIDENCE.name) or {}, own.get(COUNTED) or {}, str(own.get("ansible_host") or ""))
+        host: host_evidence(DOCTOR_EVIDENCE.of(own), DOCTOR_COUNTED.of(own), str(own.get("ansible_host") or ""))
         for host, own in hosts.items()
     }
 

@@ -28,7 +28,7 @@ def execute_module(action: Any, module: str, options: Mapping[str, Any], variabl
     if not options.get("read", options).get("offline"):
         if "gather" in options:
             return execute(None)
-        info = variables.get(LIVE_MANAGER_INFO.name) or {}
+        info = LIVE_MANAGER_INFO.of(variables)
         return execute(info.get(FALLBACK))
     result = execute(None)
     # without a Python, there is output, but no result

@@ -33,6 +33,6 @@ def with_node_names(action: Any) -> Iterator[None]:
 
 def _identities(variables: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the field `identities` of `Hosts`. It is empty until the run has compared the hosts."""
-    compared = variables.get(LIVE_MANAGER_HOSTS.name) or {}
+    compared = LIVE_MANAGER_HOSTS.of(variables)
     identities: Mapping[str, Any] = compared.get("hosts", {}).get("identities", {})
     return identities

@@ -54,7 +54,7 @@ RunAll = Callable[[Sequence[ModuleRun]], Iterable[Json]]
 
 
 @dataclass(frozen=True)
-class Request:
+class StackRequest:
     """The stacks of a task. `entries` is the option `plans` of the module `host_plan`."""
 
     stacks: tuple[Stack, ...]
@@ -63,7 +63,7 @@ class Request:
     warnings: tuple[str, ...]
 
 
-def load_stacks(options: Mapping[str, Any], template: Template | None = None, files: StackFiles | None = None) -> Request:
+def load_stacks(options: Mapping[str, Any], template: Template | None = None, files: StackFiles | None = None) -> StackRequest:
     """Load the files of the module `stacks`. Its option `_planned` has the networks, secrets and configs that an earlier plan creates.
 
     `template` has the variables for the files that are templates. Filters have none, and read these files as they are.
@@ -87,7 +87,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
     entries = plan_entries(stacks, pruned, options.get("registries") or (), options.get("_planned"))
     with_common = tuple(_with_common_options(entry, options) for entry in entries)
     warnings = tuple(warning for stack in stacks for warning in stack.warnings)
-    return Request(tuple(stacks), with_common, tuple(problems), warnings)
+    return StackRequest(tuple(stacks), with_common, tuple(problems), warnings)
 
 
 def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
@@ -106,7 +106,7 @@ def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
 
 
 def apply_stacks(
-    request: Request, plans: Mapping[str, Any], waits: bool, run_module: Callable[[str, Json], Json], run_all: RunAll | None = None
+    request: StackRequest, plans: Mapping[str, Any], waits: bool, run_module: Callable[[str, Json], Json], run_all: RunAll | None = None
 ) -> Json:
     """Run the modules that have something to do, and return their results as one. See `waits_last` for `waits`.
 

@@ -41,7 +41,7 @@ def run_or_plan(action: Any, variables: Mapping[str, Any], run_module: Callable[
 def _awaits_engine(action: Any, variables: Mapping[str, Any]) -> bool:
     delegate = action._task.delegate_to
     own = host_variables(action._task, delegate, variables) if delegate in variables["groups"]["all"] else variables
-    engine = own.get(ENGINE_CONFIG.name) or {}
+    engine = ENGINE_CONFIG.of(own)
     return "_install" in engine and bool(engine["_install"] or engine.get("changed"))
 
 

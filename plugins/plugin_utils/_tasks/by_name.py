@@ -17,7 +17,7 @@ CONTROLLER = Path(__file__).parents[1]
 FILES = ("_roles/*/[a-z]*.py", "_playbooks/[a-z]*.py", "_*/*tasks.py")
 
 
-def declared_tasks() -> Iterator[ModuleTask | Decision[Any] | LastLines]:
+def declared_tasks() -> Iterator[ModuleTask[Any] | Decision[Any] | LastLines]:
     """Yield each task, also from the files that only import it."""
     for path in sorted(path for pattern in FILES for path in CONTROLLER.glob(pattern)):
         name = ".".join(path.relative_to(CONTROLLER).with_suffix("").parts)

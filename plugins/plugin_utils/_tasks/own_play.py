@@ -43,7 +43,7 @@ def find_skipping(variables: Mapping[str, Any]) -> Json:
     if not call or _ours(call["roles"])[-1:] != our_roles(variables)[-1:] or in_our_playbook(variables):
         return {}
     # so that the task of each host does not read all others
-    compared = variables.get(LIVE_MANAGER_HOSTS.name) or {}
+    compared = LIVE_MANAGER_HOSTS.of(variables)
     if compared.get("call") == call["id"]:
         return {"call": call["id"], "skipping": compared["skipping"]}
     calls = {host: variables["hostvars"][host].get(CALL_FACT) for host in variables["ansible_play_batch"]}
@@ -65,7 +65,7 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
 
 
-def play_warnings(task: Any, run: Run, declared: ModuleTask) -> list[str]:
+def play_warnings(task: Any, run: Run, declared: ModuleTask[Any]) -> list[str]:
     """Return a warning for each input that a role does not use."""
     play = run.own_play
     if not play:

@@ -243,7 +243,7 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     return result
 
 
-def _phase_options(task: ModuleTask, run: Run) -> tuple[Json | None, list[str]]:
+def _phase_options(task: ModuleTask[Any], run: Run) -> tuple[Json | None, list[str]]:
     """Return the options of the module, None if it has nothing to do, and why it must not run."""
     options = None
     problems: list[str] = []

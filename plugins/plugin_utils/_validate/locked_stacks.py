@@ -23,7 +23,7 @@ from .._compose.read_sources import StackFiles
 from .._inventory.file_kinds import yaml_root
 from .._inventory.templates import UNKNOWN
 from .._runtime.vault import PASSWORD_OPTIONS, plain_content
-from .._stacks.request import Request, load_stacks
+from .._stacks.request import StackRequest, load_stacks
 from .compose_places import find_node, split_message
 
 MAX_ROUNDS = 10
@@ -77,12 +77,12 @@ class PartlyLocked(StackFiles):
         self.locked.add(path)
 
 
-def load_with_placeholders(stack: Json, files: PartlyLocked, has_unknown_env: bool) -> Request:
+def load_with_placeholders(stack: Json, files: PartlyLocked, has_unknown_env: bool) -> StackRequest:
     """Load a stack. Each round learns further variables, or leaves out the options for which a placeholder has the wrong type."""
     placeholders: dict[str, str] = {}
     given = stack.get("env", {})
 
-    def load() -> Request:
+    def load() -> StackRequest:
         return load_stacks({"stacks": [{**stack, "env": {**placeholders, **given}}]}, files=files)
 
     request = load()

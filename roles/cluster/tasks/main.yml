@@ -10,7 +10,7 @@
 
 - name: Prepare new hosts, and unlock managers
   ansible.builtin.include_tasks: prepare.yml
-  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
+  when: __live_manager_hosts.prepares | default(true)
 
 - name: Create or update the swarm, and join new hosts
   ansible.builtin.import_tasks: swarm.yml

@@ -10,7 +10,7 @@
 
 - name: Choose the Python for the installation
   ansible.builtin.include_tasks: prepare.yml
-  when: __live_manager_hosts is skipped or engine_python == 'venv'
+  when: __engine_first_host_skips or engine_python == 'venv'
 
 # If nothing is missing, this is the only module that runs. It needs neither facts nor the package manager.
 - name: Configure the Engine, or find out what is missing
@@ -28,4 +28,4 @@
 
 - name: Install, upgrade or restart Docker
   ansible.builtin.include_tasks: finish.yml
-  when: engine_waiting is skipped or engine_waiting.any
+  when: engine_waiting.any | default(true)

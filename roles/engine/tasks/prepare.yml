@@ -6,7 +6,7 @@
   ansible.builtin.import_role:
     name: meshwork.swarm.live_manager
     tasks_from: skipped
-  when: __live_manager_hosts is skipped
+  when: __engine_first_host_skips
 
 - name: Use the system's Python until the virtual environment exists
   ansible.builtin.set_fact:

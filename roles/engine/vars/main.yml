@@ -6,3 +6,5 @@
 __engine_install: "{{ engine_config['_install'] }}"
 # The module hides the password in a URL.
 __engine_repository: "{{ engine_repository_url | default(__engine_install.repository, true) }}"
+# Ansible then skips each task with run_once for all hosts. After --start-at-task, there is no result.
+__engine_first_host_skips: "{{ __live_manager_hosts | default({}) is skipped }}"

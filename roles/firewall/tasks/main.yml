@@ -18,7 +18,7 @@
       ansible.builtin.include_tasks:
         file: "{{ 'prepare' if __firewall_has_checks or not __live_manager_hosts.docker_runs else 'read' }}.yml"
       vars:
-        __firewall_has_checks: "{{ __live_manager_hosts is skipped or __firewall_is_absent or groups.edge is defined }}"
+        __firewall_has_checks: "{{ __firewall_first_host_skips or __firewall_is_absent or groups.edge is defined }}"
       when: __firewall_has_checks or live_manager_info is not defined
 
     - name: Open the ports of the swarm for its nodes, and limit the published ports

@@ -6,7 +6,7 @@
   ansible.builtin.import_role:
     name: meshwork.swarm.live_manager
     tasks_from: skipped
-  when: __live_manager_hosts is skipped
+  when: __firewall_first_host_skips
 
 - name: Check whether Docker is running
   ansible.builtin.stat:
@@ -16,7 +16,7 @@
 
 - name: Read the nodes of the swarm
   ansible.builtin.include_tasks: read.yml
-  when: firewall_socket is not skipped and firewall_socket.stat.exists
+  when: firewall_socket.stat.exists | default(false)
 
 - name: Check the removal on all hosts before the first one changes
   ansible.builtin.include_tasks: check_removal.yml

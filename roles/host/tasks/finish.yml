@@ -6,7 +6,7 @@
   ansible.builtin.import_role:
     name: meshwork.swarm.live_manager
     tasks_from: skipped
-  when: __live_manager_hosts | default({}) is skipped
+  when: __host_first_host_skips
 
 - name: Create or update docker_gwbridge
   ansible.builtin.import_tasks: gwbridge.yml

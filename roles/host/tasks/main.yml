@@ -13,8 +13,7 @@
 
     - name: Configure kernel modules and sysctls
       ansible.builtin.import_tasks: kernel.yml
-      # --start-at-task can leave out the first task
-      when: __live_manager_hosts | default({}) is not skipped
+      when: not __host_first_host_skips
 
     - name: Create or update docker_gwbridge
       ansible.builtin.include_tasks: finish.yml

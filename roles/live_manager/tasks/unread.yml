@@ -4,5 +4,5 @@
 ---
 - name: Read the hosts, unless an earlier role has
   ansible.builtin.include_tasks:
-    file: "{{ 'skipped' if __live_manager_hosts is skipped else 'read' }}.yml"
-  when: __live_manager_hosts is skipped or __live_manager_hosts.read
+    file: "{{ 'skipped' if __live_manager_first_host_skips else 'read' }}.yml"
+  when: __live_manager_first_host_skips or __live_manager_hosts.read

@@ -1,5 +1,5 @@
 ---
-# plugin_utils/_operations/switches.py knows the order. The file of each step ends with these tasks again.
+# plugin_utils/_roles/move_volume_role/switches.py knows the order. The file of each step ends with these tasks again.
 - name: Choose the next step
   meshwork.swarm._decide:
     what: choose_data_step

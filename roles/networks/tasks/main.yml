@@ -8,7 +8,7 @@
 
 - name: Test encryption, and create local networks
   ansible.builtin.include_tasks: prepare.yml
-  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
+  when: __live_manager_hosts.prepares | default(true)
 
 - name: Create, update or remove the networks of the swarm
   ansible.builtin.include_tasks: swarm.yml

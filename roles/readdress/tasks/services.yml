@@ -11,7 +11,7 @@
     maintenance_require_traffic: true
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
   # a manager that was locked could not record it
-  when: maintenance_before is not skipped
+  when: maintenance_before.services is defined
 
 # they can have waited for a node that is back, or have a problem of their own
 - name: Wait for the other services

@@ -8,7 +8,7 @@
 
 - name: Install the timers of jobs, and limit the clients of new ports
   ansible.builtin.include_tasks: prepare.yml
-  when: __live_manager_hosts is skipped or __live_manager_hosts.prepares
+  when: __live_manager_hosts.prepares | default(true)
 
 - name: Deploy secrets, configs and services, and check that they answer as before
   ansible.builtin.include_tasks: release.yml

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The playbooks stack and service. They plan and apply as site does: plugins/plugin_utils/_site/deploy/selection.py hides all other entries.
+# The playbooks stack and service. They plan and apply as site does: plugins/plugin_utils/_roles/stacks_role/selection.py hides all other entries.
 - name: Gather facts if a variable uses them
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager

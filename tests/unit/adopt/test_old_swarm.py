@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.r
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import Storage, local_data
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import adopt
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.recorded_swarm import RecordedEngine
 from fakes.site import run_of
@@ -81,7 +82,10 @@ def test_a_removal_names_the_address_of_another_program(found, addresses, expect
     plan = plan_removal(run_of(hosts("manager"), common=variables))
     _headline, line = plan["summary"]
     assert line.startswith(expected)
-    assert line in outcome_of("remove_node", run_of(hosts("manager"), common={**variables, "removal_plan": plan})).following
+    assert (
+        line
+        in outcome_of(LAST_LINES["remove_node_outcome"], run_of(hosts("manager"), common={**variables, "removal_plan": plan})).following
+    )
 
 
 @pytest.mark.parametrize(
@@ -113,5 +117,5 @@ def test_recover_names_a_port_that_does_not_answer():
     inventory = hosts()
     inventory["m1"]["__recover_mesh"] = {"problems": ["port 8080/tcp does not answer through its routing mesh"]}
     variables = {"recover_waits": {"node": "m1"}, "recover_plan": {"moved": False, "lost": []}}
-    outcome = outcome_of("recover", run_of(inventory, common=variables))
+    outcome = outcome_of(LAST_LINES["recover_outcome"], run_of(inventory, common=variables))
     assert outcome.done[-1] == "m1: port 8080/tcp does not answer through its routing mesh yet."

@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import differences
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE, read_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.spec import all_options, exact_spec
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import Request, load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import StackRequest, load_stacks
 from fakes.stack_folder import load_folder, specs
 
 DIGEST = "@sha256:" + "4f" * 32
@@ -23,11 +23,11 @@ def service(options: str, rest: str = "") -> dict[str, str]:
     return {"compose.yml": f"services:\n  a:\n    image: nginx:1.27\n    {options}\n{rest}"}
 
 
-def container(request: Request, name: str = "s_a") -> Any:
+def container(request: StackRequest, name: str = "s_a") -> Any:
     return specs(request)[name]["TaskTemplate"]["ContainerSpec"]
 
 
-def warned(request: Request, text: str) -> None:
+def warned(request: StackRequest, text: str) -> None:
     """The stack has one warning with this text, or none if the text is empty."""
     assert [text in warning for warning in request.warnings] == ([True] if text else []), request.warnings
 

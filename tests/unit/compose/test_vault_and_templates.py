@@ -24,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.m
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.gates import read_review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import vault_values
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import Request, load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import StackRequest, load_stacks
 from fakes.site import run_of
 from fakes.stack_folder import load_folder, write_files
 
@@ -46,7 +46,7 @@ def passwords(monkeypatch: pytest.MonkeyPatch) -> list[Any]:
     return found
 
 
-def rendered(folder: Path, files: Mapping[str, str | bytes], **variables: Any) -> Request:
+def rendered(folder: Path, files: Mapping[str, str | bytes], **variables: Any) -> StackRequest:
     """Return the stack of the first file."""
     write_files(folder, files)
     loader = DataLoader()
@@ -55,12 +55,12 @@ def rendered(folder: Path, files: Mapping[str, str | bytes], **variables: Any) -
     return load_stacks({"stacks": [stack]}, Templar(loader, variables).template)
 
 
-def environment(request: Request) -> Any:
+def environment(request: StackRequest) -> Any:
     assert request.problems == ()
     return request.stacks[0].services[0]["env"]
 
 
-def secret(request: Request) -> bytes:
+def secret(request: StackRequest) -> bytes:
     assert request.problems == ()
     return base64.b64decode(request.stacks[0].secrets[0]["content_base64"])
 

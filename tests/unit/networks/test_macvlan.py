@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.r
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES, TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from fakes.engine import FakeEngine, Json
 from fakes.module import INTERFACES, Runner, simulate_host
 from fakes.scheduling import SchedulingEngine
@@ -63,7 +63,7 @@ class Manager:
         run = self._run(tags, {**variables, **shown})
         applied = []
         for phase in phases:
-            result = self.run_module(phase.module, self.engine, TASKS[phase.name].options(run))
+            result = self.run_module(phase.module, self.engine, phase.options(run))
             assert not result["failed"], result["msg"]
             assert [step["item"] for step in result["steps"]] == [step["item"] for step in plans[phase.name]["steps"]]
             applied += [" ".join(step["description"].split()[:4]).partition(":")[0] for step in result["steps"]]

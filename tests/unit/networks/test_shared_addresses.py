@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_networks import check_node_local_networks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import plan_scaling
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
 from fakes.engine import Json
@@ -53,7 +53,7 @@ def test_one_task_may_have_the_same_address_on_each_host(options: Json) -> None:
     run = site(FIXED, service("dns", **options))
     (warning,) = judged(run)["warnings"]
     assert "If the node of this task loses the managers" in warning
-    assert judged(run)["problems"] == TASKS["services"].problems(run) == []
+    assert judged(run)["problems"] == BY_NAME["services"].options.problems(run) == []
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_a_second_task_for_the_address_is_refused(services: list[Json], words: s
     run = site(FIXED, *services)
     (problem,) = judged(run)["problems"]
     assert words in problem
-    assert TASKS["services"].problems(run) == [problem]
+    assert BY_NAME["services"].options.problems(run) == [problem]
 
 
 def test_scale_gives_the_address_no_second_task() -> None:
@@ -98,7 +98,7 @@ def test_the_same_gateway_is_a_warning_while_the_services_can_avoid_each_other()
     run = site(TWO, service("a"), service("b"))
     (warning,) = judged(run)["warnings"]
     assert warning.startswith("m1, w1, w2: ") and "a-config and b-config have the same gateway, 10.96.50.1" in warning
-    assert judged(run)["problems"] == TASKS["services"].problems(run) == []
+    assert judged(run)["problems"] == BY_NAME["services"].options.problems(run) == []
 
 
 @pytest.mark.parametrize(
@@ -110,15 +110,15 @@ def test_the_same_gateway_is_a_warning_while_the_services_can_avoid_each_other()
     ],
 )
 def test_the_same_gateway_is_refused_if_the_services_must_meet(services: list[Json]) -> None:
-    (problem,) = TASKS["services"].problems(site(TWO, *services))
+    (problem,) = BY_NAME["services"].options.problems(site(TWO, *services))
     assert "a-config and b-config have the same gateway" in problem
-    assert TASKS["stacks"].problems(site(TWO, *services)) == []
-    assert TASKS["stacks"].problems(site(TWO, *services, planning=False)) == [problem]
+    assert BY_NAME["stacks"].options.problems(site(TWO, *services)) == []
+    assert BY_NAME["stacks"].options.problems(site(TWO, *services, planning=False)) == [problem]
 
 
 def test_different_gateways_fit() -> None:
     run = site([TWO[0], {**TWO[1], "gateway": "10.96.50.2"}], service("a", **ON_NODE3), service("b", **ON_NODE3))
-    assert judged(run)["warnings"] == TASKS["services"].problems(run) == []
+    assert judged(run)["warnings"] == BY_NAME["services"].options.problems(run) == []
 
 
 def test_a_missing_parent_is_one_problem_without_the_interfaces_of_docker() -> None:

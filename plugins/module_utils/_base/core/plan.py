@@ -64,6 +64,7 @@ class Step:
     stage: int = 0
     name: str = ""
     restore: Call | None = None
+    replaces_tasks: bool = False
 
     def shown(self) -> dict[str, str]:
         """Return the step for a module's result."""

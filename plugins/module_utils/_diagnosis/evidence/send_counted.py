@@ -23,7 +23,7 @@ from ..._base.kernel.mounted_namespaces import mtu_by_address
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._networks.connectivity import read_capture as capture
 from ..._networks.connectivity.packets import ETH_P_IP, SNAP_LENGTH
-from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
+from ..._networks.connectivity.send_loop import Exchange, Listener, RequestLoop
 from ..._networks.connectivity.send_tcp import TcpConnection
 from .counted import ETH_P_ARP, Counts
 from .read_host import text_of
@@ -98,7 +98,7 @@ def count_packets(params: Mapping[str, Any]) -> Shown:
 
 def _requests(
     own: Namespace, connections: Sequence[Mapping[str, Any]], overlays: Sequence[tuple[Namespace, str, Mapping[str, int]]]
-) -> Iterator[Request]:
+) -> Iterator[Exchange]:
     yield from (TcpConnection(own, connection["address"], int(connection["port"]), ROUND_SECONDS) for connection in connections)
     for namespace, address, mtus in overlays:
         yield from overlay_requests(namespace, address, mtus)

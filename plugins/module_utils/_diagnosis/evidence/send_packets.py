@@ -23,7 +23,7 @@ from ..._networks.connectivity.dns import MAX_SIGNATURES
 from ..._networks.connectivity.packets import UNUSED_SPI
 from ..._networks.connectivity.plan import share
 from ..._networks.connectivity.results import REFUSED
-from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
+from ..._networks.connectivity.send_loop import Exchange, Listener, RequestLoop
 from ..._networks.connectivity.send_requests import Datagram, DnsQuery, Ping
 from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
 from ..flows.read_routes import read_routes_to
@@ -40,7 +40,7 @@ CLOSED_PORT = 1
 """No program listens in a load balancer, so its kernel answers TCP with a reset, and UDP with an ICMP error."""
 
 
-def run_requests(requests: Iterable[Request], seconds: float = ALL_SECONDS) -> None:
+def run_requests(requests: Iterable[Exchange], seconds: float = ALL_SECONDS) -> None:
     """Run requests without a capture."""
     with closing(RequestLoop(Listener())) as loop:
         loop.run(requests, time.monotonic() + seconds)

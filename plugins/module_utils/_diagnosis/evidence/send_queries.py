@@ -21,7 +21,7 @@ from ..._base.kernel import host_network
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._base.system.host import Host
 from ..._networks.connectivity import dns
-from ..._networks.connectivity.send_loop import Request
+from ..._networks.connectivity.send_loop import Exchange
 from ..._networks.connectivity.send_requests import RESEND_SECONDS
 from ..flows.read_routes import read_routes_to
 from .cluster import DEFAULT_ROUTE, addresses_of
@@ -43,7 +43,7 @@ LOCAL_UNITS = ("systemd-resolved", "dnsmasq", "unbound", "named")
 _DOMAIN = re.compile(r"[\w-]{1,63}(?:\.[\w-]{1,63})*", re.ASCII)
 
 
-class NameserverQuery(Request):
+class NameserverQuery(Exchange):
     """A query to a nameserver. `error` is "" after any response."""
 
     def __init__(self, namespace: Namespace, server: tuple[str, int], name: str, seconds: float = QUERY_SECONDS) -> None:

@@ -28,7 +28,7 @@ from .read_offer import open_lists, read_held, run_when_free
 from .read_restarts import is_replaced, main_pid, read_firewalls, reboot_reason
 from .read_saved_availability import read_saved_availability
 from .read_system import package_manager
-from .selection import Request, questions, select
+from .selection import PackageRequest, questions, select
 from .upgrade import RECORD, Software, describe, next_action, plan_upgrade
 from .versions import parse_packages, upstream
 
@@ -52,7 +52,7 @@ class UpgradeWork(Reconciliation[Software]):
         if not manager and params["scope"] != "none":
             raise SwarmError("This host has neither apt nor dnf. Upgrade its packages yourself, and run the playbook reboot.")
         version, packages = params["engine_version"], parse_packages(params["engine_packages"], manager)
-        self._request = Request(manager, params["scope"], str(version or ""), packages, isinstance(version, float))
+        self._request = PackageRequest(manager, params["scope"], str(version or ""), packages, isinstance(version, float))
         self._commands: tuple[Command, ...] = ()
         self._found = Software()
         self._upgraded = False

@@ -18,7 +18,7 @@ from .versions import CONTAINERD, ENGINES, WITH_ENGINE, Wanted, engines, major, 
 
 
 @dataclass(frozen=True)
-class Request:
+class PackageRequest:
     """The options of the module `_upgrade`, with the package manager of the host. `unquoted`: YAML has read the version as a number."""
 
     manager: str
@@ -59,7 +59,7 @@ class Selection:
         return upgrade(manager, self.only, {**self.pins, **containerd})
 
 
-def questions(request: Request, installed: Versions, held: Collection[str]) -> list[str]:
+def questions(request: PackageRequest, installed: Versions, held: Collection[str]) -> list[str]:
     """Return the packages whose versions in the repositories `select` needs. None without pins and holds, which saves a run of dnf."""
     names = [package.name for package in request.wanted(installed) if package.version]
     names += [name for name in held if name in installed]
@@ -69,7 +69,7 @@ def questions(request: Request, installed: Versions, held: Collection[str]) -> l
     return list(dict.fromkeys(names))
 
 
-def select(request: Request, installed: Versions, available: Versions, held: Collection[str]) -> Selection:
+def select(request: PackageRequest, installed: Versions, available: Versions, held: Collection[str]) -> Selection:
     """Select what to upgrade. A package with a requested version gets the newest one that matches. A held package stays."""
     wanted = request.wanted(installed)
     free = [package for package in wanted if package.name not in held]
@@ -109,13 +109,13 @@ def _same_major(name: str, installed: Versions, available: Versions) -> str:
     return _newest(Wanted(name, str(current)), installed, available) if newer else ""
 
 
-def _unknown(request: Request, wanted: Sequence[Wanted]) -> list[Problem]:
+def _unknown(request: PackageRequest, wanted: Sequence[Wanted]) -> list[Problem]:
     unknown = (request.scope == "engine" and not wanted) or (request.version and not any(package.version for package in wanted))
     reason = "this host has no package of Docker that the role knows"
     return [Problem("engine_packages", reason, "set the names of its packages")] if unknown else []
 
 
-def _ambiguous(request: Request, wanted: Sequence[Wanted], installed: Versions, available: Versions) -> list[Problem]:
+def _ambiguous(request: PackageRequest, wanted: Sequence[Wanted], installed: Versions, available: Versions) -> list[Problem]:
     """Return a problem if an unquoted version is ambiguous. As a number, 29.10 is 29.1, and the run would downgrade the Engine."""
     longer = f"{request.version}0"
     others = [Wanted(package.name, longer) for package in wanted if request.unquoted and package.version == request.version]
@@ -124,7 +124,7 @@ def _ambiguous(request: Request, wanted: Sequence[Wanted], installed: Versions, 
     return [Problem("engine_version", reason, "put the version in quotes")] if exists else []
 
 
-def _held_elsewhere(request: Request, held: Sequence[Wanted], installed: Versions) -> list[Problem]:
+def _held_elsewhere(request: PackageRequest, held: Sequence[Wanted], installed: Versions) -> list[Problem]:
     unhold = "apt-mark unhold" if request.manager == "apt" else "dnf versionlock delete"
     return [
         Problem(

@@ -23,7 +23,7 @@ from ..._base.kernel import netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from . import dns
 from .attempts import ICMP, NAME, TCP, Attempt, Outcome, Route, Routing, hop_limit, upstream_servers
-from .send_loop import Listener, Request, RequestLoop
+from .send_loop import Exchange, Listener, RequestLoop
 from .send_requests import Datagram, DnsQuery, Ping
 from .send_tcp import DEADLINE, TcpConnection
 
@@ -33,7 +33,7 @@ BLOCKED_SECONDS = 1.2
 PAUSE_SECONDS = 1.0
 CONCURRENT = 256
 """Most attempts only wait for their timeout, so they should do it together."""
-Started = tuple[Request, Callable[[], Outcome]]
+Started = tuple[Exchange, Callable[[], Outcome]]
 
 
 class _Origin:

@@ -18,7 +18,7 @@ from typing import Callable
 CONCURRENT = 64
 
 
-class Request(ABC):
+class Exchange(ABC):
     """One request and its response.
 
     `event` is the event of the socket for which the request waits, and `timeout_at` the time of `on_timeout` (monotonic seconds). The
@@ -74,10 +74,10 @@ class RequestLoop:
         for listening in listener.sockets():
             self._selector.register(listening, selectors.EVENT_READ)
 
-    def run(self, requests: Iterable[Request], until: float) -> None:
+    def run(self, requests: Iterable[Exchange], until: float) -> None:
         """Run all requests, at most `concurrent` at a time. Ends those that are not done at the deadline `until`."""
-        waiting: deque[Request] = deque(requests)
-        running: list[Request] = []
+        waiting: deque[Exchange] = deque(requests)
+        running: list[Exchange] = []
         while waiting or running:
             now = self._clock()
             if now >= until:
@@ -110,12 +110,12 @@ class RequestLoop:
 
     def _select(self, until: float) -> None:
         for key, _events in self._selector.select(max(0.0, until - self._clock())):
-            if isinstance(key.data, Request):
+            if isinstance(key.data, Exchange):
                 self._call(key.data, lambda request: request.on_event(self._clock()))
             elif isinstance(key.fileobj, socket.socket):
                 self._listener.read(key.fileobj)
 
-    def _call(self, request: Request, method: Callable[[Request], None]) -> None:
+    def _call(self, request: Exchange, method: Callable[[Exchange], None]) -> None:
         """Call a method of the request, and update the selector if its socket or event has changed."""
         socket_before, event_before = request.socket, request.event
         try:
@@ -130,14 +130,14 @@ class RequestLoop:
         elif event_before != request.event and request.socket is not None:
             self._selector.modify(request.socket, request.event, request)
 
-    def _close_socket(self, request: Request, registered: bool) -> None:
+    def _close_socket(self, request: Exchange, registered: bool) -> None:
         if request.socket is None:
             return
         if registered:
             self._selector.unregister(request.socket)
         request.socket.close()
 
-    def _end_all(self, requests: Iterable[Request]) -> None:
+    def _end_all(self, requests: Iterable[Exchange]) -> None:
         for request in requests:
             if not request.done:
                 request.on_deadline()

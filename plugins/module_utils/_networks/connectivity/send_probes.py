@@ -14,7 +14,7 @@ from ..._base.kernel.ipvs import Endpoint
 from ..._base.kernel.namespaces import Namespace
 from .model import Result
 from .plan import DnsProbe, PingProbe, PortProbe, VipProbe
-from .send_loop import Request
+from .send_loop import Exchange
 from .send_requests import DnsQuery, Ping
 from .send_tcp import TcpConnection
 from .verdicts import dns_result, ping_result, port_result, vip_result
@@ -41,7 +41,7 @@ class KernelState:
 class ProbeRun(ABC):
     """One run of a probe. If a probe fails, it is repeated with a new run."""
 
-    requests: Sequence[Request]
+    requests: Sequence[Exchange]
 
     @abstractmethod
     def result(self, kernel: KernelState) -> Result:

@@ -15,7 +15,7 @@ from collections.abc import Mapping
 from ..._base.kernel.namespaces import Namespace
 from . import dns
 from .results import PingAnswer
-from .send_loop import Request
+from .send_loop import Exchange
 from .send_tcp import DEADLINE, limit_hops
 
 RESEND_SECONDS = 1.0
@@ -29,7 +29,7 @@ ICMP_HEADER = struct.Struct("!BBHHH")
 SMALL_PAYLOAD = 56
 
 
-class Ping(Request):
+class Ping(Exchange):
     """An ICMP echo request, sent each second until there is a reply or the time is up.
 
     With `mtus` (by the addresses in the namespace), the packet has the size of the MTU of its interface, and cannot be fragmented. So a
@@ -99,7 +99,7 @@ class Ping(Request):
         self.done = True
 
 
-class Datagram(Request):
+class Datagram(Exchange):
     """An empty UDP datagram, sent each second, since hosts limit their ICMP errors. `answered` is false after such an error.
 
     Without an answer it stays None: an open port is as silent as a firewall that drops the packet.
@@ -140,7 +140,7 @@ class Datagram(Request):
         self.detail = DEADLINE
 
 
-class DnsQuery(Request):
+class DnsQuery(Exchange):
     """A query to the embedded DNS server of a container, sent each second until there is a response or the time is up."""
 
     def __init__(self, namespace: Namespace, name: str, seconds: float, signatures: int = 0) -> None:

@@ -14,7 +14,7 @@ from contextlib import suppress
 
 from ..._base.kernel.namespaces import Namespace
 from .results import ANSWERED, CONNECTED, NO_ANSWER, REFUSED, RESET, TIMED_OUT, ConnectAnswer
-from .send_loop import Request
+from .send_loop import Exchange
 
 IDLE_SECONDS = 0.5
 DEADLINE = "not finished before the deadline"
@@ -39,7 +39,7 @@ def _bind_contained_port(opened: socket.socket) -> None:
             return
 
 
-class TcpConnection(Request):
+class TcpConnection(Exchange):
     """A connection to an address and port.
 
     On a published port, the handshake does not show that the service works: dockerd itself listens on the port and never accepts the

@@ -46,7 +46,7 @@ TASK_SECONDS, NETWORK_SECONDS = 10, 30
 
 
 @dataclass(frozen=True)
-class Request:
+class BypassRequest:
     """What the role asks for. `nodes` are the IDs of the nodes in its play. If it is not `enabled`, only an old bypass is removed."""
 
     enabled: bool
@@ -54,11 +54,11 @@ class Request:
     stage: str
 
 
-def parse_request(option: Mapping[str, Any] | None, stage: str, checking: bool) -> Request | None:
+def parse_request(option: Mapping[str, Any] | None, stage: str, checking: bool) -> BypassRequest | None:
     """Parse the private options of the module. Check mode shows the steps of all stages."""
     if not option:
         return None
-    return Request(bool(option["enabled"]), frozenset(option["nodes"]), WHOLE if checking else stage)
+    return BypassRequest(bool(option["enabled"]), frozenset(option["nodes"]), WHOLE if checking else stage)
 
 
 @dataclass(frozen=True)
@@ -83,7 +83,7 @@ class NetworkUpdate:
         return write_service(document, spec)
 
 
-def with_bypass(request: Request, plan: Plan[Ingress], hosts: HostAddresses) -> Plan[Ingress]:
+def with_bypass(request: BypassRequest, plan: Plan[Ingress], hosts: HostAddresses) -> Plan[Ingress]:
     """Return the plan of the ingress network with the steps of the bypass, as far as they belong to the requested stage."""
     current = plan.before
     new = _new_networks(plan, hosts)
@@ -123,7 +123,7 @@ def _with_forwarded_ports(plan: Plan[Ingress]) -> list[Step]:
     return [replace(step, impact=impacts[step.item]) if step.action == "unpublish" else step for step in plan.steps]
 
 
-def for_nodes(request: Request, plan: Plan[Ingress], hosts: HostAddresses) -> Json:
+def for_nodes(request: BypassRequest, plan: Plan[Ingress], hosts: HostAddresses) -> Json:
     """Return what the role needs after PREPARE: the IDs of the nodes that must `start` the bypass, and its `routes`."""
     current = plan.before
     starts = _unpublishes(plan) and not _obstacle(request, current, _new_networks(plan, hosts))
@@ -131,7 +131,7 @@ def for_nodes(request: Request, plan: Plan[Ingress], hosts: HostAddresses) -> Js
     return {"start": [node.id for node in _covered(request, current)] if starts else [], "routes": routes}
 
 
-def can_pause(request: Request, current: Ingress) -> bool:
+def can_pause(request: BypassRequest, current: Ingress) -> bool:
     """Return whether an interrupted module can stop at once, because the rest of its steps would not make a port answer again."""
     everywhere = all(node.id in current.bypass.containers for node in current.nodes if ready(node))
     return bool(current.bypass.networks) and (request.stage != REPLACE or everywhere)
@@ -157,7 +157,7 @@ def _unpublishes(plan: Plan[Ingress]) -> bool:
     return bool(plan.before.services) and any(step.action == "remove" for step in plan.steps)
 
 
-def _covered(request: Request, current: Ingress) -> list[Item]:
+def _covered(request: BypassRequest, current: Ingress) -> list[Item]:
     """Return the nodes that get the bypass.
 
     Docker connects a container to an overlay network with a task of the swarm, which only an active node gets.
@@ -165,7 +165,7 @@ def _covered(request: Request, current: Ingress) -> list[Item]:
     return sorted((node for node in current.nodes if node.id in request.nodes and takes_tasks(node)), key=node_name)
 
 
-def _obstacle(request: Request, current: Ingress, new: Sequence[Item]) -> str:
+def _obstacle(request: BypassRequest, current: Ingress, new: Sequence[Item]) -> str:
     """Return why no node can have a bypass. Empty if some can."""
     if not request.enabled:
         return "ingress_bypass is false"
@@ -180,7 +180,7 @@ def _obstacle(request: Request, current: Ingress, new: Sequence[Item]) -> str:
     return ""
 
 
-def _gaps(request: Request, current: Ingress) -> Iterator[str]:
+def _gaps(request: BypassRequest, current: Ingress) -> Iterator[str]:
     """Yield warnings about the ports that do not answer in spite of the bypass."""
     others = [node for node in current.nodes if ready(node) and node not in _covered(request, current)]
     reasons = {

@@ -21,7 +21,7 @@ from ..._base.kernel.namespaces import docker_namespace
 from ..._cluster.nodes.model import platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.connectivity.results import ANSWERED
-from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
+from ..._networks.connectivity.send_loop import Exchange, Listener, RequestLoop
 from ..._networks.connectivity.send_ports import ask_ports
 from ..._networks.connectivity.send_requests import Ping
 from ..._networks.definitions.read_overlays import read_vteps
@@ -40,7 +40,7 @@ def working(engine: Engine, ports: Sequence[int] = ()) -> dict[str, Any]:
     }
 
 
-def _run(requests: Iterable[Request]) -> None:
+def _run(requests: Iterable[Exchange]) -> None:
     with closing(RequestLoop(Listener())) as loop:
         loop.run(requests, time.monotonic() + 2 * SECONDS)
 

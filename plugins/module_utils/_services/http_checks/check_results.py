@@ -66,7 +66,7 @@ class CheckResults:
     """The services with 0 replicas."""
     logs: Mapping[str, Sequence[str]] = field(default_factory=dict)
     verified: bool = False
-    """Whether the module has recorded that the releases of `Request.verifies` have passed."""
+    """Whether the module has recorded that the releases of `CheckRequest.verifies` have passed."""
     virtual_ips: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     """Those of each service that has networks. With dnsrr, it has none."""
     unverified: Sequence[str] = ()
@@ -92,7 +92,7 @@ class CheckResults:
 
 
 @dataclass(frozen=True)
-class Request:
+class CheckRequest:
     """What to check. With the results from `before`, the module waits for up to `seconds` until nothing is worse."""
 
     checks: Sequence[Document] = ()
@@ -121,7 +121,7 @@ class Request:
     """Whether a release with a dead port stays unverified."""
 
     @classmethod
-    def read(cls, document: Document) -> Request:
+    def read(cls, document: Document) -> CheckRequest:
         """Read a request from JSON."""
         values = dict(document)
         if values.get("before"):
@@ -131,7 +131,7 @@ class Request:
         values["logs_for"] = read_answers(values.get("logs_for", ()))
         return cls(**values)
 
-    def without_changes(self) -> Request:
+    def without_changes(self) -> CheckRequest:
         """Return the request of a deploy that changes nothing. It only sends the checks of its own services."""
         return replace(self, only_services=self.deployed, ports=False)
 

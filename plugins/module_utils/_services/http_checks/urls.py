@@ -10,12 +10,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from .answers import CONTROLLER, STOPPED, Answer
-from .check_results import CheckResults, Request
+from .check_results import CheckRequest, CheckResults
 from .model import Check
 from .targets import Target
 
 
-def url_targets(checks: Mapping[str, Check], request: Request, now: CheckResults) -> list[Target]:
+def url_targets(checks: Mapping[str, Check], request: CheckRequest, now: CheckResults) -> list[Target]:
     """Return the requests for URLs. One that names its stack or service follows the rules for a check of that service."""
     foreign = request.of_other_runs(now)
     targets = []

@@ -174,7 +174,7 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
         draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes, waits))
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
         draft.warnings += start_first_warnings(entries[step.name], step)
-        if step.impact.startswith("replaces") or step.restore:
+        if step.replaces_tasks or step.restore:
             draft.warnings += filter(None, [traefik_gap(step.call.body)])
     of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins)
     of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
@@ -297,7 +297,8 @@ def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices
     step = _update(current, current, (), dict(current.document["Spec"]), found, requested.logins)
     description = f"update service {current.name}: new credentials of {registry}"
     call = NewCredentials(step.call.method, step.call.path, step.call.query, step.call.body)
-    draft.updates.append(replace(step, description=description, call=call, impact=step.impact if is_job(current.document) else ""))
+    impact = step.impact if is_job(current.document) else ""
+    draft.updates.append(replace(step, description=description, call=call, impact=impact, replaces_tasks=False))
 
 
 def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -353,7 +354,7 @@ def _update(
     if IS_STOPPED in current.document:
         texts.append("start it after an interrupted change")
     description = f"update service {item.name}: {', '.join(texts)}" if texts else f"force an update of service {item.name}"
-    return _step("update", item, description, call, impact)
+    return replace(_step("update", item, description, call, impact), replaces_tasks=bool(impact) and not is_job(current.document))
 
 
 def _remove(item: Item, found: Services) -> Step:

@@ -177,7 +177,7 @@ def monitor_warnings(
 def start_first_warnings(item: Item, step: Step) -> list[str]:
     """Return a warning if a step replaces the tasks behind a published port with start-first, but without a health check."""
     spec = step.call.body
-    if not step.impact.startswith("replaces") or dig(spec, ("UpdateConfig", "Order")) != "start-first":
+    if not step.replaces_tasks or dig(spec, ("UpdateConfig", "Order")) != "start-first":
         return []
     # settings without a test are for the HEALTHCHECK of the image
     settings = dig(spec, ("TaskTemplate", "ContainerSpec", "Healthcheck"))

@@ -16,7 +16,7 @@ from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
 from ..http_checks.answers import Answer, Baseline
-from ..http_checks.check_results import CheckResults, RemoteCheck, Request, list_services
+from ..http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, list_services
 from ..http_checks.model import check_labels, collect_checks, secrets_of
 from ..http_checks.read import read_swarm
 from ..http_checks.read_causes import read_causes
@@ -47,7 +47,7 @@ def run_checks(module: Any) -> Json:
     if "causes_of" in module.params["request"]:
         ports = read_causes(reading_engine(module.params), read_silent_ports(module.params["request"]["causes_of"]))
         return {"health": " ".join(port.line for port in ports if port.cause)}
-    request = Request.read(module.params["request"])
+    request = CheckRequest.read(module.params["request"])
     if request.remote_check:
         results = run_remote_check(request, request.remote_check)
         if request.remote_check.silent_ports:
@@ -57,7 +57,7 @@ def run_checks(module: Any) -> Json:
     return {"check_results": SwarmChecks(reading_engine(module.params), request).run().shown()}
 
 
-def run_remote_check(request: Request, remote_check: RemoteCheck) -> CheckResults:
+def run_remote_check(request: CheckRequest, remote_check: RemoteCheck) -> CheckResults:
     """Send the checks that the manager has left to this node."""
     sender = SenderWithNames(collect_checks(request.checks, remote_check.labels).by_name)
     before = Baseline(request.before.answers if request.before else ())
@@ -67,7 +67,7 @@ def run_remote_check(request: Request, remote_check: RemoteCheck) -> CheckResult
 class SwarmChecks:
     """Sends the checks from a manager."""
 
-    def __init__(self, engine: Engine, request: Request) -> None:
+    def __init__(self, engine: Engine, request: CheckRequest) -> None:
         self._engine = engine
         self._request = request
         self._before = Baseline(request.before.answers if request.before else ())

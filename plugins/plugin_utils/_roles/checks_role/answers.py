@@ -25,7 +25,7 @@ from ....module_utils._services.http_checks.answers import (
     describe,
     still_failing,
 )
-from ....module_utils._services.http_checks.check_results import CheckResults, RemoteCheck, Request
+from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, RemoteCheck
 from ....module_utils._services.http_checks.model import LABEL, Check, collect_checks
 from ....module_utils._services.http_checks.urls import with_owners
 from ..._model.run import Run
@@ -93,7 +93,7 @@ def limited_ports(published: Iterable[Document] | None) -> list[int]:
     return [port for limit in limits if "peers" not in limit["sources"] for port in port_range(limit["port"])]
 
 
-def first_request(run: Run, ports: bool) -> Request:
+def first_request(run: Run, ports: bool) -> CheckRequest:
     """Return the request that compares nothing."""
     request = whole_request(run, ports)
     if is_role_release(run):
@@ -103,7 +103,7 @@ def first_request(run: Run, ports: bool) -> Request:
     return request
 
 
-def whole_request(run: Run, ports: bool) -> Request:
+def whole_request(run: Run, ports: bool) -> CheckRequest:
     """Return the first request of a run that changes something."""
     limited = set()
     for host in run.site.groups.hosts:
@@ -112,7 +112,7 @@ def whole_request(run: Run, ports: bool) -> Request:
         published = own.value("firewall_published") if own.source("firewall_published") else run.info_of(host).get("_limits")
         limited.update(limited_ports(published))
     deployed = list(defined_stacks(run)) if run.selection else None
-    return Request(service_checks(run), ports, sorted(limited), deployed=deployed)
+    return CheckRequest(service_checks(run), ports, sorted(limited), deployed=deployed)
 
 
 def with_comparison(run: Run, files: Sequence[Json]) -> list[Json]:
@@ -159,7 +159,7 @@ def demanding_note(run: Run, note: CheckResults) -> CheckResults:
     return replace(note, answers=[answer for answer in note.answers if answer.name not in demanded])
 
 
-def comparing_request(run: Run, note: CheckResults, removes_nodes: bool) -> Request:
+def comparing_request(run: Run, note: CheckResults, removes_nodes: bool) -> CheckRequest:
     """Return the request that waits until nothing is worse than in the note."""
     timeout = settings(run).value("swarm_compare_timeout")
     changes_nodes = run.in_site and "nodes" in run.result(SITE_PLAN).get("roles", ())

@@ -13,7 +13,7 @@ import json
 from dataclasses import asdict, replace
 
 from ....module_utils._services.http_checks.answers import PASSED
-from ....module_utils._services.http_checks.check_results import CheckResults, Request
+from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults
 from ....module_utils._site.model import Baseline, BaselineRequest
 from ..._model.run import Run
 from ..._results.common import SITE_PLAN
@@ -45,7 +45,7 @@ def keep_baseline(baseline: Baseline | None) -> None:
         remember(BASELINE, [json.dumps(baseline)])
 
 
-def kept_baseline(request: Request) -> CheckResults | None:
+def kept_baseline(request: CheckRequest) -> CheckResults | None:
     """Return the results that came with the plan, if they answer this request."""
     asked = json.loads(json.dumps(asdict(replace(request, checks=()))))
     for baseline in map(json.loads, take(BASELINE)):

@@ -10,24 +10,24 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from ....module_utils._services.http_checks.answers import FAILED
-from ....module_utils._services.http_checks.check_results import CheckResults, Request
+from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults
 from ....module_utils._services.http_checks.silent_ports import ANSWER_SECONDS, SilentPort
 from ....module_utils._services.rollout.failures import seconds_to_fail
 from ..._model.run import Run
 from .answers import defined_services, requires_answer
 
 
-def with_released_ports(run: Run, request: Request) -> Request:
+def with_released_ports(run: Run, request: CheckRequest) -> CheckRequest:
     """Return the request of the comparison at the end of a release."""
     return replace(request, answer_seconds=ANSWER_SECONDS, requires_answer=requires_answer(run))
 
 
-def failing_ports(request: Request, ports: Iterable[SilentPort]) -> list[SilentPort]:
+def failing_ports(request: CheckRequest, ports: Iterable[SilentPort]) -> list[SilentPort]:
     """Return the ports that fail the run."""
     return [port for port in ports if request.requires_answer and port.is_dead]
 
 
-def seconds_to_answer(run: Run, request: Request, ports: Iterable[SilentPort]) -> float:
+def seconds_to_answer(run: Run, request: CheckRequest, ports: Iterable[SilentPort]) -> float:
     """Return how long these ports get before they fail the run: as long as the checks of their services."""
     timeouts = {service["name"]: service.get("failure_timeout") for service in defined_services(run)}
     return max(seconds_to_fail(timeouts.get(port.service)) or request.seconds for port in ports)

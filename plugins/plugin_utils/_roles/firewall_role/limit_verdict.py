@@ -20,7 +20,7 @@ from ..._results.common import FIREWALL_LIMITS
 from ..._results.hosts import FIREWALL_RESULT
 from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
 from .closed_ports import closed_port_warnings
-from .limits import RUN_THE_ROLE, WAY_AROUND, Request, deploys_services, inventory_problems, new_limits
+from .limits import RUN_THE_ROLE, WAY_AROUND, NeededLimits, deploys_services, inventory_problems, new_limits
 
 UNLISTED = "the node is not in the inventory"
 
@@ -29,7 +29,7 @@ UNLISTED = "the node is not in the inventory"
 class _Findings:
     """The hosts of each step and message."""
 
-    requests: list[Request] = field(default_factory=list)
+    requests: list[NeededLimits] = field(default_factory=list)
     steps: dict[str, list[str]] = field(default_factory=dict)
     problems: dict[str, list[str]] = field(default_factory=dict)
     warnings: dict[str, list[str]] = field(default_factory=dict)
@@ -61,12 +61,12 @@ def judge_limits(run: Run) -> Json:
     }
 
 
-def _limits_of(request: Request) -> dict[str, Published]:
+def _limits_of(request: NeededLimits) -> dict[str, Published]:
     return {limit.subject: limit for limit in parse_published(request["limits"])}
 
 
 def _judge_read(found: _Findings, run: Run, answer: Document, lacked_by_others: Collection[str]) -> None:
-    request: Request = answer["firewall_request"]
+    request: NeededLimits = answer["firewall_request"]
     host, lacks, limits = request["host"], answer["_lacks"], _limits_of(request)
     obstacle = answer.get("_error")
     may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
@@ -87,7 +87,7 @@ def _judge_read(found: _Findings, run: Run, answer: Document, lacked_by_others: 
 
 
 def _judge_unread(found: _Findings, answer: Document, nodes: Nodes, lacked_by_others: Collection[str] | None) -> None:
-    request: Request = answer["firewall_request"]
+    request: NeededLimits = answer["firewall_request"]
     host, opens, error = request["host"], request["opens"], answer["_error"]
     if not request["without_swarm"]:
         if host not in nodes.members:

@@ -31,7 +31,7 @@ RUN_THE_ROLE = "the playbook site with `--tags firewall`, or the role firewall, 
 WAY_AROUND = "To continue without the limit, add `--skip-tags firewall`."
 
 
-class Request(TypedDict):
+class NeededLimits(TypedDict):
     """The `limits` that a `host` needs. The run `opens` those of them whose port is not published yet."""
 
     host: str
@@ -217,7 +217,7 @@ def inventory_problems(run: Run) -> list[str]:
     return [*mistakes, *misplaced_limits(run, run.hosts.manager)]
 
 
-def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
+def limit_requests(run: Run, manager: str, deploys: bool) -> list[NeededLimits]:
     """Return what to ask of each host. `manager` is the live one. Only a run that `deploys` can read the entries of the services."""
     of_services = _needs_of_services(run, manager) if deploys else {}
     of_containers = _needs_of_containers(run)
@@ -230,7 +230,7 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
         new = [port for need in needs for port in need.new]
         limits = cut_to(requested_limits(run.site[host]), [port for need in needs for port in need.ports])
         if limits or (new and _mistakes(run.site[host])):
-            request = Request(
+            request = NeededLimits(
                 host=host,
                 limits=[limit.shown() for limit in limits],
                 opens=[limit.subject for limit in limits_for(limits, new)],
@@ -239,14 +239,14 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
             requests.append(request)
     if deploys and not requests and _is_role(run) and misplaced_limits(run, manager):
         # a role asks for the verdict only if it has a request
-        requests.append(Request(host=manager, limits=[], opens=[], without_swarm=False))
+        requests.append(NeededLimits(host=manager, limits=[], opens=[], without_swarm=False))
     return requests
 
 
 @module_task()
 def apply_limits(run: Run) -> Json | None:
     """Return the options of the module firewall. A host that has rules keeps its role and its peers."""
-    request: Request = run.variable("firewall_request")
+    request: NeededLimits = run.variable("firewall_request")
     is_planned = run.own.raw.get("ansible_check_mode") and run.own.result(FIREWALL_RESULT).get("changed")
     if is_planned or not request["limits"]:
         return None

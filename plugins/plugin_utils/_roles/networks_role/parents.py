@@ -19,7 +19,7 @@ from ..._model.variables import Variables
 from ..entries import present
 from .requested import requested_local
 
-CHOICES = {
+CHOICES: dict[str, dict[str, tuple[str, ...]]] = {
     "macvlan": {"macvlan_mode": ("bridge", "private", "vepa", "passthru")},
     "ipvlan": {"ipvlan_mode": ("l2", "l3", "l3s"), "ipvlan_flag": ("bridge", "private", "vepa")},
 }

@@ -18,8 +18,9 @@ from ..._members.shared_addresses import SharedAddresses
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
-from ..._results.common import NETWORKS_INFO, SITE_PLAN
+from ..._results.common import NETWORKS_INFO, SITE_PLAN, Report
 from ..._results.objects import NETWORKS_RESULT, NETWORKS_VERDICT
+from ..._results.result import Result
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from ..exclusive import exclusive_options, is_exclusive
@@ -177,13 +178,13 @@ def uses_local_networks(run: Run) -> bool:
     return depends or any(requested_local(run.site[name]) for name in run.active)
 
 
-def judge_local_networks(run: Run, variable: str) -> Json:
-    """Return the problems and warnings of the local networks of all hosts. Each host has the result of cluster_info in this `variable`."""
+def judge_local_networks(run: Run, report: Result[Report]) -> Json:
+    """Return the problems and warnings of the local networks of all hosts. Each has them in its `report`."""
     site = run.site
-    read = [name for name in run.active if "local_networks" in site[name].result(variable)]
+    read = [name for name in run.active if "local_networks" in site[name].result(report)]
     try:
         hosts = [
-            parse_host(name, requested_local(site[name]), site[name].result(variable), site[name].nodes_availability == "drain")
+            parse_host(name, requested_local(site[name]), site[name].result(report), site[name].nodes_availability == "drain")
             for name in read
         ]
         others = [parse_host(name, requested_local(site[name]), UNREAD, False) for name in site.groups.hosts if name not in run.targeted]
@@ -263,4 +264,4 @@ def find_local_networks(run: Run) -> Json:
 @decision()
 def compare_local_networks(run: Run) -> Json:
     """Return the problems and warnings of the local networks that the role has just read."""
-    return judge_local_networks(run, NETWORKS_INFO.name)
+    return judge_local_networks(run, NETWORKS_INFO)

@@ -10,11 +10,11 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ....module_utils._diagnosis.preflight.peers import read_peers
+from ..._results.diagnosis import PREFLIGHT_HOST, PREFLIGHT_JOB
 from .checks import run_checks
 from .model import Preflight, Result
 
-REGISTERED = ("preflight_host", "preflight_job")
-"""The variables with the result of the module `preflight_host`: the second one if it ran in the background."""
+REGISTERED = (PREFLIGHT_HOST, PREFLIGHT_JOB)
 
 
 def check_hosts(
@@ -26,9 +26,9 @@ def check_hosts(
     """
     facts = {}
     for host, variables in hosts.items():
-        for name in REGISTERED:
-            if "facts" in variables.get(name, ()):
-                facts[host] = variables[name]["facts"]
+        for result in REGISTERED:
+            if "facts" in result.of(variables):
+                facts[host] = result.of(variables)["facts"]
     preflight = Preflight(
         peers=read_peers(options["peers"]),
         facts=facts,
@@ -44,7 +44,7 @@ def check_hosts(
 
 def route_mtu(variables: Mapping[str, Any]) -> int:
     """Return the smallest MTU of the kernel's routes from a host to the others; 0 if the preflight has not run on it."""
-    sent = [route for name in REGISTERED for route in variables.get(name, {}).get("facts", {}).get("sent", {}).values()]
+    sent = [route for result in REGISTERED for route in result.of(variables).get("facts", {}).get("sent", {}).values()]
     return min((int(route["mtu"]) for route in sent if route.get("mtu")), default=0)
 
 

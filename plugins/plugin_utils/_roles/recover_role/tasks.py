@@ -70,7 +70,7 @@ def _old_addresses(run: Run, host: str) -> set[str]:
     """Return the addresses that the swarm has for a host, but the host does not."""
     info = run.info_of(host)
     facts = info.get("host") or {}
-    stored = {"address_here": info.get("membership", {}).get("node_addr"), "manager_addr_here": facts.get("manager_addr")}
+    stored = {"address_here": info.get("membership", {}).get("node_addr", ""), "manager_addr_here": facts.get("manager_addr", "")}
     return {host_part(address) for here, address in stored.items() if facts.get(here) is False}
 
 

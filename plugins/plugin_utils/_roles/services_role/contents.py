@@ -10,6 +10,7 @@ from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import STACKS_PLAN
+from ..._results.objects import CONTENTS
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from .options import USERS
@@ -45,7 +46,7 @@ def _services_of_stacks(run: Run) -> list[str]:
 
 def _old(run: Run, kind: str) -> Json | None:
     """Return the options that remove old objects which no rollback may use. In check mode, the services still use them."""
-    results = _plan_of_deploy(run, kind).get("results") or run.result(f"services_{kind}_result")
+    results = _plan_of_deploy(run, kind).get("results") or run.result(CONTENTS[kind])
     found = results.get(kind, ())
     old: list[Json] = [{"name": content["name"], "state": "present"} for content in found if "old_objects" in content]
     if not old or run.check_mode:

@@ -13,7 +13,7 @@ from ..._compose.plan import planned_networks
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
-from ..._results.objects import IMAGES_REFERENCES
+from ..._results.objects import CONTENTS, IMAGES_REFERENCES
 from ..checks_role.answers import compares, service_checks
 from ..entries import names, present
 from ..exclusive import exclusive_options
@@ -71,7 +71,7 @@ def services_options(run: Run) -> Json | None:
         return None
     newest = {}
     for kind in USERS:
-        found = () if run.planning else run.result(f"services_{kind}_result").get(kind, ())
+        found = () if run.planning else run.result(CONTENTS[kind]).get(kind, ())
         newest[f"newest_{kind}"] = {content["name"]: content["object"] for content in found}
     # after another phase, the module can find warnings that the plan has not shown
     warned = {"_warned": True} if _first_phase(run) == {"role": "services", "tasks": "update"} else {}

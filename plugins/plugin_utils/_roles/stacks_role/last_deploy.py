@@ -72,8 +72,8 @@ def with_last_deploy(run: Run) -> Run:
 
     def releases() -> Document:
         for host in (run.live_manager, *run.site.groups.managers):
-            if host and RELEASES in run.info_of(host):
-                return dict(run.info_of(host)[RELEASES])
+            if host and "_releases" in run.info_of(host):
+                return dict(run.info_of(host)["_releases"])
         return {}
 
     return replace(run, site=run.site.changed(lambda whole: WithLastDeploy(whole, releases)))

@@ -51,5 +51,5 @@ def current_shares(run: Run) -> list[Share]:
     """Return what goes with the file of tasks that the run has reached."""
     if run.planning or not run.in_site or run.result(SITE_PHASE) != SERVICES:
         return []
-    files = run.result(SITE_PLAN).get(SHARED, ())
+    files = run.result(SITE_PLAN).get("_shared", ())
     return [share for share in SHARES if share.file in files]

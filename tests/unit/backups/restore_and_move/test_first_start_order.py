@@ -11,8 +11,8 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.tasks import (
+    create_awaiting_networks,
     create_awaiting_services,
-    stack_objects,
     start_restored_services,
     with_restored_pins,
 )
@@ -55,7 +55,7 @@ def test_a_restored_service_starts_after_its_migration(tmp_path, monkeypatch, pi
         swarm = engine.managed()
         return [swarm.services[task["ServiceID"]]["Spec"]["Name"] for task in swarm.tasks]
 
-    succeeds("networks", stack_objects("networks")(run))
+    succeeds("networks", create_awaiting_networks(run))
     succeeds("services", create_awaiting_services(run))
     node = next(host.node_id for host in engine.hosts.values() if host.hostname == "node3")
     switch = {"name": "shop_web", "service": "shop_web", "target": {"id": node}, "stops": True, "pins": True}

@@ -23,7 +23,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.firewall_backend import DROP_IN, RULES_FILE, BackendFacts
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_mesh
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 
 from .node import ADDRESS, AGENT, MESH, PEER, STRANGER, shell
 from .test_faults import LIMITED, LONG, OPEN, OUT, SHORT, lines, node, pytestmark

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host i
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_offer as reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_restarts
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer, read_available, read_locked, read_offer
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.selection import Request, questions, select
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.selection import PackageRequest, questions, select
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, describe, next_action, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.versions import Wanted, newest, parse_packages, with_version
 
@@ -67,7 +67,7 @@ def test_only_the_packages_of_the_engine_get_its_version(entries, versions):
 
 
 def selected(version="", scope="all", held=(), packages="", installed=INSTALLED):
-    request = Request("dnf", scope, version, parse_packages(packages.split(), "dnf"))
+    request = PackageRequest("dnf", scope, version, parse_packages(packages.split(), "dnf"))
     return select(request, installed, {name: AVAILABLE.get(name, ()) for name in questions(request, installed, held)}, held)
 
 
@@ -104,7 +104,7 @@ def test_a_version_is_never_ignored():
 )
 def test_a_number_that_can_mean_two_versions_is_refused(newest_one, unquoted, refused):
     available = dict.fromkeys(("docker-ce", "docker-ce-cli"), ("29.1.3-1", f"{newest_one}-1"))
-    problems = select(Request("apt", "all", "29.1", unquoted=unquoted), INSTALLED, available, ()).problems
+    problems = select(PackageRequest("apt", "all", "29.1", unquoted=unquoted), INSTALLED, available, ()).problems
     assert ["Put the version in quotes" in str(each) for each in problems] == [True] * refused
 
 

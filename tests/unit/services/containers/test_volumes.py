@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.m
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.plan import Holder, RequestedVolumes, Volumes, plan_volumes
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.read import read_holders
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.tasks import create_volumes
 from fakes import containers
 from fakes.engine import FakeEngine
@@ -147,7 +147,7 @@ def test_volumes_are_created_whenever_their_users_are() -> None:
 
 def test_a_container_has_its_networks_in_one_place() -> None:
     variables = {"swarm_containers": [{"name": "db", "networks": ["a"]}], "swarm_attachments": [{"container": "db", "network": "b"}]}
-    (problem,) = problems(run_of(HOSTS, "w1", variables))
+    (problem,) = create_containers.problems(run_of(HOSTS, "w1", variables))
     assert "container db is in swarm_containers" in problem
 
 

@@ -21,8 +21,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     port_subject,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import (
+    CheckRequest,
     CheckResults,
-    Request,
     fingerprint,
     list_services,
 )
@@ -134,7 +134,7 @@ def test_the_check_of_a_misspelled_service_is_a_warning():
 )
 def test_a_deploy_leaves_out_what_another_run_has_changed(now, deployed, foreign):
     note = CheckResults(fingerprints={"web": fingerprint(service(Image="1"))})
-    assert Request(before=note, deployed=deployed).of_other_runs(list_services([now])) == ({"web"} if foreign else set())
+    assert CheckRequest(before=note, deployed=deployed).of_other_runs(list_services([now])) == ({"web"} if foreign else set())
 
 
 def test_verify_and_the_metrics_have_the_checks():

@@ -11,7 +11,11 @@ from dataclasses import asdict, replace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import send_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import UNSENT, Baseline
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import RemoteCheck, Request, list_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import (
+    CheckRequest,
+    RemoteCheck,
+    list_services,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Node, Swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.send_checks import run_remote_check
 
@@ -31,7 +35,7 @@ def task(node, address):
 
 
 def targets(old, new, other_task="10.0.1.6", unverified=()):
-    request = Request(before=replace(list_services([service(old)]), unverified=unverified))
+    request = CheckRequest(before=replace(list_services([service(old)]), unverified=unverified))
     swarm = Swarm("m", NODES, [service(new)], {"s": [task("m", other_task), task("w", "10.0.1.5")]})
     changed = request.with_new_mode(list_services(swarm.services))
     return [target for old_ips in changed.values() for target in send_names.name_targets(swarm, service(new), old_ips)]
@@ -57,7 +61,7 @@ def test_a_service_with_the_same_mode_is_asked_only_if_its_release_is_unverified
 def test_a_worker_that_has_kept_the_old_mode_fails_the_run(monkeypatch, old, new, other_task, addresses, is_worse):
     monkeypatch.setattr(send_names, "resolve", lambda *query: {("on-w", "web.back"): addresses}[query])
     errand = RemoteCheck.read(asdict(RemoteCheck("w", "w", "w", targets(old, new, other_task)[1:], {})))
-    (answer,) = run_remote_check(Request(), errand).answers
+    (answer,) = run_remote_check(CheckRequest(), errand).answers
     assert (answer.node, Baseline(()).is_worse(answer)) == ("w", is_worse)
 
 

@@ -14,13 +14,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import NAME as LOCK
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_inner, apply_queue
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.needs import Needs
 from fakes.releases import CheckedStack, http_server
 
 RUN = {"id": "ci/1", "user": "job@ci", "command": "stack shop", "playbook": True, "deploy": {"claims": ["stack shop"], "seconds": 300}}
-BASELINE = {"request": asdict(Request(ports=False, deployed=["shop_web"])), "without_steps": True}
+BASELINE = {"request": asdict(CheckRequest(ports=False, deployed=["shop_web"])), "without_steps": True}
 
 
 @pytest.fixture

@@ -9,9 +9,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.site import report, run_of
 
@@ -85,13 +86,13 @@ def test_a_rollback_to_a_limited_port_waits_for_the_node() -> None:
 def test_a_node_that_fails_before_it_has_the_limit_stops_the_deploy(task: str, result: Any, stops: bool) -> None:
     worker = {"live_manager_info": report(2, "worker"), "firewall_result": result}
     run = without_worker([READY], variables={"site_phase": {}, "__firewall_limits": {}}, worker=worker)
-    assert ("w1: swarm_published limits 9000/tcp" in str(TASKS[task].problems(run))) == stops
+    assert ("w1: swarm_published limits 9000/tcp" in str(BY_NAME[task].options.problems(run))) == stops
 
 
 @pytest.mark.parametrize("change", ["limit 9000/tcp to peers", "remove peer 10.0.0.7", "allow ESP between the hosts of the swarm"])
 def test_the_last_lines_of_site_name_what_a_node_has_missed(change: str) -> None:
     plans = {"site_host_plan": {"plans": {"firewall": {"summary": [["update", change]]}}}}
-    outcome = outcome_of("site", without_worker([WORKER], OPEN, {**PLAN, **plans}))
+    outcome = outcome_of(LAST_LINES["site_outcome"], without_worker([WORKER], OPEN, {**PLAN, **plans}))
     assert outcome.omitted[0] == f"The firewall of w1 keeps its old rules, and can lack this: {change}."
     assert outcome.following[0] == "Update w1 as soon as possible: ansible-playbook meshwork.swarm.site"
 
@@ -107,7 +108,7 @@ def test_the_last_lines_of_site_name_what_a_node_has_missed(change: str) -> None
 )
 def test_the_last_lines_of_a_deploy_do_the_same(swarm: Any, options: Any, missed: list[str]) -> None:
     variables = {**PLAN, "swarm_networks": [{"name": "back", "encrypted": True}]}
-    outcome = outcome_of("site", without_worker([WORKER], swarm, variables, **DEPLOY, **options))
+    outcome = outcome_of(LAST_LINES["site_outcome"], without_worker([WORKER], swarm, variables, **DEPLOY, **options))
     assert [line.partition(": ")[2] for line in outcome.omitted] == missed
     assert len(outcome.following) == len(missed)
 

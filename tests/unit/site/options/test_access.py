@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.access_rules import labeled_user, network_rules, refused
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role import access
 from fakes.site import run_of
 
@@ -16,7 +16,7 @@ PAY = {"name": "pay", "allowed_teams": ["bank"], "allowed_stacks": ["shop"]}
 
 
 def problems(phase, host="m1", **variables):
-    return TASKS[phase].problems(run_of({"m1": {}, "w1": {}}, host, {"swarm_networks": [PAY, {"name": "open"}], **variables}))
+    return BY_NAME[phase].options.problems(run_of({"m1": {}, "w1": {}}, host, {"swarm_networks": [PAY, {"name": "open"}], **variables}))
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ import pytest
 from ansible.template import trust_as_template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import ROLES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME, PHASES, TASKS, includes, selected
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME, NO_OPTIONS, PHASES, includes, selected
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import (
     configure_swarm,
     judge_member_states,
@@ -73,7 +73,7 @@ def test_no_kind_of_network_is_encrypted_only_in_name(stack, phase, encrypted, s
         "swarm_stacks": stack("driver_opts: {encrypted: ''}" if encrypted else ""),
         "networks_allow_encrypted_apart": skipped,
     }
-    problems = TASKS[phase].problems(run_of({"m1": MANAGER, "w1": {**NEW, "swarm_data_path_addr": "10.0.1.2"}}, common=common))
+    problems = BY_NAME[phase].options.problems(run_of({"m1": MANAGER, "w1": {**NEW, "swarm_data_path_addr": "10.0.1.2"}}, common=common))
     assert ["because the hosts w1 have a separate address" in problem for problem in problems] == [True] * refused
 
 
@@ -134,7 +134,7 @@ def test_the_gwbridge_is_also_completed_on_a_node_that_is_still_drained(result, 
 
 def test_each_phase_has_its_file_and_its_options():
     assert [phase.name for phase in PHASES if not (ROLES / phase.role / "tasks" / f"{phase.tasks}.yml").exists()] == []
-    assert [phase.name for phase in PHASES if phase.module and phase.name not in TASKS] == []
+    assert [phase.name for phase in PHASES if phase.module and phase.options is NO_OPTIONS] == []
 
 
 @pytest.mark.parametrize(
@@ -170,7 +170,7 @@ def test_a_role_fails_only_for_the_variables_that_it_needs():
     unknown = trust_as_template("{{ not_yet }}")
     run = run_of({"m1": {"images_services": unknown}, "w1": {"swarm_address": unknown}}, active=["m1"], targeted=["m1"])
     assert [len(compare_for_role(replace(run, roles=[role]))["problems"]) for role in ("host", "images")] == [0, 1]
-    assert [len(TASKS[name].problems(run)) for name in ("host", "firewall")] == [0, 1]
+    assert [len(BY_NAME[name].options.problems(run)) for name in ("host", "firewall")] == [0, 1]
 
 
 def test_the_swarm_gets_every_setting():

@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.module_options import long_forms
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import TASKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.earlier_roles import REGISTERED
@@ -62,8 +62,8 @@ def after_roles(task, variables, *earlier, check_mode=True):
     """The options of a task after earlier roles, each with its own variables."""
     registered = {"live_manager_info": report(1, "manager")}
     for name, own in earlier:
-        registered[REGISTERED[name]] = TASKS[name].after(run_of({"m1": {**registered, **own}}, check_mode=check_mode), {})
-    return TASKS[task].options(run_of({"m1": {**registered, **variables}}, check_mode=check_mode))
+        registered[REGISTERED[name].name] = BY_NAME[name].options.after(run_of({"m1": {**registered, **own}}, check_mode=check_mode), {})
+    return BY_NAME[task].options(run_of({"m1": {**registered, **variables}}, check_mode=check_mode))
 
 
 def test_check_mode_knows_what_earlier_roles_would_create(tmp_path):
