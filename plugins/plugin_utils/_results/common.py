@@ -104,7 +104,7 @@ class View(Registered, total=False):
     all_managers: list[str]
     new_hosts: list[str]
     hidden: list[str]
-    unlisted: list[Json]
+    unlisted: list[str]
     missing: dict[str, list[str]]
 
 

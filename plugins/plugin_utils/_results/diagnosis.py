@@ -27,6 +27,8 @@ class PlannedChecks(Registered, total=False):
 
     send: list[Json]
     undeployed: Json
+    checks: list[Json]
+    manager: str
 
 
 DOCTOR_CHECKS = Result("__doctor_checks", PlannedChecks)

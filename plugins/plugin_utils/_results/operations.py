@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from ...module_utils._base.core.table import Json
 from .result import Registered, Result
 
@@ -45,7 +47,7 @@ class HostWork(Registered, total=False):
     """What an upgrade or a reboot would do on a host."""
 
     action: str
-    work: Json
+    work: str
     engine_version: str
 
 
@@ -91,7 +93,7 @@ class BackupChoice(Registered, total=False):
 BACKUP_VOLUME_CHOICE = Result("__backup_volume_choice", BackupChoice)
 
 
-class BackupsMade(Registered, total=False):
+class BackupsMade(TypedDict, total=False):
     """The backups that a host has tried."""
 
     attempts: list[Json]
@@ -169,7 +171,6 @@ class RecoveryNode(Registered, total=False):
     """The manager that remains, and how often the role asks it."""
 
     node: str
-    attempts: int
     retries: int
 
 

@@ -23,6 +23,8 @@ class Registered(TypedDict, total=False):
     msg: str
     problems: list[str]
     warnings: list[str]
+    attempts: int
+    ansible_job_id: str
 
 
 @dataclass(frozen=True)

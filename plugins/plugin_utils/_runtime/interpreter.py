@@ -29,7 +29,7 @@ def execute_module(action: Any, module: str, options: Mapping[str, Any], variabl
         if "gather" in options:
             return execute(None)
         info = LIVE_MANAGER_INFO.of(variables)
-        return execute(info.get(FALLBACK))
+        return execute(info.get("_python"))
     result = execute(None)
     # without a Python, there is output, but no result
     if "module_stdout" not in result:

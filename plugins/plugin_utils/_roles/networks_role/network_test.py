@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Literal
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
@@ -14,7 +15,7 @@ from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.objects import NETWORKS_PINGED, NETWORKS_RESULT, NETWORKS_STARTED
 
-FAULTS = (
+FAULTS: tuple[tuple[Literal["silent", "only_small"], str, str, str], ...] = (
     (
         "silent",
         "PortReachable",

@@ -30,7 +30,7 @@ class Share:
 
     file: Json
     side: str
-    tasks: Mapping[str, ModuleTask]
+    tasks: Mapping[str, ModuleTask[Json | None]]
 
 
 SHARES = (
