@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import HostState, addresses_of
 from ...module_utils._diagnosis.evidence.namespaces import bridge_of
+from ...module_utils._services.endpoints.taken_ports import OTHER_TARGET, REJECTS_SAME_PORT
 from .._doctor.findings.cases import INTERFACE
 from .._doctor.findings.repairs import RESTART_FIX
 from .._doctor.networks.checks_containers import link_to, missing_routes
@@ -81,6 +82,8 @@ def arrive(container: Container, port: str, address: str = "", published: str = 
     if published and "redirected" in state and published not in state["redirected"]:
         seen = f"no rule in {name} forwards port {published} to its port {port}"
         yield ends(host.name, "container", seen, INTERFACE, _replace(container), subject=container.subject)
+    if published in state.get("rejected", ()):
+        yield ends(host.name, "container", f"{name} rejects port {published}. {REJECTS_SAME_PORT}", fix=OTHER_TARGET)
     # with several ports, the evidence does not say which one a rule closes
     if list(state.get("redirected", ())) == [published] and state.get("denied"):
         seen = f"a rule in {name} drops packets: {'; '.join(state['denied'])}"

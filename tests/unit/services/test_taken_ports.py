@@ -101,3 +101,16 @@ def test_a_newer_engine_needs_a_free_port_at_each_address(version: str, ports: A
 def test_the_proxy_of_the_service_and_another_protocol_are_no_conflict() -> None:
     host = Listeners("m1", "m1", programs={"25/tcp": "docker-proxy"}, loopback=["587/udp"])
     assert beside(host, "29.10.0", exists=True) == ("", "")
+
+
+def test_a_new_port_that_equals_its_target_is_named_for_a_host_with_nftables() -> None:
+    host = Listeners("m1", "m1", nftables=True)
+    problems, warnings = beside(host, "29.10.0")
+    assert not problems and "25/tcp, 587/tcp, 993/tcp will not reach tasks on m1" in warnings
+    assert beside(host, "29.10.0", exists=True) == ("", "")
+    assert beside(replace(host, nftables=False), "29.10.0") == ("", "")
+
+
+@pytest.mark.parametrize("port", [{"published_port": 26}, {"published_port": 25, "mode": "host"}])
+def test_nftables_serves_two_different_ports_and_host_mode(port: Any) -> None:
+    assert beside(Listeners("m1", "m1", nftables=True), "29.10.0", publish=[{"target_port": 25, **port}]) == ("", "")

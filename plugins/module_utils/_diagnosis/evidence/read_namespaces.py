@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -158,7 +158,16 @@ def _container_rules(rules: Ruleset | None, state: Shown, tables: Tables) -> Sho
     for port, protocol, rule in of_one_port(rules.select("nat", "PREROUTING", "REDIRECT")):
         redirected[f"{port}/{protocol}"] = int(rule.to.port) if rule.to.port.isdigit() else 0
     has_dns = bool(translate(rules, query, "OUTPUT").plain.translated_by)
-    return {"dns": has_dns, "redirected": redirected, "denied": _denied(rules, state, redirected)}
+    rejected, denied = [*_rejected(tables, rules)], _denied(rules, state, redirected)
+    return {"dns": has_dns, "redirected": redirected, "denied": denied, **({"rejected": rejected} if rejected else {})}
+
+
+def _rejected(tables: Tables, rules: Ruleset) -> Iterator[str]:
+    """Yield the ports that Docker's own table closes. For the kernel, a redirect that changes nothing is no DNAT."""
+    for (address, protocol, port), target in _elements(tables, *TARGET_MAP):
+        place = walk(rules, Packet(protocol, port, destination=address), ["INPUT"]).denied_by if port == target else None
+        if place and place.chain.table.endswith(TARGET_MAP[0]):
+            yield f"{port}/{protocol}"
 
 
 def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list[str]:
@@ -172,8 +181,7 @@ def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list
         for address in addresses:
             for port, target in redirected.items():
                 published, _slash, protocol = port.partition("/")
-                # a redirect that changes nothing does not count as DNAT
-                original = (address, int(published)) if int(published) != target else None
+                original = (address, int(published))
                 request = Packet(protocol, target, destination=address, incoming=name, original=original)
                 reply = request.reply()
                 for packet, hooks, own in ((request, INCOMING, f"-d {address}/32"), (reply, OUTGOING, f"-s {address}/32")):

@@ -88,7 +88,7 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
         yield Problem(path, reason, f"install a current version of nftables (1.1.3 works), {KEEP}")
     if facts.same_ports:
         reason = f"with {SETTING}: nftables, tasks reject each port of the routing mesh that equals its target port"
-        fix = f"first deploy other ports or `mode: host`, {KEEP}. If your Engine does not have this fault, set engine_allow_incompatible: true"
+        fix = f"first deploy other ports or `mode: host`, {KEEP}. If your Engine lacks this fault, set engine_allow_incompatible: true"
         yield Problem(path, f"{reason}: {', '.join(facts.same_ports)}", fix)
     for family, found in facts.families.items():
         if found.closing:

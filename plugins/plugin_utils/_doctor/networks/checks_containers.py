@@ -14,7 +14,6 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.evidence.resolvers import EMBEDDED_DNS
-from ....module_utils._firewall.ruleset.docker_rules import TARGET_MAP
 from ....module_utils._networks.definitions.model import NODE_LOCAL
 from ....module_utils._services.endpoints.taken_ports import OTHER_TARGET, REJECTS_SAME_PORT
 from ....module_utils._services.spec.dead_ports import Cause
@@ -243,15 +242,11 @@ def missing_routes(state: Document, name: str) -> list[str]:
 
 
 def _denials(host: HostState, container: Document, state: Document) -> Iterator[Case]:
-    """Report the rules that drop packets, and are not Docker's."""
-    denied = state.get("denied") or ()
-    foreign = [rule for rule in denied if not rule.startswith(f"ip {TARGET_MAP[0]} ")]
-    same = [port for port, target in state.get("redirected", {}).items() if port.startswith(f"{target}/")]
-    if same and len(foreign) < len(denied):
-        yield dead_port_case(
-            host.name, f"service {container['service']}", f"port {', '.join(same)}", Cause(REJECTS_SAME_PORT, OTHER_TARGET)
-        )
-    for rule in foreign if same else denied:
+    """Report the rules that close published ports."""
+    if state.get("rejected"):
+        cause = Cause(REJECTS_SAME_PORT, OTHER_TARGET)
+        yield dead_port_case(host.name, f"service {container['service']}", f"port {', '.join(state['rejected'])}", cause)
+    for rule in state.get("denied") or ():
         seen, impact = f"a rule in its namespace drops packets: {rule}", "clients do not reach the container"
         yield _case(host, container, "F63", seen, "no such rule", impact, None)
 

@@ -118,6 +118,13 @@ def test_a_moved_task_is_a_finding_only_with_earlier_ports(hosts: Hosts) -> None
     assert (found.id, found.seen) == ("F124", "a task on node2 has earlier ports (8079/tcp to 8080)")
 
 
+def test_a_port_that_nftables_rejects_needs_another_number(hosts: Hosts) -> None:
+    container(hosts, "node2", "web")["rejected"] = ["8080/tcp"]
+    (found,) = diagnose(hosts)
+    assert (found.id, found.subject, found.repair) == ("F129", "service web", None)
+    assert "equals its target port" in found.cause and "two different ports" in found.fix
+
+
 def test_one_name_for_two_services(hosts: Hosts) -> None:
     service(hosts, "web")["aliases"] = {"back": ["db"], "front": ["db"]}
     service(hosts, "api")["aliases"] = {"back": ["DB"]}

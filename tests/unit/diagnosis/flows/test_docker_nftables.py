@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import socket
+from contextlib import nullcontext
 from dataclasses import replace
 from types import SimpleNamespace
 
@@ -25,7 +26,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan 
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_mesh
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
 
-from .node import ADDRESS, AGENT, MESH, PEER, STRANGER, shell
+from .node import ADDRESS, AGENT, MESH, PEER, STRANGER, WEB, shell
 from .test_faults import LIMITED, LONG, OPEN, OUT, SHORT, lines, node, pytestmark
 
 __all__ = ["node", "pytestmark"]
@@ -178,8 +179,19 @@ def test_the_plan_names_the_rules_in_docker_user(files):
     assert f"DOCKER-USER -s {STRANGER}/32 -j DROP" in problem.reason
 
 
-def test_a_host_whose_balancer_would_be_dead_stops_only_a_change():
-    found = Daemon({}, running=True, member=True, version=(29, 10), backend=BackendFacts(nft_error="no match"))
+def test_a_worker_knows_the_ports_that_equal_their_target(monkeypatch):
+    services = {"web": {"Ports": ["Target: 80, Publish: 80", "Target: 80, Publish: 8080"]}, "": {"Ports": None}}
+    answers = {"/networks": [{"Id": "a"}, {"Id": "b", "Ingress": True}], "/networks/b": {"Services": services}}
+    monkeypatch.setattr(read_forwarding, "docker_pid", lambda _host: "7")
+    monkeypatch.setattr(read_forwarding, "local_engine", lambda: nullcontext(SimpleNamespace(get=lambda path, *_query: answers[path])))
+    assert read_forwarding.read_same_ports(Host()) == ["80 of service web"]
+    answers["/networks"].pop()
+    assert read_forwarding.read_same_ports(Host()) == []
+
+
+@pytest.mark.parametrize("facts", [BackendFacts(nft_error="no match"), BackendFacts(same_ports=["80 of service web"])])
+def test_a_dead_routing_mesh_stops_only_a_change(facts):
+    found = Daemon({}, running=True, member=True, version=(29, 10), backend=facts)
     requested = RequestedDaemon("daemon.json", NFTABLES)
     (problem,) = plan_daemon(requested, found).problems
     in_use = plan_daemon(requested, replace(found, settings=NFTABLES))
@@ -256,6 +268,30 @@ def test_the_doctor_reads_the_ports_in_the_maps_of_docker(node):
         assert list(read_namespaces._balancer(Host(), True, True)["ports"]) == ["53/udp"]
         found = read_namespaces._container_rules(read_namespaces._ruleset(Host()), {"links": {}}, read_namespaces._tables(Host()))
     assert found["redirected"] == {"80/tcp": 8080}
+
+
+def test_the_doctor_expects_what_the_kernel_does_with_a_port_that_equals_its_target(node):
+    table = f"""table ip docker-container-ingress {{
+        map published-ports {{
+            type ipv4_addr . inet_proto . inet_service : inet_service;
+            elements = {{ {WEB} . tcp . 8080 : 8080, {WEB} . tcp . 8081 : 8080 }};
+        }}
+        chain prerouting {{
+            type nat hook prerouting priority -100
+            meta l4proto tcp redirect to ip daddr . meta l4proto . th dport map @published-ports;
+        }}
+        chain input {{ type filter hook input priority 0; ct state established,related accept; ct status dnat accept; reject; }}
+    }}
+    """
+    state = {"links": {"eth0": {"addresses": [f"{WEB}/16"]}}}
+    with node.inside():
+        # a redirect leads to the first address of the interface
+        shell(f"ip address flush eth0; ip address add {WEB}/16 dev eth0; nft -f -", table)
+        found = read_namespaces._container_rules(read_namespaces._ruleset(Host()), state, read_namespaces._tables(Host()))
+    assert (found["rejected"], found["denied"]) == (["8080/tcp"], [])
+    socket.create_connection((WEB, 8081), LONG).close()
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection((WEB, 8080), LONG)
 
 
 def accepts_cleartext(node, vni):

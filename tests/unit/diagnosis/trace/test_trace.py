@@ -292,3 +292,9 @@ def test_a_failed_connection_counts_although_the_state_is_correct(hosts: Hosts) 
     lines = [line for line, _color in render(trace(hosts, "web.1", "agent:8080"), [answer])]
     assert "4 connections from web.1 on node2 to 10.20.1.2:8080: 1 timed out" in lines
     assert "Connections fail, although the state of all hops is correct." in lines[-2]
+
+
+def test_a_path_ends_at_a_task_that_rejects_the_port(hosts: Hosts) -> None:
+    container(hosts, "node2", "web")["rejected"] = ["8080/tcp"]
+    text = " ".join(" ".join(report(hosts, "client", "node2:8080")).split())
+    assert "rejects port 8080/tcp" in text and "Use two different ports" in text

@@ -7,12 +7,16 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_update import GuardUpdate
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import Guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.local_registries import RegistryTrust, insecure_registries
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.listeners import Listeners
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read_listeners import read_published
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.newer_engines import NextEngine, judge_engines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.engine import planned_restarts
@@ -165,3 +169,22 @@ def test_the_guard_is_updated_before_another_engine_starts():
     assert work.plan(old).steps[0].description.startswith("update meshwork-swarm-guard")
     assert not work.plan(work.plan(old).after).steps
     assert not work.plan(replace(old, enabled=False)).steps
+
+
+def test_a_host_with_nftables_does_not_join_a_swarm_whose_ports_it_would_reject():
+    ports = [(80, 80, "ingress"), (81, 80, "ingress"), (90, 90, "host")]
+    endpoint = {"Ports": [{"PublishedPort": port, "TargetPort": target, "PublishMode": mode} for port, target, mode in ports]}
+    swarm = read_published(SimpleNamespace(get=lambda _path: [{"Spec": {"Name": "web"}, "Endpoint": endpoint}]))
+    joining = NextEngine(Listeners("w1", "w1", nftables=True), "", "29.10.0")
+    (problem,), _warnings = judge_engines([joining], swarm, False)
+    assert problem.startswith("w1: its tasks would not serve 80 of service web. ")
+    problems, (warning,) = judge_engines([joining], swarm, True)
+    assert not problems and problem.startswith(warning)
+    assert judge_engines([replace(joining, old="29.10.0"), replace(joining, host=Listeners("w2", "w2"))], swarm, False) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("way", "backend", "expected"), [("site", "nftables", True), ("site", "iptables", False), ("engine", "nftables", False)]
+)
+def test_only_the_plan_expects_the_backend_of_the_inventory(way, backend, expected):
+    assert listeners_of(swarm_run(way, "29.10.0", engine_daemon={"firewall-backend": backend}), "w1").nftables is expected
