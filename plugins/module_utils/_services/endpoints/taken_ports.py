@@ -27,6 +27,7 @@ OTHER_PORT = "Publish another port"
 CLOSES_ALL = "From Engine 29.8 on, the routing mesh then opens no port of the service on that node"
 REJECTS_SAME_PORT = "With Docker's firewall backend nftables, tasks reject each port of the routing mesh that equals its target port"
 OTHER_TARGET = "Use two different ports, `mode: host`, or firewall-backend: iptables"
+IF_MENDED = "If your Engine lacks this fault, set engine_allow_incompatible: true"
 STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
@@ -62,17 +63,22 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
                 endangered = _endangered(service, port, affected, candidates)
                 problems += _cuts_off(entry.where, port, endangered)
                 warnings += _other_programs(entry.where, port, [host for host in affected if host not in endangered])
-        warnings += _same_ports(entry.where, [port for port in ports if port not in existing], hosts)
+        rejecting = [host for host in hosts() if host.nftables and (not nodes or host.node_id in nodes)]
+        for rejected in _same_ports(entry.where, [port for port in ports if port not in existing], rejecting):
+            if rejecting[0].refuses:
+                problems.append(rejected)
+            else:
+                warnings.append(str(rejected))
         warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
     all_problems = (*plan.problems, *problems)
     return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
 
 
-def _same_ports(where: str, ports: Sequence[Port], hosts: Callable[[], Sequence[Listeners]]) -> Iterator[str]:
-    same = [_name(port) for port in ports if port.mode == "ingress" and port.published == port.target]
-    affected = [host.name for host in hosts() if host.nftables] if same else []
-    if affected:
-        yield str(Problem(where, f"{list_names(same)} will not reach tasks on {list_names(affected)}. {REJECTS_SAME_PORT}", OTHER_TARGET))
+def _same_ports(where: str, ports: Sequence[Port], hosts: Sequence[Listeners]) -> Iterator[Problem]:
+    same = list_names([_name(port) for port in ports if port.mode == "ingress" and port.published == port.target])
+    if same and hosts:
+        reason = f"{same} will not reach tasks on {list_names([host.name for host in hosts])}. {REJECTS_SAME_PORT}"
+        yield Problem(where, reason, f"{OTHER_TARGET}. {IF_MENDED}" if hosts[0].refuses else OTHER_TARGET)
 
 
 def _name(port: Port) -> str:

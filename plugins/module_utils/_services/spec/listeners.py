@@ -42,6 +42,8 @@ class Listeners:
     """The name of the standalone container that publishes a port."""
     nftables: bool = False
     """Whether that is the firewall backend of its Docker."""
+    refuses: bool = False
+    """Whether a port that this backend rejects stops the run. Only a role has a variable that allows it."""
 
     def foreign_user(self, port: str) -> str:
         """Name what has this port at any address, "" if it is free or belongs to a service."""

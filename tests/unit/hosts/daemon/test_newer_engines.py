@@ -188,3 +188,9 @@ def test_a_host_with_nftables_does_not_join_a_swarm_whose_ports_it_would_reject(
 )
 def test_only_the_plan_expects_the_backend_of_the_inventory(way, backend, expected):
     assert listeners_of(swarm_run(way, "29.10.0", engine_daemon={"firewall-backend": backend}), "w1").nftables is expected
+
+
+@pytest.mark.parametrize("allowed", [False, True])
+def test_a_role_refuses_a_rejected_port_unless_it_is_allowed(allowed):
+    run = swarm_run("site", "29.10.0", engine_daemon={"firewall-backend": "nftables"}, engine_allow_incompatible=allowed)
+    assert listeners_of(run, "w1").refuses is not allowed

@@ -120,6 +120,8 @@ def listeners_of(run: Run, name: str) -> Listeners:
     backend = run.site[name].engine_daemon.get("firewall-backend") if run.planning and run.selects("engine") else None
     if backend:
         host = replace(host, nftables=backend == "nftables")
+    if host.nftables:
+        host = replace(host, refuses=not run.own.value("engine_allow_incompatible"))
     changes_containers = (run.planning or run.in_site) and not run.selection and run.selects("containers")
     if host.containers and changes_containers and name in run.active:
         return _after_containers(host, run.site[name].containers_list)
