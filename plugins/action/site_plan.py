@@ -16,8 +16,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import ansible_mask, masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import host_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.untested import untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews

@@ -97,7 +97,8 @@ def test_no_two_tasks_have_the_same_name():
 
 @pytest.mark.parametrize(("key", "table"), [("_phase", MODULE_TASKS), ("what", DECISIONS), ("outcome", LAST_LINES)])
 def test_yaml_asks_for_exactly_the_declared_tasks(key, table):
-    asked = set(values_of(key))
+    holders = values_of("meshwork.swarm._decide") if key == "what" else mappings()
+    asked = {options[key] for options in holders if key in options}
     assert {name for name in asked if "{{" not in name} - table.keys() == set()
     # a task can take the name from a variable, and the plan calls its phases itself
     patterns = [re.sub(r"\{\{.*?\}\}", lambda _found: ANY, name) for name in asked]

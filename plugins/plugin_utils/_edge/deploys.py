@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from ...module_utils._base.core.plan import Effects
 from ...module_utils._base.core.table import Document, Json
 from .._model.run import Run
-from .._plan.across_hosts import host_results
 from .._plan.combined import SitePlan
+from .._plan.host_results import host_results
 from .._roles.floating_role.tasks import EDGE
 from .._runtime.records import effects_of
 from .model import Route

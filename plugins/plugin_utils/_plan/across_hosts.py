@@ -23,15 +23,11 @@ from ...module_utils._cluster.nodes.plan import RequestedNodes, joining_node, pl
 from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
 from .._model.run import Run
-from .._model.without_effect import variables_without_effect
-from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN, STACKS_PLAN, HostPlan
-from .._results.objects import STACKS_HOSTS
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN
 from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
 from .._roles.engine_role.restarts import planned_restarts
 from .._roles.entries import absent
-from .._roles.firewall_role.hidden_clients import client_warnings
-from .._roles.firewall_role.missed_limits import missed_limits
 from .._roles.firewall_role.moved_ports import old_limits, plan_limits
 from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
@@ -39,46 +35,26 @@ from .._roles.networks_role.tasks import judge_local_networks, uses_local_networ
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
 from .._roles.preflight_role.hosts import REGISTERED
 from .._roles.preflight_role.tasks import collect_preflight_messages
-from .._roles.stacks_role.one_manager import deploy_warnings
 from .._roles.volumes_role.tasks import loose_databases
 from .._runtime.messages import without_positions
 from .combined import SitePlan, plan_site
+from .host_results import host_results
 from .phases import PHASES, selected
+from .warnings import site_warnings
 
 Plans = dict[str, dict[str, Json]]
 """The plans of each host, by their names."""
-
-
-def host_results(run: Run) -> dict[str, HostPlan]:
-    """Return the results of host_plan by host."""
-    found = {name: run.site[name].result(SITE_HOST_PLAN) for name in run.active}
-    if not run.selection:
-        return found
-    results = {}
-    if run.result(STACKS_HOSTS)["all"]:
-        results = {name: result for name, result in found.items() if "plans" in result}
-    results[run.live_manager] = run.result(STACKS_PLAN)
-    return results
 
 
 def whole_plan(run: Run) -> SitePlan:
     """Return the plan of the site from the results of host_plan."""
     results = host_results(run)
     plans: Plans = {name: dict(result["plans"]) for name, result in results.items()}
-    manager, groups = run.hosts.manager, run.site.groups
+    manager = run.hosts.manager
     # a misspelled variable can belong to any other object
     unknown = run.site.unknown_variables(run.active)
     problems = _inventory_problems(run, results, unknown)
-    warnings = [text for result in results.values() for text in result["notes"]]
-    if run.selection:
-        warnings += deploy_warnings(run, run.result(STACKS_HOSTS))
-        warnings += unknown
-    warnings += variables_without_effect(run.site, run.active)
-    warnings += missed_limits(run, manager or run.host)
-    if groups.left_out:
-        warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
-    if manager and manager not in results:
-        warnings.append(no_manager_warning(manager))
+    warnings = list(site_warnings(run))
     for found in (_plan_members(run, plans), _plan_nodes(run, plans), loose_databases(run, plans), plan_limits(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
@@ -95,15 +71,9 @@ def whole_plan(run: Run) -> SitePlan:
         problems += restarts["problems"]
         warnings += restarts["warnings"]
     warnings += preflight_warnings
-    warnings += client_warnings(run, list(results))
     plan = plan_site(plans, _other_phases(run), problems, warnings)
     assumed = not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active)
     return replace(plan, assumed=assumed)
-
-
-def no_manager_warning(manager: str) -> str:
-    """Return the warning for a run whose `--limit` has left out all managers."""
-    return f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit."
 
 
 def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]], unknown: Sequence[str]) -> list[str]:

@@ -15,14 +15,12 @@ from .._inventory.source import located, where
 from .._inventory.variables import locate
 from .._model.run import Run
 from .._roles import exclusive
-from .._roles.checks_role.answers import plan_warnings
 from .._roles.host_role.bridges import bridge_warnings
 from .._roles.host_role.gwbridge_mtu import mtu_warnings
-from .._roles.services_role.jobs import omitted_timers
-from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
 from .phases import PHASES, Phase, selected
+from .warnings import entry_warnings
 
 LISTS = {
     "firewall": ("firewall_published",),
@@ -69,9 +67,7 @@ def requested_plans(run: Run) -> HostPlans:
     if not run.selection:
         run.site.parse_all(run.host, is_acting=run.host == run.hosts.manager)
     if acts:
-        found.warnings += plan_warnings(run)
-        found.warnings += backup_warnings(run)
-        found.warnings += omitted_timers(run)
+        found.warnings += entry_warnings(run)
     found.problems = [with_variables(problem, run.own.source) for problem in found.problems]
     found.problems += run.site.problems
     found.warnings += run.site.warnings

@@ -12,8 +12,8 @@ from ...module_utils._base.core.wording import list_names
 from .._inventory.playbooks import PLAYBOOKS
 from .._model.run import Run
 from .._runtime.records import effects_of
-from .across_hosts import host_results
 from .combined import SitePlan
+from .host_results import host_results
 from .phases import PHASES
 
 AREAS = tuple(dict.fromkeys(phase.role for phase in PHASES if phase.role != "live_manager"))

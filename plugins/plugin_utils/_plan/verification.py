@@ -13,7 +13,7 @@ from ...module_utils._services.rollout.unverified import Unverified, before_rele
 from .._model.run import Run
 from .._roles.checks_role.answers import is_role_release
 from .._roles.checks_role.failed_checks import release_of_role
-from .across_hosts import host_results
+from .host_results import host_results
 
 
 def unverified_services(run: Run) -> list[str]:

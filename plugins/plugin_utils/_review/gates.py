@@ -23,15 +23,12 @@ from .._inventory.playbooks import playbook_variables
 from .._inventory.variables import parse_variable
 from .._model.run import Run
 from .._model.variables import role_variables
-from .._plan.across_hosts import host_results, whole_plan
+from .._plan.across_hosts import whole_plan
 from .._plan.combined import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
 from .._plan.objects_alone import is_alone
-from .._plan.scope import scope_of, scope_warnings
+from .._plan.scope import scope_of
 from .._results.common import SITE_HOST_PLAN
 from .._roles.cluster_role import paths
-from .._roles.floating_role.tasks import update_warnings
-from .._roles.services_role.former_jobs import former_job_warnings
-from .._roles.stacks_role.stack_templates import template_warnings
 from .._runtime.files import write_file
 from .._runtime.vault import plain_content
 from .approval import compare_plans, parse_plan
@@ -124,18 +121,9 @@ def reviewed_plan(run: Run) -> SitePlan:
     else:
         plan = replace(plan, unplanned=tuple(host for host in run.targeted if host not in run.active))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
-    parts = [part for result in host_results(run).values() for part in result.get("plans", {}).values()]
     closed = paths.judge_paths(run)
-    plan = replace(plan, problems=(*plan.problems, *closed["problems"]))
-    warnings = (
-        *plan.warnings,
-        *closed["warnings"],
-        *update_warnings(run, parts),
-        *former_job_warnings(run, parts),
-        *template_warnings(run),
-        *scope_warnings(run),
-    )
-    plan = _without_renewals(run, replace(plan, warnings=warnings, scope=scope_of(run, plan)))
+    plan = replace(plan, problems=(*plan.problems, *closed["problems"]), warnings=(*plan.warnings, *closed["warnings"]))
+    plan = _without_renewals(run, replace(plan, scope=scope_of(run, plan)))
     if plan.problems:
         return plan
     found = {entry for host in run.active for entry in _unlisted(run, host)}

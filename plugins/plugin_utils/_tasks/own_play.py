@@ -15,8 +15,8 @@ from .._model.call_variables import hidden_entries
 from .._model.run import SWARM_ROLES, OwnPlay, Run
 from .._model.tasks import ModuleTask
 from .._model.without_effect import variables_without_effect
-from .._plan.across_hosts import no_manager_warning
 from .._plan.phases import PHASES
+from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
 from .._roles.firewall_role.missed_limits import missed_limits

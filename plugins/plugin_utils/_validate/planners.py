@@ -32,7 +32,6 @@ from ...module_utils._operations.swarm.model import SWARM, check_swarm
 from ...module_utils._operations.swarm.root_ca import check_key
 from ...module_utils._services.containers.model import parse_containers
 from ...module_utils._services.containers.plan import Containers, RequestedContainers, plan_containers
-from ...module_utils._services.endpoints.taken_ports import STALE_FLOWS
 from ...module_utils._services.volumes.model import parse_volumes
 from ...module_utils._site.read import site_module
 from ...module_utils._site.read_plans import NoEngine
@@ -92,7 +91,7 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
     validated = ArgumentSpecValidator(spec).validate(public)
     if validated.error_messages:
         return Messages(validated.error_messages)
-    params = {**validated.validated_parameters, **context, OPEN_ENGINE: NoEngine()}
+    params = {**validated.validated_parameters, **context, "_validates": True, OPEN_ENGINE: NoEngine()}
     try:
         if module in PURE_PARTS:
             result = PURE_PARTS[module](params)
@@ -104,8 +103,8 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
         return Messages(str(error).splitlines())
     if not isinstance(result, Plan):
         return Messages()
-    # these two are about a deploy, and not about the inventory
-    warnings = [warning for warning in result.warnings if warning != ASSUMED and STALE_FLOWS not in warning]
+    # it is about a deploy, and not about the inventory
+    warnings = [warning for warning in result.warnings if warning != ASSUMED]
     existing = _existing_entries(module, params)
     problems = [str(problem) for problem in result.problems if not problem.item.startswith(existing)]
     return Messages(problems, warnings)

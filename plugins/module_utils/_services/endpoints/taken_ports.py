@@ -28,10 +28,9 @@ CLOSES_ALL = "From Engine 29.8 on, the routing mesh then opens no port of the se
 REJECTS_SAME_PORT = "With Docker's firewall backend nftables, tasks reject each port of the routing mesh that equals its target port"
 OTHER_TARGET = "Use two different ports, `mode: host`, or firewall-backend: iptables"
 IF_MENDED = "If your Engine lacks this fault, set engine_allow_incompatible: true"
-STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
-def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]]) -> Plan[Any]:
+def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]], deploys: bool = True) -> Plan[Any]:
     """Return the plan of the services with the problems and warnings about the ports of its `entries`."""
     existing = {port for service in plan.before.items for port in published_ports(service)}
     before = {_name(port): port.mode for port in existing}
@@ -69,7 +68,8 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
                 problems.append(rejected)
             else:
                 warnings.append(str(rejected))
-        warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
+        if deploys:
+            warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
     all_problems = (*plan.problems, *problems)
     return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
 
@@ -159,7 +159,7 @@ def _earlier_senders(where: str, new: Sequence[Port]) -> Iterator[str]:
     numbers = [port.published for port in new if (port.protocol, port.mode) == ("udp", "ingress")]
     if numbers:
         yield (
-            f"{where}: clients that already send to {ranges(numbers)}/udp {STALE_FLOWS}. "
+            f"{where}: clients that already send to {ranges(numbers)}/udp miss the service until their conntrack entries are deleted. "
             "The playbooks and roles do so on their hosts. After a failed run, or on other nodes, "
             f"run `conntrack -D -p udp --dport {numbers[0] if len(numbers) == 1 else 'PORT'}`."
         )

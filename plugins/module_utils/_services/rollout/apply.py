@@ -166,7 +166,7 @@ class ServicesWork(ManagerWork[Services]):
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
         plan = replace(plan, warnings=() if self._context.warned else warnings)
-        plan = with_taken_ports(plan, self.requested.items, self._listeners)
+        plan = with_taken_ports(plan, self.requested.items, self._listeners, deploys=not self._context.validates)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)
         changed = {step.name for step in plan.steps}

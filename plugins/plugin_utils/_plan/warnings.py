@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What `--tags`, `--skip-tags` and `--limit` leave out of a run, in words for its plan."""
+
+"""The warnings that the controller adds to a plan. A planner of a module returns its own, and so does a rule that also finds problems."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from .._model.run import Run
+from .._model.without_effect import variables_without_effect
+from .._results.objects import STACKS_HOSTS
+from .._roles.checks_role.answers import plan_warnings
+from .._roles.firewall_role.hidden_clients import client_warnings
+from .._roles.firewall_role.missed_limits import missed_limits
+from .._roles.floating_role.tasks import update_warnings
+from .._roles.services_role.former_jobs import former_job_warnings
+from .._roles.services_role.jobs import omitted_timers
+from .._roles.stacks_role.one_manager import deploy_warnings
+from .._roles.stacks_role.stack_templates import template_warnings
+from .._roles.volume_backups_role.backup_warnings import backup_warnings
+from .host_results import host_results
+from .scope import scope_warnings
+
+
+def entry_warnings(run: Run) -> Iterator[str]:
+    """Yield the warnings about the objects of the swarm. The task that plans them on the manager has parsed their entries."""
+    yield from plan_warnings(run)
+    yield from backup_warnings(run)
+    yield from omitted_timers(run)
+
+
+def site_warnings(run: Run) -> Iterator[str]:
+    """Yield the warnings that need the reports or the plans of all hosts."""
+    results, manager, left_out = host_results(run), run.hosts.manager, run.site.groups.left_out
+    plans = [plan for result in results.values() for plan in result["plans"].values()]
+    for result in results.values():
+        yield from result["notes"]
+    if run.selection:
+        yield from deploy_warnings(run, run.result(STACKS_HOSTS))
+        yield from run.site.unknown_variables(run.active)
+    yield from variables_without_effect(run.site, run.active)
+    yield from missed_limits(run, manager or run.host)
+    if left_out:
+        yield f"{', '.join(left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm."
+    if manager and manager not in results:
+        yield no_manager_warning(manager)
+    yield from client_warnings(run, list(results))
+    yield from update_warnings(run, plans)
+    yield from former_job_warnings(run, plans)
+    yield from template_warnings(run)
+    yield from scope_warnings(run)
+
+
+def no_manager_warning(manager: str) -> str:
+    """Return the warning for a run whose `--limit` has left out all managers."""
+    return f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit."
