@@ -204,3 +204,8 @@ def test_the_pages_of_the_modules_are_current(tmp_path):
     committed = {page.name: page.read_text() for page in module_pages.PAGES.iterdir()}
     outdated = [name for name in {*generated, *committed} if generated.get(name) != committed.get(name)]
     assert outdated == [], "Run python tests/bin/module_pages.py"
+
+
+def test_the_folder_of_the_modules_lists_those_for_users():
+    public = [path.stem for path in sorted(CHECKOUT.glob("plugins/modules/*.py")) if not module_pages.is_internal(path)]
+    assert re.findall(r"`(\w+)`", (CHECKOUT / "plugins/modules/README.md").read_text()) == public

@@ -1,7 +1,6 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `--tags`, `--skip-tags` and `--limit` leave out of a run, in words for its plan."""
 
 """The warnings that the controller adds to a plan. A planner of a module returns its own, and so does a rule that also finds problems."""
 
