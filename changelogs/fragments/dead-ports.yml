@@ -11,6 +11,7 @@ bugfixes:
   - networks - ``validate`` and the plan refuse a local macvlan or ipvlan network that Docker cannot create, because of its mode or because
     another one needs its parent. The run failed after its first changes. Before Engine 27, the plan also warns about two macvlan networks
     on one parent.
+  - site, stack - the plan also counts the addresses of a network that the same run creates. If it was too small, the run failed after its first changes.
   - validate - it refuses a service on the network ``none``, as the plan does.
   - containers - the plan says that a new network is not attachable. It said that the network does not exist.
   - doctor - it no longer reports F71 for an unused subnet of an encrypted network.

@@ -74,6 +74,7 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
     stopped = isinstance(engine, NoEngine)
     plans: dict[str, dict[str, Any]] = {}
     newest: dict[str, dict[str, str]] = {}
+    subnets: dict[str, Any] = {}
     for entry in entries:
         name, module, options = str(entry["name"]), str(entry["module"]), dict(entry["options"])
         if module == "attachments" and stopped:
@@ -81,6 +82,7 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
             continue
         if module == "services":
             options["planned"] = {**(options.get("planned") or {}), **newest}
+            options["_subnets"] = subnets
         pruned = _pruned(engine, module, entry) if entry.get("prune") else {}
         if pruned:
             own = [*options[module], *pruned[module]]
@@ -91,6 +93,8 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
         if module in NEWEST:
             objects = {content["name"]: content["object"] for content in plans[name]["results"].get(module, ())}
             newest.setdefault(f"newest_{module}", {}).update(objects)
+        if module in ("networks", "ingress_network") and after and plans[name]["steps"]:
+            subnets.update(_subnets_after(module, after))
         engine = _after_plan(engine, name, module, options, plans[name]["steps"], after)
     return plans
 
@@ -107,10 +111,6 @@ def _after_plan(engine: Any, name: str, module: str, options: Mapping[str, Any],
         engine = _with_volumes(engine, after.items)
     elif module == "services":
         engine = _with_services(engine, {item.name for item in after.items})
-    elif module == "networks" and steps:
-        engine = _with_subnets(engine, after.items)
-    elif module == "ingress_network" and after.network and steps:
-        engine = _with_subnets(engine, [after.network])
     if name in ("networks", "local_networks") and steps:
         engine = _with_networks(engine, options.get("scope", "swarm"), {item.name for item in after.items})
     return engine
@@ -149,11 +149,10 @@ def _with_services(engine: Any, names: Collection[str]) -> PlannedEngine:
     return PlannedEngine(engine, {"/services": lambda listed: [service for service in listed if service["Spec"]["Name"] in names]})
 
 
-def _with_subnets(engine: Any, networks: Sequence[Item]) -> PlannedEngine:
-    """Return the Engine after networks were replaced."""
-    from .._networks.definitions.capacity import with_planned_subnets
-
-    return PlannedEngine(engine, {"/networks": partial(with_planned_subnets, networks)})
+def _subnets_after(module: str, after: Any) -> dict[str, Any]:
+    """Return the subnets of the overlay networks after the plan of a module, as far as it knows them."""
+    networks = after.items if module == "networks" else filter(None, [after.network])
+    return {item.name: item.values["subnets"] for item in networks if item.values.get("driver") == "overlay" and item.values["subnets"]}
 
 
 def _with_networks(engine: Any, scope: str, names: Collection[str]) -> PlannedEngine:

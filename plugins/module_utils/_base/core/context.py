@@ -37,6 +37,7 @@ class Context:
     # services
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
+    subnets: Values = field(default_factory=dict)  # of the networks after the earlier plans of the run
     volume_nodes: Values = field(default_factory=dict)
     backups: Sequence[Values] = ()
     checks: Sequence[Values] = ()

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..._base.core.item import Item
@@ -26,8 +26,6 @@ from ..._base.core.wording import list_names
 from .subnets import Pool
 
 NEARLY_FULL = 0.8
-PLANNED_SUBNETS = "PlannedSubnets"
-"""The key that the plan of the site adds to the document of a network: its subnets after the earlier phases."""
 ENDED_STATES = frozenset({"complete", "shutdown", "failed", "rejected", "remove", "orphaned"})
 """The addresses of a task are free when both its state and its desired state are one of these (swarmkit allocator: taskDead)."""
 
@@ -219,12 +217,9 @@ def _several_subnets(name: str, space: NetworkSpace, demand: Demand, needed: int
     ]
 
 
-def with_planned_subnets(planned: Sequence[Item], listed: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """Return the documents of the networks with the subnets that they will have. A run can enlarge one, and then add tasks."""
-    existing = {network["Id"] for network in listed}
-    new = [item for item in planned if item.id not in existing and item.values.get("driver") == "overlay"]
-    subnets = {item.name: item.values["subnets"] for item in new}
-    return [{**network, PLANNED_SUBNETS: subnets[network["Name"]]} if network["Name"] in subnets else network for network in listed]
+def with_planned_subnets(spaces: Mapping[str, NetworkSpace], planned: Mapping[str, tuple[Pool, ...]]) -> dict[str, NetworkSpace]:
+    """Return the networks with the subnets that they will have. A run can create or enlarge one, and then add tasks."""
+    return {**spaces, **{name: replace(spaces.get(name, NetworkSpace()), pools=pools) for name, pools in planned.items()}}
 
 
 def takes_addresses(values: Mapping[str, Any]) -> bool:

@@ -23,6 +23,7 @@ from ..._base.core.progress import Watch
 from ..._base.core.table import Document, check_api, dig, show
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork
+from ..._networks.definitions.capacity import with_planned_subnets
 from ..endpoints.apply import renew_virtual_ip
 from ..endpoints.plan import Cutover
 from ..endpoints.port_change import PortChange
@@ -133,6 +134,7 @@ class ServicesWork(ManagerWork[Services]):
         self.requested, services = self._history.read(self.listed, self._records, self.requested)
         self._specs = {item.name: item.document["Spec"] for item in services.items}
         self._broken = services.broken
+        services = replace(services, spaces=with_planned_subnets(services.spaces, self._context.subnets))
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
         present = [item for item in self.requested.items if item.state == "present"]
         logins = self.requested.logins.with_labels(present, {item.name: item for item in services.items}, secrets.token_bytes(SALT_BYTES))

@@ -17,7 +17,7 @@ from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import Nodes, node_name, paused, ready
 from ..._cluster.nodes.read import list_nodes, show_node
-from ..._networks.definitions.capacity import PLANNED_SUBNETS, NetworkSpace
+from ..._networks.definitions.capacity import NetworkSpace
 from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
 from ..._networks.definitions.parallel import temporary_networks
 from ..._networks.definitions.read_overlays import attachments, read_endpoints
@@ -160,8 +160,7 @@ class ServiceList(ServiceDocuments):
         members = len(self._nodes)
         spaces = {}
         for item in items:
-            pools = item.document.get(PLANNED_SUBNETS) or item.values["subnets"]
-            spaces[item.name] = NetworkSpace(pools, others[item.id], members if item.document.get("Ingress") else 0)
+            spaces[item.name] = NetworkSpace(item.values["subnets"], others[item.id], members if item.document.get("Ingress") else 0)
         return spaces
 
     def _contents(self, family: Family, newest: Mapping[str, Mapping[str, str]]) -> list[Item]:

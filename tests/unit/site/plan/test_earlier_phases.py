@@ -45,3 +45,13 @@ def test_one_run_can_enlarge_a_network_and_add_tasks(engine, plan, run_module, m
     assert "would never start" in plan(engine, services)["services"]["problems"][0]
     planned = plan(engine, entry(module, **options("10.20.3.0/24")), services)["services"]
     assert (planned["problems"], planned["warnings"]) == ([], [])
+
+
+def test_the_plan_knows_the_subnets_of_a_network_that_the_run_creates(engine, plan):
+    def planned(replicas, *subnets):
+        networks = entry("networks", networks=[{"name": "new", "subnets": [{"subnet": subnet} for subnet in subnets]}])
+        web = {"name": "web", "image": "x", "replicas": replicas, "networks": [{"name": "new"}]}
+        return plan(engine, networks, entry("services", services=[web], planned={"networks": ["new"]}))["services"]
+
+    assert "would never start" in planned(9, "10.20.3.0/29")["problems"][0]
+    assert "it has several subnets" in planned(1, "10.20.3.0/26", "10.20.3.128/26")["warnings"][0]
