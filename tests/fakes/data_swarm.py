@@ -41,8 +41,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.loca
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switch_steps import Operation
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switches import next_step
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role import tasks as data
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import begin_restore
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.tasks import begin_move
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import begin_drill, begin_restore, begin_undo
 
 from .module import Runner
 from .scheduling import SchedulingEngine
@@ -262,7 +262,7 @@ class DataSwarm:
         for host, node in self.ids.items():
             hosts[host] = {**variables, "live_manager_info": {"membership": {"state": "active", "node_id": node}}}
             hosts[host]["__move_volume_stored"] = self.call("_data_node", {"step": "read"}, host)
-        decide = begin_restore if playbook == "first_start" else getattr(data, playbook)
+        decide = {"drill": begin_drill, "move_volume": begin_move, "undo_restore": begin_undo}.get(playbook, begin_restore)
         decision = decide(Run(site(hosts), host="node1", targeted=HOSTS, active=HOSTS, check_mode=check))
         return read_record(Operation, json.loads(json.dumps(decision["operation"])))
 

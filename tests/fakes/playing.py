@@ -124,7 +124,7 @@ def import_filters() -> None:
     sys.path.insert(0, str(CHECKOUT / ".build" / "collections"))
     for file in (CHECKOUT / "plugins" / "filter").glob("*.py"):
         importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.filter.{file.stem}")
-    for name in ("_tasks.decisions", "_tasks.task"):
+    for name in ("_tasks.by_name", "_tasks.task"):
         importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.plugin_utils.{name}")
     del sys.path[0]
     # Ansible must find the folders without __init__.py in the test copy.

@@ -13,6 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_che
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import plan_scaling
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_INFO
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
 from fakes.engine import Json
 from fakes.site import report, run_of
@@ -42,7 +43,7 @@ def site(configs: list[Json], *services: Json, planning: bool = True, **variable
 
 
 def judged(run: Run) -> Json:
-    return judge_local_networks(run, "live_manager_info")
+    return judge_local_networks(run, LIVE_MANAGER_INFO)
 
 
 FIXED = [config("dns", "10.96.50.53/32")]
