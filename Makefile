@@ -138,13 +138,22 @@ unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
 	@# The tests of such a file share one Engine, so each file stays in one process.
-	@pytest $(IN_PARALLEL) --dist loadfile tests/unit tests/integration/contract \
+	@pytest $(IN_PARALLEL) --dist loadfile tests/unit tests/plays tests/integration/contract \
 	    -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
 
 .PHONY: unit-playbooks
 unit-playbooks: venv ## run the other tests of playbooks and roles, the complete sweeps, and the tests with real restic and databases
 	@hash restic haproxy psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic haproxy postgresql mariadb-server-core mariadb-client
 	@pytest $(IN_PARALLEL) --dist worksteal tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
+
+.PHONY: plays
+plays: venv ## run the plays of tests/plays on simulated hosts, and compare what they do with the recorded releases
+	@hash nft iptables-nft ipset 2>/dev/null || tests/bin/debian-packages.sh nftables iptables ipset
+	@pytest $(IN_PARALLEL) --dist worksteal tests/plays --junitxml=$(RESULTS)/plays.xml
+
+.PHONY: record-plays
+record-plays: venv ## record what the plays do with the new release in HEAD, or what PLAYS do with each earlier one
+	@PYTHONPATH=tests:.build/collections python -m plays.record $(if $(COMMIT),--commit $(COMMIT)) $(PLAYS)
 
 .PHONY: unit-newest
 unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
@@ -177,7 +186,7 @@ fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED re
 test-quick: lint-quick unit ## run lint-quick and unit, before each commit
 
 .PHONY: check
-check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, unit-newest, unit-cores, docs and galaxy-import
+check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, plays, unit-newest, unit-cores, docs and galaxy-import
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/suite.py check
 

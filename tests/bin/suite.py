@@ -38,6 +38,7 @@ WITHOUT_LAB = (
     "sanity-all",
     "unit",
     "unit-playbooks",
+    "plays",
     "unit-newest",
     "unit-cores",
     "properties",
@@ -152,7 +153,7 @@ def daily() -> list[list[Phase]]:
 
 def slow() -> list[list[Phase]]:
     """The phases of ``check``, in two lists that run at the same time."""
-    others = ("lint", "sanity", "unit-newest", "unit-cores", "docs", "galaxy-import")
+    others = ("lint", "sanity", "plays", "unit-newest", "unit-cores", "docs", "galaxy-import")
     return [[make("unit-playbooks")], [make(target) for target in others]]
 
 

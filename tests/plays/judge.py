@@ -1,0 +1,139 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The records of the releases, and the differences from them that differences.yml does not list."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cache
+from typing import NamedTuple
+
+import yaml
+
+from .catalog import HERE, load
+from .observe import Record
+
+RECORDS = HERE / "records"
+HEADER = """# yamllint disable-file
+# What the plays did with commit {}. `make record-plays` writes this file; never edit it.
+# A play or a subject with the value `same` is as in the release before.
+---
+"""
+SAME = "same"
+
+
+def versions() -> list[str]:
+    """Return the recorded releases, the oldest first."""
+    return sorted((path.stem for path in RECORDS.glob("*.yml")), key=_numbers)
+
+
+def commit_of(version: str) -> str:
+    """Return the commit with which a release was recorded."""
+    return re.findall(r"with commit (\w+)", (RECORDS / f"{version}.yml").read_text())[0]
+
+
+def _numbers(version: str) -> list[int]:
+    return [int(number) for number in version.split(".")]
+
+
+def _previous(version: str) -> Mapping[str, Record]:
+    earlier = [other for other in versions() if _numbers(other) < _numbers(version)]
+    return records_of(earlier[-1]) if earlier else {}
+
+
+@cache
+def records_of(version: str) -> Mapping[str, Record]:
+    """Return what each play did with a release."""
+    previous, records = _previous(version), {}
+    for play, stored in yaml.load((RECORDS / f"{version}.yml").read_text(), yaml.CSafeLoader).items():
+        subjects = previous[play] if stored == SAME else stored
+        records[play] = {subject: previous[play][subject] if lines == SAME else lines for subject, lines in subjects.items()}
+    return records
+
+
+class _Dumper(yaml.SafeDumper):
+    """Writes a short list in one line."""
+
+    def represent_list(self, lines: list[str]) -> yaml.Node:
+        return self.represent_sequence("tag:yaml.org,2002:seq", lines, flow_style=len(", ".join(lines)) < 160)
+
+
+_Dumper.add_representer(list, _Dumper.represent_list)
+
+
+def store(version: str, commit: str, records: Mapping[str, Record]) -> None:
+    """Write the records of a release. Equal lists stand only once, with an anchor."""
+    previous = _previous(version)
+    later = {other: records_of(other) for other in versions() if _numbers(other) > _numbers(version)}
+    lists: dict[tuple[str, ...], list[str]] = {}
+
+    def short(lines: list[str], before: list[str] | None) -> list[str] | str:
+        if lines == before:
+            return SAME
+        return lists.setdefault(tuple(lines), lines) if len("".join(lines)) > 80 else list(lines)
+
+    stored = {}
+    for play, record in records.items():
+        before = previous.get(play, {})
+        stored[play] = SAME if record == before else {subject: short(lines, before.get(subject)) for subject, lines in record.items()}
+    (RECORDS / f"{version}.yml").write_text(HEADER.format(commit) + yaml.dump(stored, Dumper=_Dumper, width=10_000, sort_keys=False))
+    records_of.cache_clear()
+    # they refer to this one
+    for other, theirs in later.items():
+        store(other, commit_of(other), theirs)
+
+
+class Difference(NamedTuple):
+    """A line that only the older release has (`<`), or only the newer one (`>`)."""
+
+    play: str
+    subject: str
+    side: str
+    line: str
+
+    def __str__(self) -> str:
+        return f"{self.subject} {self.side} {self.line}"
+
+
+def differences(play: str, old: Record, new: Record) -> Iterator[Difference]:
+    """Yield how two records of a play differ. A further return value is no difference."""
+    for subject in {**old, **new}:
+        before, after = old.get(subject, []), new.get(subject, [])
+        lost, added = Counter(before) - Counter(after), Counter(after) - Counter(before)
+        if before != after and not lost and not added:
+            yield Difference(play, subject, ">", "another order")
+        if subject.endswith("_result") and before:
+            known = {_field(line) for line in before}
+            added = Counter(line for line in added if _field(line) in known)
+        yield from (Difference(play, subject, "<", line) for line in lost)
+        yield from (Difference(play, subject, ">", line) for line in added)
+
+
+def _field(line: str) -> str:
+    return re.sub(r"\.\d+\b", "", line.partition("=")[0])
+
+
+@dataclass(frozen=True)
+class Row:
+    """A row of differences.yml, which explains the fields."""
+
+    changelog: str
+    releases: list[str]
+    plays: list[str]
+    lines: list[str]
+
+    def explains(self, version: str, difference: Difference) -> bool:
+        is_of_play = version in self.releases and difference.play in self.plays
+        return is_of_play and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
+
+
+ROWS = [Row(**row) for row in load(HERE / "differences.yml")]
+
+
+def unlisted(version: str, found: Iterable[Difference]) -> list[Difference]:
+    """Return the differences from a release that no row explains."""
+    return [difference for difference in found if not any(row.explains(version, difference) for row in ROWS)]

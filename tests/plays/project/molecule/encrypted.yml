@@ -1,0 +1,17 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Build a swarm with an encrypted network behind firewalld
+  hosts: swarm
+  become: true
+  gather_facts: false
+  roles:
+    - meshwork.swarm.engine
+    - meshwork.swarm.host
+    - meshwork.swarm.firewall
+    - meshwork.swarm.cluster
+    - meshwork.swarm.ingress
+    - meshwork.swarm.networks
+    - meshwork.swarm.services
+    - meshwork.swarm.containers

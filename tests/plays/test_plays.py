@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each play does with this tree what it did with each recorded release, apart from the listed differences."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from itertools import combinations, product
+from pathlib import Path
+
+import pytest
+import yaml
+
+from plays.catalog import OPTIONS, PLAYS, PROJECT, SOURCES, STATES, Play
+from plays.judge import ROWS, Row, differences, records_of, unlisted, versions
+from plays.observe import NAMES, record_of
+from plays.runner import CHECKOUT, UNSHARE, Runner, runner_of
+
+WAYS = ("site", "tag", "deploy", "roles", "entry_points", "modules")
+IMPOSSIBLE = {("site", "serial"), ("tag", "serial"), ("deploy", "serial")}
+"""A user cannot set `serial` for our playbooks."""
+
+
+@pytest.fixture(scope="session")
+def runner() -> Iterator[Runner]:
+    if subprocess.run([*UNSHARE, "true"], capture_output=True, check=False).returncode:
+        pytest.skip("needs user namespaces")
+    with tempfile.TemporaryDirectory(prefix="plays") as folder, runner_of(CHECKOUT, Path(folder)) as running:
+        yield running
+
+
+@pytest.mark.playbook
+@pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.daily] * play.daily) for name, play in PLAYS.items()])
+def test_a_play_does_what_it_did(runner: Runner, name: str) -> None:
+    played = runner.play(name)
+
+    problems = []
+    for version in versions():
+        found = list(differences(name, records_of(version)[name], record_of(played)))
+        problems += [f"since {version}: {difference}" for difference in unlisted(version, found)]
+        rows = [row for row in ROWS if version in row.releases and name in row.plays]
+        unused = [row for row in rows if not any(row.explains(version, difference) for difference in found)]
+        problems += [f"since {version}, this listed difference is missing: {row.changelog}" for row in unused]
+    print(played.output)
+    if problems:
+        pytest.fail(
+            "\n".join(["Mend these, or list them in differences.yml. `<` is the release, `>` this tree.", *problems]), pytrace=False
+        )
+
+
+def between(play: str, old: str, new: str) -> list[str]:
+    return [str(difference) for difference in unlisted(old, differences(play, records_of(old)[play], records_of(new)[play]))]
+
+
+@pytest.mark.parametrize("play", ["role-exclusive", "roles-exclusive"])
+def test_the_records_show_that_1_9_0_keeps_a_retired_service(play: str) -> None:
+    assert "node1 Engine services retired < REMOVE" in between(play, "1.8.0", "1.9.0")
+
+
+def test_the_records_show_that_1_9_0_leaves_a_limited_port_open() -> None:
+    found = between("entry-points-changed", "1.8.0", "1.9.0")
+
+    assert 'node2 rules < nft != "lo" tcp 9000 drop "published"' in found
+
+
+def test_only_a_further_return_value_is_no_difference() -> None:
+    old = {"node1 host_result": ["changed=true", "files.0.path=/a"], "node1 rules": ["first", "second"]}
+    new = {"node1 host_result": ["changed=true", "new=1", "files.0.path=/a", "files.1.path=/b"], "node1 rules": ["second", "first"]}
+
+    found = [str(difference) for difference in differences("play", old, new)]
+
+    assert found == ["node1 host_result > files.1.path=/b", "node1 rules > another order"]
+
+
+@pytest.mark.parametrize("version", versions())
+def test_a_release_has_a_record_of_each_play(version: str) -> None:
+    assert list(records_of(version)) == list(PLAYS)
+
+
+@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.changelog[:40])
+def test_the_changelog_has_each_listed_difference(row: Row) -> None:
+    files = [CHECKOUT / "changelogs" / "changelog.yaml", *(CHECKOUT / "changelogs" / "fragments").glob("*.yml")]
+    lines = yaml.dump([yaml.load(file.read_text(), yaml.CSafeLoader) for file in files], default_style='"', width=10**6)
+
+    assert row.changelog in lines
+    assert set(row.plays) <= set(PLAYS) and set(row.releases) <= set(versions())
+
+
+def way_of(play: Play) -> str:
+    if play.tasks:
+        return {"services": "roles"}.get(play.tasks, play.tasks)
+    if play.tag:
+        return "tag"
+    return "deploy" if play.playbook else "site"
+
+
+def test_each_pair_has_a_play() -> None:
+    plays = [play for play in PLAYS.values() if not play.file]
+    covered = {pair for play in plays for pair in product((way_of(play), *play.options, play.source, play.state), repeat=2)}
+
+    pairs = [pair for first, second in combinations((WAYS, OPTIONS, SOURCES, STATES), 2) for pair in product(first, second)]
+
+    assert [pair for pair in pairs if pair not in covered and pair not in IMPOSSIBLE] == []
+
+
+def test_each_tag_of_site_and_each_public_module_has_a_play() -> None:
+    tags = re.findall(r"^tag site\.(\w+)", NAMES.read_text(), re.MULTILINE)
+    modules = [page.name.removesuffix("_module.rst") for page in (CHECKOUT / "docs" / "modules").glob("*_module.rst")]
+
+    assert set(tags) == {play.tag for play in PLAYS.values() if play.tag}
+    assert set(modules) == set(re.findall(r"meshwork\.swarm\.(\w+):", (PROJECT / "own" / "modules.yml").read_text()))
