@@ -7,4 +7,9 @@
 #   releases:  the records from which this tree differs
 #   plays:     the plays that show it
 #   lines:     regular expressions for whole lines, as a failed test prints them
-[]
+
+# The run stops before its first change.
+- changelog: a new limited port was open to any client on a node that was down during the run
+  releases: [1.8.0]
+  plays: [site-new-port-on-lost-node]
+  lines: ['node\d .+ < .+', 'run < (exit code 4|node\d changed)', 'run > (exit code 2|node1 failed)']

@@ -32,7 +32,7 @@ from .ports import Ports, published_on
 PROGRAMS = Path(__file__).with_name("programs")
 REAL = "sh cat chmod echo grep ln mkdir rm sed sleep tr umount ipset nft iptables iptables-save ip6tables ip6tables-save ip6tables-restore"
 WRAPPED = "ip iptables-restore"
-FAKE = "apt-get docker dockerd dpkg-query modprobe sysctl systemd-analyze systemd-run udevadm"
+FAKE = "apt-get docker dockerd dpkg-query modprobe restic sysctl systemd-analyze systemd-run udevadm"
 PACKAGES = {"docker.io": "26.1.5", "iptables": "1.8.9", "nftables": "1.0.6", "iproute2": "6.1.0", "kmod": "30", "ca-certificates": "1"}
 PARAMETERS = {
     "net/ipv4/ip_forward": "1",
@@ -228,9 +228,9 @@ class Swarm:
                 self.writes.append(Write(engine.hostname, call, answer))
                 _store_membership(host)
                 _leave_drained_nodes(engine)
+                _add_named_bridge(host, call)
             elif call.path.startswith("/networks/"):
-                # no overlay network carries traffic, so a host knows no endpoint of another one
-                answer.get("Services", {}).pop("", None)
+                _leave_out_remote_endpoints(answer.get("Services", {}))
             _publish(hosts)
             return answer
 
@@ -238,6 +238,21 @@ class Swarm:
 def _publish(hosts: Mapping[str, Host]) -> None:
     for host in hosts.values():
         host.ports.open_only(published_on(host.engine))
+
+
+def _add_named_bridge(host: Host, call: Call) -> None:
+    """Create the interface of a new network such as docker_gwbridge. Without it, the network counts as damaged."""
+    options = call.body.get("Options") if call.path == "/networks/create" else None
+    if name := (options or {}).get("com.docker.network.bridge.name"):
+        host.run("ip", "link", "add", "name", name, "type", "bridge")
+
+
+def _leave_out_remote_endpoints(services: Json) -> None:
+    """No overlay network carries traffic, so a host knows no address on another one."""
+    services.pop("", None)
+    for service in services.values():
+        for endpoint in service["Tasks"]:
+            endpoint["EndpointIP"] = ""
 
 
 def _store_membership(host: Host) -> None:

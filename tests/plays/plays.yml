@@ -27,7 +27,7 @@ tag-nodes: {tag: nodes, state: down, options: [start-at-task], source: include_v
 tag-preflight: {tag: preflight, state: new, options: [exclusive], source: prompt}
 tag-services: {tag: services, state: down, options: [exclusive], source: vars_files}
 tag-stacks: {tag: stacks, state: changed, options: [limit], source: vault}
-tag-volume_backups: {tag: volume_backups, state: converged, options: [limit]}
+tag-volume_backups: {tag: volume_backups, state: converged, options: [limit], variables: [converged, backups]}
 tag-volumes: {tag: volumes, state: changed, options: [when], source: vars_files}
 
 stack: {playbook: stack, state: down, options: [when], source: vault, extra: {stack: shop}}
@@ -43,6 +43,8 @@ preflight: {playbook: preflight, state: new}
 rotate: {playbook: rotate, state: converged, extra: {rotate_secrets: [worker_token, manager_token]}}
 rebalance: {playbook: rebalance, state: converged}
 reset: {playbook: reset, state: converged, extra: {reset_confirmation: remove the swarm}}
+adopt: {playbook: adopt, state: converged, source: vault, extra: {adopt_path: adopted}}
+reboot: {playbook: reboot, state: converged, options: [check], extra: {reboot_allow_interruption: true}}
 
 roles-new: {tasks: roles, state: new, options: [check], source: prompt}
 roles-converged: {tasks: roles, state: converged, options: [serial], source: vault}
@@ -51,6 +53,8 @@ roles-exclusive: {tasks: roles, state: changed, options: [exclusive], source: in
 roles-limit: {tasks: roles, state: down, options: [limit, exclusive], source: vars_files}
 role-exclusive: {tasks: services, state: changed, options: [exclusive], source: prompt, daily: true}
 role-beside-task-files: {tasks: services, state: changed, unrelated: [deploy.yml]}
+role-start-inside: {file: own/host.yml, state: changed, arguments: [--start-at-task, Configure kernel modules and sysctls]}
+role-results: {file: own/host.yml, state: converged}
 role-serial: {tasks: services, state: down, options: [serial]}
 
 entry-points-changed: {tasks: entry_points, state: changed, options: [start-at-task], daily: true}
