@@ -12,4 +12,25 @@
 - changelog: a new limited port was open to any client on a node that was down during the run
   releases: [1.8.0]
   plays: [site-new-port-on-lost-node]
-  lines: ['node\d .+ < .+', 'run < (exit code 4|node\d changed)', 'run > (exit code 2|node1 failed)']
+  lines: ['node\d .+ < .+', 'run < node\d changed', 'run > node1 failed']
+
+# The other rows are defects of 1.9.0. The record of 1.8.0 has the exact lines of their plays.
+- changelog: took the only call of the role for another one
+  releases: [1.9.0]
+  plays: [role-exclusive, roles-exclusive]
+  lines: [node1 Engine (services retired|networks unused) > REMOVE]
+
+- changelog: only the first host got the limit of a new port
+  releases: [1.9.0]
+  plays: [entry-points-changed]
+  lines: ['node2 (rules|\S+/rules\.nft) > .* 9000 .*', node2 /var/log/units > stop meshwork-swarm-firewall-rollback\.service]
+
+- changelog: a run can start at the task for kernel modules and sysctls again
+  releases: [1.9.0]
+  plays: [role-start-inside]
+  lines: ['run < (exit code 2|node\d failed)', 'run > (exit code 0|node\d changed)', 'node\d \S+(sysctl\.d|nf_conntrack_max)\S* > .+']
+
+- changelog: later tasks can read ``host_gwbridge_result`` and ``engine_waiting`` again
+  releases: [1.9.0]
+  plays: [role-results]
+  lines: ['run < (exit code 2|node\d failed)', run > exit code 0]

@@ -171,9 +171,8 @@ def _results(output: str) -> Record:
 def record_of(played: Played) -> Record:
     """Return what a play has done, without the values that differ between two runs."""
     recap = re.findall(r"^(\w+) +: ok=\d+ +changed=(\d+) +unreachable=(\d+) +failed=(\d+)", played.output, re.MULTILINE)
-    outcomes = [
-        f"{host} {word}" for host, *counts in recap for word, count in zip(("changed", "unreachable", "failed"), counts) if int(count)
-    ]
+    words = ("changed", "unreachable", "failed")
+    outcomes = [f"{host} {word}" for host, *counts in recap for word, count in zip(words, counts, strict=True) if int(count)]
     record = {"run": [f"exit code {played.returncode}", *outcomes]}
     record |= _writes(played.writes, played.first_write, played.names) | _results(played.output)
     for host in played.after:

@@ -14,7 +14,9 @@
   register: firewall_result
 # A member of a swarm must refuse.
 - {meshwork.swarm.gwbridge: {subnets: [{subnet: 172.31.240.0/24}]}, register: gwbridge_result, ignore_errors: true}
-- {meshwork.swarm.cluster: "{{ swarm_settings | combine({'advertise_addr': ansible_host}) }}", register: cluster_result, when: &manager inventory_hostname == 'node1'}
+- meshwork.swarm.cluster: "{{ swarm_settings | combine({'advertise_addr': ansible_host}) }}"
+  register: cluster_result
+  when: &manager inventory_hostname == 'node1'
 - {meshwork.swarm.cluster_info: {gather: [join_tokens]}, register: cluster_info_result, when: *manager}
 - meshwork.swarm.membership:
     role: worker
@@ -25,11 +27,15 @@
   when: inventory_hostname == 'node2'
 - {meshwork.swarm.nodes: {nodes: [{name: node2, labels: "{{ swarm_labels }}"}]}, register: nodes_result, when: *manager}
 - {meshwork.swarm.ingress_network: {subnets: ["{{ swarm_ingress }}"]}, register: ingress_network_result, when: *manager}
-- {meshwork.swarm.networks: {networks: "{{ swarm_networks }}", exclusive: "{{ networks_exclusive | default(false) }}"}, register: networks_result, when: *manager}
+- meshwork.swarm.networks: {networks: "{{ swarm_networks }}", exclusive: "{{ networks_exclusive | default(false) }}"}
+  register: networks_result
+  when: *manager
 - {meshwork.swarm.volumes: {volumes: "{{ swarm_volumes }}"}, register: volumes_result}
 - {meshwork.swarm.secrets: {secrets: "{{ swarm_secrets }}"}, register: secrets_result, when: *manager}
 - {meshwork.swarm.configs: {configs: "{{ swarm_configs }}"}, register: configs_result, when: *manager}
-- {meshwork.swarm.services: {services: "{{ swarm_services }}", exclusive: "{{ services_exclusive | default(false) }}"}, register: services_result, when: *manager}
+- meshwork.swarm.services: {services: "{{ swarm_services }}", exclusive: "{{ services_exclusive | default(false) }}"}
+  register: services_result
+  when: *manager
 - {meshwork.swarm.stacks: {stacks: "{{ swarm_stacks }}"}, register: stacks_result, when: *manager}
 - {meshwork.swarm.containers: {containers: "{{ swarm_containers }}"}, register: containers_result}
 - {meshwork.swarm.attachments: {attachments: [{container: agent, network: front}]}, register: attachments_result, when: *manager}

@@ -8,9 +8,19 @@ swarm_networks:
   - {name: front, subnet: 10.20.1.0/24, gateway: 10.20.1.1, attachable: true}
   - {name: back, subnet: 10.20.2.0/24, gateway: 10.20.2.1, encrypted: true}
 swarm_services:
-  - {name: web, image: 'meshwork-lab:1', replicas: 2, networks: [{name: front, aliases: [www]}, back], publish: ['8080:8080'], update_config: {order: start-first}}
+  - name: web
+    image: 'meshwork-lab:1'
+    replicas: 2
+    networks: [{name: front, aliases: [www]}, back]
+    publish: ['8080:8080']
+    update_config: {order: start-first}
   - {name: api, image: 'meshwork-lab:1', replicas: 2, endpoint_mode: dnsrr, networks: [back]}
-  - {name: agent, image: 'meshwork-lab:1', mode: global, networks: [front], publish: [{target_port: 8080, published_port: 9100, mode: host}], placement: {constraints: [node.role == worker]}}
+  - name: agent
+    image: 'meshwork-lab:1'
+    mode: global
+    networks: [front]
+    publish: [{target_port: 8080, published_port: 9100, mode: host}]
+    placement: {constraints: [node.role == worker]}
 swarm_require_answer: true
 swarm_volumes:
   - {name: cache-data, driver_opts: {type: tmpfs, device: tmpfs, o: size=1m}}
