@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The driver of all operations that take nodes away. `__maintenance_operation` names the decision that plans it, see _operations/turns.py.
+# The driver of all operations that take nodes away. `__maintenance_operation` names the decision that plans it, see maintenance_role/turns.py.
 - name: Take the nodes out of service in turn, and stop at the first failure
   any_errors_fatal: true
   vars:

@@ -43,20 +43,20 @@ STEPS = {"steps": [{**CHANGED["steps"][0], "item": "service shop_web", "call": "
 
 
 @pytest.mark.daily
-def test_a_stack_takes_three_runs_for_all_its_waves(shop, play):
+def test_a_stack_takes_four_runs_for_all_its_waves(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[shop])
     assert done.returncode == 0, done.output
     assert modules(done) == ["cluster_info", "host_plan", "_answers", "services", "services", "_answers", "_unlock"]
-    assert done.runs == ONE_RUN * 3
+    assert done.runs == ONE_RUN * 4
 
 
-def test_an_unchanged_stack_takes_one_run(shop, play):
+def test_an_unchanged_stack_takes_two_runs(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=UNCHANGED, stack="shop", swarm_stacks=[shop])
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN
+    assert done.runs == ONE_RUN * 2
 
 
-def test_a_variable_of_the_last_deploy_takes_one_more_run(shop, play):
+def test_a_variable_of_the_last_deploy_takes_no_further_run(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[{**shop, "keep_env": ["TAG"]}])
     assert done.returncode == 0, done.output
     assert modules(done).count("host_plan") == 1
@@ -65,11 +65,11 @@ def test_a_variable_of_the_last_deploy_takes_one_more_run(shop, play):
 
 
 @pytest.mark.parametrize(("playbook", "variables"), [("service", WEB), ("restart", {"stack": "shop"}), ("rollback", {"stack": "shop"})])
-def test_a_change_of_services_takes_three_runs(play, playbook, variables):
+def test_a_change_of_services_takes_four_runs(play, playbook, variables):
     done = play(playbook, HOSTS, listing=LISTING, **variables)
     assert done.returncode == 0, done.output
     assert modules(done) == RELEASE
-    assert done.runs == ONE_RUN * 3
+    assert done.runs == ONE_RUN * 4
 
 
 def test_a_secret_that_does_not_change_takes_no_run(play):
@@ -77,7 +77,7 @@ def test_a_secret_that_does_not_change_takes_no_run(play):
     plans = {"*": {"secrets": {"results": {"secrets": [{"name": "key", "object": "key-1"}]}}}}
     done = play("service", HOSTS, plans=plans, service="web", swarm_services=services, swarm_secrets=[{"name": "key", "content": "abc"}])
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN * 3
+    assert done.runs == ONE_RUN * 4
 
 
 ROTATED = {"name": "key", "object": "key-3", "old_objects": ["key"]}
@@ -106,7 +106,7 @@ def test_changed_secrets_and_configs_and_their_old_objects_go_with_the_services(
     assert done.returncode == 0, done.output
     assert modules(done)[3:] == ["secrets", "configs", "services", "secrets", "_answers", "_unlock"]
     assert done.of("secrets")["m1"]["secrets"] == [{"name": "key", "state": "present", "keep_previous": False}]
-    assert done.runs == ONE_RUN * 3
+    assert done.runs == ONE_RUN * 4
     assert "key-3 True False" in done.output
     assert "hunter2" not in done.output
 
@@ -136,8 +136,8 @@ def test_an_old_object_that_cannot_be_removed_rolls_nothing_back(play, monkeypat
     assert modules(done)[3:] == ["configs", "services", "secrets", "_answers", "_unlock"]
 
 
-@pytest.mark.parametrize(("shell", "runs"), [("4", 3), ("", 4)], ids=["new value", "value of the last deploy"])
-def test_the_runs_of_a_stack_with_a_url_and_keep_env(shop, play, monkeypatch, shell, runs):
+@pytest.mark.parametrize("shell", ["4", ""], ids=["new value", "value of the last deploy"])
+def test_the_runs_of_a_stack_with_a_url_and_keep_env(shop, play, monkeypatch, shell):
     monkeypatch.setenv("TAG", shell)
     stack = {"stack": "shop", "swarm_stacks": [{**shop, "keep_env": ["TAG"]}]}
     with http_server() as server:
@@ -145,7 +145,7 @@ def test_the_runs_of_a_stack_with_a_url_and_keep_env(shop, play, monkeypatch, sh
         check = {"url": f"http://127.0.0.1:{server.server_port}/", "stack": "shop"}
         done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), swarm_checks=[check], **stack)
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN * runs
+    assert done.runs == ONE_RUN * 4
 
 
 def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
@@ -155,7 +155,7 @@ def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
     done = play("service", HOSTS, plans=UNCHANGED, swarm_checks=[{"service": "web", "port": 80}], **WEB)
     assert done.returncode == 0, done.output
     assert modules(done) == ["cluster_info", "host_plan", "_answers"]
-    assert done.runs == ONE_RUN
+    assert done.runs == ONE_RUN * 2
 
 
 def test_a_release_is_verified_only_after_the_controller_has_asked_its_urls(play):
@@ -164,15 +164,20 @@ def test_a_release_is_verified_only_after_the_controller_has_asked_its_urls(play
         done = play("service", HOSTS, swarm_checks=[{"url": f"http://127.0.0.1:{server.server_port}/"}], **WEB)
     assert done.returncode == 0, done.output
     assert modules(done) == RELEASE
-    assert done.runs == ONE_RUN * 3
+    assert done.runs == ONE_RUN * 4
 
 
-def test_check_mode_takes_one_run_and_sends_no_check(play):
+def test_check_mode_takes_two_runs_and_sends_no_check(play):
     done = play("service", HOSTS, "--check", **WEB)
     assert modules(done) == ["cluster_info", "host_plan"], done.output
-    assert done.runs == ONE_RUN
+    assert done.runs == ONE_RUN * 2
 
 
 def test_a_deploy_that_needs_other_hosts_takes_no_lock_before_it_has_read_them(shop, play):
     done = play("stack", HOSTS, plans=UNCHANGED, stack="shop", swarm_stacks=[shop])
     assert modules(done)[:3] == ["cluster_info"] * 3, done.output
+
+
+def test_the_verbosity_does_not_change_the_runs(play):
+    done = play("service", HOSTS, "-vvv", **WEB)
+    assert (modules(done), done.runs) == (RELEASE, ONE_RUN * 4), done.output

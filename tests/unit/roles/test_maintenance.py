@@ -82,7 +82,7 @@ def operate(play: Play, operation: str, answer: dict[str, Any], more: dict[str, 
         }
         for name in "mab"
     }
-    swarm = {"live_manager_host": "m", "live_manager_view": {"managers": ["m"]}, "__maintenance_operation": operation}
+    swarm = {"live_manager_host": "m", "live_manager_view": {"managers": ["m"]}, "__maintenance_operation": f"plan_{operation}"}
     done, output = play([*given.pop("first", ()), role("maintenance", "operation")], {"nodes": NODES, **answer}, hosts, **swarm, **given)
     assert done[:4] == [*["host read"] * 3, "swarm note"], output
     return done[4:], text(output)

@@ -15,7 +15,7 @@ Play = Callable[..., tuple[list[str], str]]
 CHECKOUT = Path(__file__).resolve().parents[3]
 CHECK_HOSTS = [
     {"ansible.builtin.include_role": {"name": "meshwork.swarm.live_manager"}},
-    {"meshwork.swarm._decide": {"what": "cluster_states"}},
+    {"meshwork.swarm._decide": {"what": "judge_member_states"}},
 ]
 
 

@@ -46,7 +46,7 @@ def member_messages(run: Run) -> tuple[list[str], list[str]]:
 
 
 def _has_working_address(report: Document) -> bool:
-    """Return whether a host is a member that can keep its address. Otherwise it must move, which _hosts/address_states.py reports."""
+    """Return whether a host is a member that can keep its address. Otherwise it must move, which _members/address_states.py reports."""
     if not report.get("interfaces") or report["membership"]["state"] != "active":
         return False
     return report["host"]["address_here"] is not False and report["host"]["address_interface"] not in ON_EVERY_HOST

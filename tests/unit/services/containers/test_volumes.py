@@ -19,6 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.m
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.plan import Holder, RequestedVolumes, Volumes, plan_volumes
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.read import read_holders
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.tasks import create_volumes
 from fakes import containers
@@ -135,7 +136,7 @@ def test_a_volume_is_removed_only_when_nothing_needs_it(run_module: Runner, engi
 
 def test_a_site_without_mounts_and_containers_plans_neither() -> None:
     run = run_of(HOSTS, "w1", {"swarm_services": [{"name": "web", "image": "shop:1"}]}, planning=True, tags=("volumes", "containers"))
-    assert requested_plans(run).entries == [] and run.result("__live_manager_hosts")["before_plan"] == []
+    assert requested_plans(run).entries == [] and run.result(LIVE_MANAGER_HOSTS)["before_plan"] == []
 
 
 def test_volumes_are_created_whenever_their_users_are() -> None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import addresses, judge_member_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states as cluster_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import firewall_problems, rule_options
@@ -115,7 +116,7 @@ def test_a_wrong_address_is_one_problem_with_the_line_that_corrects_it(variable,
     problem = f"m1: {variable} {address} {reason}. Set `{variable}: eth0` for this host, or remove the variable."
     assert judge_member_states(run)["problems"] == [problem]
     # the test packets and the plans of these modules would report what follows from it
-    assert run.result("__live_manager_hosts")["before_plan"] == []
+    assert run.result(LIVE_MANAGER_HOSTS)["before_plan"] == []
     assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
 
 
@@ -149,7 +150,7 @@ def test_a_member_with_an_address_that_it_lacks_gets_a_line_that_works(variable,
     (problem,) = judge_member_states(run)["problems"]
     assert problem.startswith(f"m1: {variable} {address} {reason}")
     assert problem.endswith(f"Set `{variable}: {value}` for this host.")
-    assert run.result("__live_manager_hosts")["before_plan"] == []
+    assert run.result(LIVE_MANAGER_HOSTS)["before_plan"] == []
     assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
     assert judge_member_states(with_member({variable: value.strip('"')}))["problems"] == []
 
