@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Turns the plan of readdress_plan.py into what the role readdress needs, with the variables and results of a run."""
+"""Turns the planned moves into what the role readdress needs, with the variables and results of a run."""
 
 from __future__ import annotations
 
