@@ -241,9 +241,12 @@ def test_a_swarm_in_use_changes_to_nftables_and_back(swarm: Swarm, figures: list
             f"{step.__name__}: {time.monotonic() - began:.0f} s; lost requests by node {lost}; no node answered for {silence:.1f} s; "
             f"{cleartext} packets in cleartext, {capture.count(ESP)} in ESP; {sum(map(len, accepted.values()))} connections past a limit"
         )
+        moments = [moment for each in accepted.values() for moment in each]
+        if moments:
+            swarm.notes.append(f"a limit was open for {max(moments) - min(moments):.1f} s")
         figures += swarm.notes
         print(*figures[-1 - len(swarm.notes) :], sep="\n", flush=True)
         swarm.notes.clear()
         assert cleartext == 0 < capture.count(ESP)
-        assert step is flush or not accepted
+        assert not moments or (step is flush and max(moments) - min(moments) < 5)
         assert step not in ALWAYS_SERVED or silence < SILENCE

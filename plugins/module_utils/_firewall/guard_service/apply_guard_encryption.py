@@ -54,7 +54,7 @@ class Encryption:
     @property
     def needs_check(self) -> bool:
         """Whether another check must confirm what the last one found."""
-        return bool(self.lost_tunnels or self._hidden - self._reported)
+        return bool(self._table.waits or self.lost_tunnels or self._hidden - self._reported)
 
     @property
     def encrypted(self) -> list[Overlay]:

@@ -15,6 +15,8 @@ from ..._base.system.docker_process import docker_pid
 from ..._base.system.host import Host
 from ..ruleset.docker_rules import DOCKER_TABLE, OVERLAY_TABLE
 
+IS_ACTIVE = Command(("systemctl", "is-active", "docker.service"))
+
 
 class OverlayTable:
     """The table as the guard has seen it, without the VNIs: a later network can get the VNI of a removed one."""
@@ -22,18 +24,20 @@ class OverlayTable:
     def __init__(self, host: Host) -> None:
         self._host = host
         self._process = self._name = self._text = ""
+        self.waits = False
+        """Whether the table can only be noted once Docker has started."""
 
     def keep(self, vnis: Collection[int]) -> Iterator[str]:
         """Note the table, or restore it for the encrypted networks in use. Raises CommandFailed."""
         process = docker_pid(self._host) if vnis else ""
-        if not process:
-            return
-        family = nf_tables.family_with_rules(OVERLAY_TABLE)
-        # A Docker that has returned to iptables removes both tables before it has a network.
-        if family and process != self._process and nf_tables.family_with_rules(DOCKER_TABLE):
+        family = nf_tables.family_with_rules(OVERLAY_TABLE) if process else None
+        is_new = bool(family and process != self._process)
+        # A Docker that returns to iptables inherits both tables. It removes that of the bridges during its start, and the other later.
+        self.waits = is_new and self._host.run(IS_ACTIVE).output.strip() != "active"
+        if is_new and not self.waits and nf_tables.family_with_rules(DOCKER_TABLE):
             self._text = self._host.output(Command(("nft", "--terse", "--stateless", "list", "table", family, OVERLAY_TABLE)))
             self._process, self._name = process, f"{family} {OVERLAY_TABLE}"
-        elif not family and process == self._process:
+        elif process and not family and process == self._process:
             elements = ", ".join(map(str, sorted(vnis)))
             additions = [f"add element {self._name} {name} {{ {elements} }}" for name in re.findall(r"\bset (\S+) \{", self._text)]
             lines = (f"add table {self._name}", f"delete table {self._name}", self._text, *additions, "")

@@ -307,9 +307,28 @@ def accepts_cleartext(node, vni):
             return False
 
 
-def test_the_guard_restores_the_table_only_for_this_docker_and_its_networks(node, monkeypatch):
-    docker = SimpleNamespace(pid="7")
-    monkeypatch.setattr(apply_guard_overlay_table, "docker_pid", lambda _host: docker.pid)
+@pytest.fixture
+def docker(monkeypatch):
+    process = SimpleNamespace(pid="7")
+    monkeypatch.setattr(apply_guard_overlay_table, "docker_pid", lambda _host: process.pid)
+    monkeypatch.setattr(apply_guard_overlay_table, "IS_ACTIVE", Command(("echo", "active")))
+    return process
+
+
+def test_the_guard_lets_a_docker_that_returns_to_iptables_remove_its_tables(node, docker, monkeypatch):
+    table = apply_guard_overlay_table.OverlayTable(Host())
+    shell("nft -f -", BRIDGES + OVERLAY)
+    assert list(table.keep([4097])) == []
+    docker.pid = "8"
+    with monkeypatch.context() as starting:
+        starting.setattr(apply_guard_overlay_table, "IS_ACTIVE", Command(("echo", "activating")))
+        assert (list(table.keep([4097])), table.waits) == ([], True)
+    for name in ("docker-bridges", "docker-overlay"):
+        shell(f"nft delete table ip {name}")
+        assert list(table.keep([4097])) == []
+
+
+def test_the_guard_restores_the_table_only_for_this_docker_and_its_networks(node, docker):
     table = apply_guard_overlay_table.OverlayTable(Host())
     shell("nft -f -", BRIDGES + OVERLAY)
     assert list(table.keep([4097, 4099])) == []
