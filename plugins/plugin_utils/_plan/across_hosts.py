@@ -155,7 +155,7 @@ def _preflight(run: Run) -> tuple[list[str], list[str]]:
     return found["problems"], found["warnings"]
 
 
-def _plan_members(run: Run, plans: Plans) -> Json:
+def _plan_members(run: Run, plans: Plans) -> Mapping[str, Any]:
     """Add what the role cluster does for the membership of each host. Return the problems and warnings."""
     if not run.selects("cluster"):
         return {}
@@ -193,7 +193,7 @@ def _first_bridge(run: Run) -> Plan[None]:
     return with_first_bridge(Plan(None, None), local)
 
 
-def _plan_nodes(run: Run, plans: Plans) -> Json:
+def _plan_nodes(run: Run, plans: Plans) -> Mapping[str, Any]:
     """Add the demotion of the manager that changes the other nodes, and their plan if `--limit` excludes it. Return the problems."""
     if not run.selects("nodes"):
         return {}

@@ -12,14 +12,14 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.tasks import decision
-from .._results.operations import BACKUP_VOLUME_CHOICE, BACKUP_VOLUME_MADE
+from .._results.operations import BACKUP_VOLUME_CHOICE, BACKUP_VOLUME_MADE, BackupChoice
 from .._roles.entries import present
 
 CHOSEN_BACKUP = "backup_volume_backup"
 
 
 @decision()
-def choose_backups(run: Run) -> Json:
+def choose_backups(run: Run) -> BackupChoice:
     """Return the names of the backups of each host, and the service of each backup. Raises SwarmError."""
     wanted = run.own.text(CHOSEN_BACKUP)
     known = set()

@@ -9,11 +9,10 @@ from __future__ import annotations
 from ansible.module_utils.common.validation import check_type_list
 
 from ...module_utils._base.core.errors import SwarmError
-from ...module_utils._base.core.table import Json
 from .._model.playbook_variables import playbook_variable
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines, next_command
-from .._results.operations import ROTATE_PLAN
+from .._results.operations import ROTATE_PLAN, Rotation
 
 
 @last_lines()
@@ -27,7 +26,7 @@ def rotate_outcome(run: Run) -> Outcome:
 
 
 @decision()
-def plan_rotation(run: Run) -> Json:
+def plan_rotation(run: Run) -> Rotation:
     """Return the secrets to rotate."""
     secrets = playbook_variable(run, "rotate_secrets", check_type_list)
     if not secrets:

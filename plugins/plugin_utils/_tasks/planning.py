@@ -38,9 +38,9 @@ CRASHED = "The plan has ended with an internal error. Please report this, with t
 """Without a log, Ansible hides the error of a module, which could quote a secret."""
 
 
-def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], Json]) -> Json:
+def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], Mapping[str, Any]]) -> Json:
     """Make a decision before the plan, and show its warnings. Raises SwarmError with its problems."""
-    result = decision(current_run(action, variables))
+    result = dict(decision(current_run(action, variables)))
     warn_once(result.pop("warnings", ()))
     problems = result.pop("problems", ())
     if problems:

@@ -22,7 +22,7 @@ from ..._members.states import ADDRESS_DIFFERS, compare_states, read_cluster
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import CLUSTER_MESH, CLUSTER_TOKENS, CLUSTER_UNLOCK_RESULT
-from ..._results.hosts import CLUSTER_PROCESS, CLUSTER_RESULT, CLUSTER_STATES, HOST_GWBRIDGE_RESULT
+from ..._results.hosts import CLUSTER_PROCESS, CLUSTER_RESULT, CLUSTER_STATES, HOST_GWBRIDGE_RESULT, MemberStates
 from ..engine_role.joining_engines import engine_messages
 from ..host_role.bridges import bridge_option, bridge_warnings
 from ..host_role.tasks import configure_gwbridge
@@ -96,7 +96,7 @@ def stranded_hosts(run: Run) -> list[str]:
 
 
 @decision()
-def judge_member_states(run: Run) -> Json:
+def judge_member_states(run: Run) -> MemberStates:
     """Return the problems of the hosts as members of the swarm, and the managers that can be unlocked."""
     own, live, hosts = run.own, run.live_manager, _compared_hosts(run)
     missing = run.view["missing"]
@@ -127,7 +127,7 @@ def _without_engine(run: Run) -> list[str]:
 
 
 @decision()
-def prepare_cluster(run: Run) -> Json:
+def prepare_cluster(run: Run) -> MemberStates:
     """Return the first tasks of the role cluster. It reads the hosts again if the chosen manager failed since, or a host was joining.
 
     The join of such a host can have succeeded after the firewall has changed. It also reads them if services wait for a lost node.

@@ -24,7 +24,7 @@ from ..._model.local_hosts import with_local_hosts
 from ..._model.node_names import identities
 from ..._model.run import Hosts, Run
 from ..._model.tasks import decision, module_task
-from ..._results.common import LIVE_MANAGER_VIEW
+from ..._results.common import LIVE_MANAGER_VIEW, Comparison
 from ..attachments_role.tasks import has_containers
 from ..cluster_role.join_addresses import ADDRESSES, join_problems
 from ..cluster_role.paths import needed_paths
@@ -89,7 +89,7 @@ def read_membership(run: Run) -> Json:
 
 
 @decision(before_plan=True)
-def compare_reports(run: Run) -> Json:
+def compare_reports(run: Run) -> Comparison:
     """Return what the run sees of the swarm, and what follows from all hosts. Its problems are those that `live_manager_needs` names."""
     groups = run.site.groups
     documents = run.documents(run.names)
@@ -103,12 +103,12 @@ def compare_reports(run: Run) -> Json:
     printed = [name for name in run.targeted if run.info_of(name).get("unreachable") or run.info_of(name).get("failed")]
     warnings = [f"{name}: {error}" for name, error in view.errors.items() if name not in printed]
     problems, warnings = with_local_hosts(run, problems, warnings, bool(view.live))
-    found = {"view": shown, "live_manager": next(iter(view.live), ""), "hosts": asdict(hosts)}
+    found: Comparison = {"view": shown, "live_manager": next(iter(view.live), ""), "hosts": asdict(hosts)}
     return {**found, "before_plan": _before_plan(run, hosts, shown), "problems": problems, "warnings": warnings}
 
 
 @decision(before_plan=True)
-def compare_for_role(run: Run) -> Json:
+def compare_for_role(run: Run) -> Comparison:
     """Return what follows from all hosts for a role with its own variables, and whether it must still `read` the hosts."""
     hosts = _hosts(run, run.live_manager)
     role = next((role for role in run.roles if role != "live_manager"), "")

@@ -14,7 +14,7 @@ from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
-from ..._results.operations import MOVE_VOLUME_DONE, MOVE_VOLUME_NEXT, MOVE_VOLUME_STORED
+from ..._results.operations import MOVE_VOLUME_DONE, MOVE_VOLUME_NEXT, MOVE_VOLUME_STORED, DataOperation
 from ..volume_backups_role.tasks import registries
 from .switch_baseline import passed_checks
 from .switch_steps import Operation, Step
@@ -26,7 +26,7 @@ OF_ANSIBLE = ("invocation", "diff", "steps", "exception", "warnings", "deprecati
 
 
 @decision()
-def begin_move(run: Run) -> Json:
+def begin_move(run: Run) -> DataOperation:
     """Check the variables of a move. Raises SwarmError."""
     service = run.own.value("move_volume_service")
     host = run.own.value("move_volume_node")
@@ -42,7 +42,7 @@ def begin_move(run: Run) -> Json:
 
 
 @decision()
-def choose_data_step(run: Run) -> Json:
+def choose_data_step(run: Run) -> DataOperation:
     """Add the result of the last step to the earlier ones, and choose the next step. Raises SwarmError at the end of a failed run."""
     earlier = run.result(MOVE_VOLUME_NEXT)
     results = list(earlier["done"])

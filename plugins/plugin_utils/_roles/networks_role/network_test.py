@@ -13,7 +13,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
-from ..._results.objects import NETWORKS_PINGED, NETWORKS_RESULT, NETWORKS_STARTED
+from ..._results.objects import NETWORKS_PINGED, NETWORKS_RESULT, NETWORKS_STARTED, TestVerdict
 
 FAULTS: tuple[tuple[Literal["silent", "only_small"], str, str, str], ...] = (
     (
@@ -59,7 +59,7 @@ def collect_test_addresses(run: Run) -> Json:
 
 
 @decision()
-def judge_network_test(run: Run) -> Json:
+def judge_network_test(run: Run) -> TestVerdict:
     """Return the `failures` of the network, and the option `_proved` for the next run of the module `networks`."""
     network = discard_parallel_network(run)["network"]
     containers, warnings = [], []

@@ -11,7 +11,7 @@ from ....module_utils._base.core.wording import list_names
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import NODES_INFO
-from ..._results.hosts import NODES_CHOICE
+from ..._results.hosts import NODES_CHOICE, NodesChoice
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
 
 
@@ -27,7 +27,7 @@ def promoted_hosts(run: Run) -> list[str]:
 
 
 @decision()
-def choose_nodes_manager(run: Run) -> Json:
+def choose_nodes_manager(run: Run) -> NodesChoice:
     """Return the manager that changes the nodes, if possible one that stays a manager. Otherwise it is `demoted_last`, by another one."""
     staying, live = run.site.groups_of("nodes_managers_group").managers, run.view.get("managers", [])
     chosen = run.own.nodes_manager or staying_manager(run, staying) or next(iter(staying), "")
@@ -39,11 +39,12 @@ def choose_nodes_manager(run: Run) -> Json:
         f"{list_names(leaving)}: not demoted, because these hosts of the managers' group did not answer as managers: "
         f"{list_names(missing)}. Make sure that Ansible reaches them, and run again. Remove them from the group only if they are lost."
     )
-    found = {"manager": chosen or run.host, "demoted_last": chosen in leaving, "leaving": leaving, "promoted": promoted_hosts(run)}
     problems = [message] if missing and leaving else []
     if run.planning and run.live_manager in leaving and chosen not in run.targeted:
         problems.append(f"{run.live_manager}: after its demotion, this run would have no manager. Add {chosen} to --limit.")
-    return {**found, "problems": problems}
+    return NodesChoice(
+        manager=chosen or run.host, demoted_last=chosen in leaving, leaving=leaving, promoted=promoted_hosts(run), problems=problems
+    )
 
 
 @module_task()

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.addresses import Addresses
@@ -49,7 +48,7 @@ def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPa
 
 
 @decision()
-def plan_address_moves(run: Run) -> dict[str, Any]:
+def plan_address_moves(run: Run) -> Json:
     """Return the plan for the role readdress, with the options that its tasks need."""
     info = run.info_of(run.live_manager) if run.live_manager else {}
     hosts = [{**run.info_of(host), "host": host, **requested_addresses(run, host, "readdress")} for host in run.active]

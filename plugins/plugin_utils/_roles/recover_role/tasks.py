@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._base.core.errors import SwarmError
-from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.damaged_state import is_unreadable
 from ....module_utils._cluster.membership.model import majority
@@ -18,7 +17,7 @@ from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
 from ..._results.common import RECOVER_LISTED
-from ..._results.operations import RECOVER_LOST, RECOVER_MESH, RECOVER_PLAN, RECOVER_WAITS
+from ..._results.operations import RECOVER_LOST, RECOVER_MESH, RECOVER_PLAN, RECOVER_WAITS, LostNodes, Recovery, RecoveryNode
 from ..readdress_role.tasks import requested_addresses
 
 CONFIRMATION = "force a new cluster"
@@ -27,7 +26,7 @@ DELAY = 5
 
 
 @decision()
-def confirm_recovery(run: Run) -> Json:
+def confirm_recovery(run: Run) -> RecoveryNode:
     """Return the `node`, and how often the role looks for a leader (`attempts`) and for the other nodes (`retries`). Raises SwarmError."""
     host = run.own.value("recover_node")
     if run.own.value("recover_confirmation") != CONFIRMATION or host not in run.active:
@@ -44,7 +43,7 @@ def confirm_recovery(run: Run) -> Json:
 
 
 @decision()
-def plan_recovery(run: Run) -> Json:
+def plan_recovery(run: Run) -> Recovery:
     """Return the addresses of the new cluster and the names of the `lost` nodes, or the first reason against it."""
     host = run.own.value("recover_node")
     reasons = [*_only_moved(run, host), *_second_swarm(run, host), *_damaged(run, host)]
@@ -127,7 +126,7 @@ def _second_swarm(run: Run, host: str) -> Iterator[str]:
 
 
 @decision()
-def list_lost_nodes(run: Run) -> Json:
+def list_lost_nodes(run: Run) -> LostNodes:
     """Return the entries of the module nodes that remove the lost nodes. Raises SwarmError."""
     names, listed = _lost(run, run.host), run.result(RECOVER_LISTED)["nodes"]
     shown = node_names(run, listed)

@@ -18,7 +18,7 @@ from ..._members.old_nodes import has_lost_vote
 from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
-from ..._results.operations import REMOVAL_PLAN
+from ..._results.operations import REMOVAL_PLAN, Removal
 from ..maintenance_role.turns import detached
 from .kept_addresses import kept_addresses
 
@@ -35,7 +35,7 @@ def check_removal_node(run: Run) -> Json:
 
 
 @decision()
-def plan_removal(run: Run) -> Json:
+def plan_removal(run: Run) -> Removal:
     """Return the manager, its entries for the module nodes before (`drain`) and after (`remove`) the leave, and the hosts that leave."""
     name = check_removal_node(run)["node"]
     force = run.own.value("removal_force")

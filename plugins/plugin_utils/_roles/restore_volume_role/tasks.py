@@ -15,6 +15,7 @@ from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision
+from ..._results.operations import DataOperation
 from ..._runtime.ansible_internals import extra_variables
 from ..entries import present
 from ..move_volume_role.switch_baseline import passed_checks
@@ -23,7 +24,7 @@ from ..move_volume_role.tasks import member_hosts, member_id, with_history
 
 
 @decision()
-def begin_restore(run: Run) -> Json:
+def begin_restore(run: Run) -> DataOperation:
     """Check the variables of a restore or a drill. In site, the restore is that of a new service. Raises SwarmError."""
     first_start = run.own.text("volume_backups_restored")
     if first_start:
@@ -38,7 +39,7 @@ def begin_restore(run: Run) -> Json:
 
 
 @decision()
-def begin_drill(run: Run) -> Json:
+def begin_drill(run: Run) -> DataOperation:
     """Check the variables of a drill. None of them makes it a restore. Raises SwarmError."""
     test = run.own.value("restore_volume_test_command")
     decision = _restore(run, _request(run, DRILL), run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
@@ -46,7 +47,7 @@ def begin_drill(run: Run) -> Json:
 
 
 @decision()
-def begin_undo(run: Run) -> Json:
+def begin_undo(run: Run) -> DataOperation:
     """Check the variables of an undo. Raises SwarmError."""
     if run.own.value("restore_volume_test") or run.own.value("restore_volume_test_command"):
         raise SwarmError("restore_volume_test: an undo has no drill. To see its plan, use --check.")
@@ -76,7 +77,7 @@ def _request(run: Run, purpose: str) -> RestoreRequest:
     )
 
 
-def _restore(run: Run, request: RestoreRequest, host: str, test_command: list[str]) -> Json:
+def _restore(run: Run, request: RestoreRequest, host: str, test_command: list[str]) -> DataOperation:
     node = member_id(run, "restore_volume_node", host)
     entries = {}
     for name in [host] if host else run.active:

@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision
-from ..._results.objects import STACKS_FIRST, STACKS_MANAGERS
+from ..._results.objects import STACKS_FIRST, STACKS_MANAGERS, NeededHosts
 from ..entries import names, present
 from ..networks_role.requested import stack_networks
 from ..services_role.jobs import has_schedules
@@ -22,7 +21,7 @@ from .selection import Running
 
 
 @decision(before_plan=True)
-def choose_needed_hosts(run: Run) -> Json:
+def choose_needed_hosts(run: Run) -> NeededHosts:
     """Return the hosts that stay in the play, and those of them that it must still `read`.
 
     The `first` runs the tasks for the manager, also if `--limit` excludes this one.
