@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.addresses import Addresses
 from ....module_utils._operations.swarm.node_addresses import key_problem
