@@ -43,6 +43,11 @@ def judge_forwarding(ruleset: Ruleset, family: int, bridges: Collection[str], is
     )
 
 
+def forwards_in_iptables(ruleset: Ruleset) -> bool:
+    """Return whether the chain FORWARD calls chains of Docker. The call of DOCKER-USER also stays with nftables."""
+    return any(rule.calls.startswith(PREFIX) and rule.calls != USER_CHAIN for rule in ruleset.select("filter", "FORWARD"))
+
+
 def closing_rule(ruleset: Ruleset, bridge: str) -> str:
     """Return what certainly denies each IPv4 connection to the published ports on a bridge, "" if one can pass."""
     place = _to_container(ruleset.without(_is_up_to_docker), 4, bridge).denied_by

@@ -25,7 +25,7 @@ from .._hosts.daemon.firewall_backend import SWITCHES, BackendFacts, sets_policy
 from .._hosts.settings.read_features import in_new_namespace
 from .backends.apply_iptables import read_rules
 from .backends.read_nftables_listing import HANDLES, JSON, list_ruleset
-from .forwarding import judge_forwarding
+from .forwarding import forwards_in_iptables, judge_forwarding
 from .ruleset.iptables import from_iptables
 from .ruleset.model import Ruleset
 from .ruleset.nftables import from_nft
@@ -79,8 +79,11 @@ def read_forwarding(host: Host, settings: Settings, stored: BackendFacts) -> Bac
     has_ipv6 = settings.get("ipv6") or any(network.get("EnableIPv6") for network in networks) or SWITCHES[6][0] in (stored.drop_in or "")
     families = {}
     for family in (4, 6) if has_ipv6 else (4,):
-        is_stored = not sets_policy(settings) or _is_policy_stored(host, family)
-        found = judge_forwarding(read_all_rules(host, family), family, bridges, is_stored)
+        rules = read_all_rules(host, family)
+        # once the table has replaced its policy, and Docker has left iptables, only another program sets one
+        is_replaced = stored.filters(family) and not forwards_in_iptables(rules)
+        is_stored = is_replaced or not sets_policy(settings) or _is_policy_stored(host, family)
+        found = judge_forwarding(rules, family, bridges, is_stored)
         families[family] = replace(found, is_on=all(host.read(switch) == "1\n" for switch in SWITCHES[family]))
     # a stopped Engine does not name its bridges
     others = {path.parent.name for path in Path("/sys/class/net").glob("*/bridge")} - bridges

@@ -166,6 +166,16 @@ def test_a_policy_of_the_user_stays_and_the_plan_has_the_rules_to_add(node, file
     assert not routes(node), "also if the user has not stored the policy"
 
 
+def test_a_policy_that_returns_is_that_of_the_user_once_docker_has_left_iptables(node, files):
+    files.apply(NFTABLES)
+    shell("iptables -P FORWARD DROP")
+    assert [step.item for step in files.plan(NFTABLES).steps] == ["iptables"], "as after a run that was interrupted"
+    restart_with_nftables(node)
+    plan = files.plan(NFTABLES)
+    assert (plan.steps, plan.problems) == ((), ())
+    assert any("-I FORWARD -o docker_gwbridge -j ACCEPT" in warning for warning in plan.warnings)
+
+
 def test_a_stored_policy_is_that_of_the_user(files, tmp_path, monkeypatch):
     (tmp_path / "rules.v4").write_text("*filter\n:FORWARD DROP [0:0]\nCOMMIT\n")
     monkeypatch.setattr(read_forwarding, "BOOT_FILES", {4: (str(tmp_path / "rules.v4"),)})
