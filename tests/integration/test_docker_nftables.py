@@ -123,6 +123,7 @@ def create(swarm: Swarm) -> None:
 def change(swarm: Swarm) -> None:
     swarm.play("site.yml", NFTABLES).succeeded()
     swarm.judge("nftables", "nftables")
+    assert not any("-m bpf" in rules for rules in swarm.machines.everywhere("iptables-save").values())
     assert not swarm.play("site.yml", NFTABLES).succeeded().plan["changes"]
 
 

@@ -101,7 +101,11 @@ class Encryption:
     def keep_table(self) -> Iterator[str]:
         """Restore the table of a Docker that uses nftables. Raises SwarmError."""
         hidden = [vni for network in self.networks.hidden if network.encrypted for vni in network.vnis]
-        return self._table.keep({*hidden, *(vni for overlay in self.encrypted for vni in overlay.vnis)})
+        noted = self._table.process
+        yield from self._table.keep({*hidden, *(vni for overlay in self.encrypted for vni in overlay.vnis)})
+        if self._table.process != noted:
+            # an earlier Docker wrote these rules, and this one would never remove them
+            self._seen.clear()
 
     def remember(self, saved: Mapping[int, str]) -> dict[RuleKey, str]:
         """Note the text of Docker's rules, and return the current ones. `saved` is the output of iptables-save by address family."""

@@ -23,7 +23,7 @@ class OverlayTable:
 
     def __init__(self, host: Host) -> None:
         self._host = host
-        self._process = self._name = self._text = ""
+        self.process = self._name = self._text = ""
         self.waits = False
         """Whether the table can only be noted once Docker has started."""
 
@@ -31,13 +31,13 @@ class OverlayTable:
         """Note the table, or restore it for the encrypted networks in use. Raises CommandFailed."""
         process = docker_pid(self._host) if vnis else ""
         family = nf_tables.family_with_rules(OVERLAY_TABLE) if process else None
-        is_new = bool(family and process != self._process)
+        is_new = bool(family and process != self.process)
         # A Docker that returns to iptables inherits both tables. It removes that of the bridges during its start, and the other later.
         self.waits = is_new and self._host.run(IS_ACTIVE).output.strip() != "active"
         if is_new and not self.waits and nf_tables.family_with_rules(DOCKER_TABLE):
             self._text = self._host.output(Command(("nft", "--terse", "--stateless", "list", "table", family, OVERLAY_TABLE)))
-            self._process, self._name = process, f"{family} {OVERLAY_TABLE}"
-        elif process and not family and process == self._process:
+            self.process, self._name = process, f"{family} {OVERLAY_TABLE}"
+        elif process and not family and process == self.process:
             elements = ", ".join(map(str, sorted(vnis)))
             additions = [f"add element {self._name} {name} {{ {elements} }}" for name in re.findall(r"\bset (\S+) \{", self._text)]
             lines = (f"add table {self._name}", f"delete table {self._name}", self._text, *additions, "")

@@ -26,7 +26,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import Schedule, repair
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import program_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import WANTED_LINK
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import apply_guard_encryption, read_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import (
+    apply_guard_encryption,
+    apply_guard_overlay_table,
+    read_networks,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_encryption import Encryption
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
@@ -243,6 +247,23 @@ def test_the_rules_of_docker_return_after_a_flush_during_a_pause(
     list(after.mark())
     flushed: Any = SimpleNamespace(saved={4: ""}, unread=set(), errors=[])
     assert len(after.repairs(flushed)) == restored
+
+
+@pytest.mark.parametrize(("family", "restored"), [("ip", 0), ("", 2)], ids=["nftables", "iptables"])
+def test_only_a_docker_with_iptables_gets_its_rules_back(host: Any, monkeypatch: pytest.MonkeyPatch, family: str, restored: int) -> None:
+    monkeypatch.setattr(OverlayWatch, "read", lambda _watch: [BACK])
+    monkeypatch.setattr(apply_guard_encryption, "read_tunnels", lambda _family: [])
+    monkeypatch.setattr(apply_guard_encryption, "has_namespace", lambda _name: True)
+    monkeypatch.setattr(apply_guard_overlay_table, "docker_pid", lambda _host: "7")
+    monkeypatch.setattr(nf_tables, "family_with_rules", lambda _table: family)
+    encryption = Encryption(host, can_mark=False)
+    active: Any = SimpleNamespace(run=lambda _command: SimpleNamespace(output="active"), output=lambda _command: "")
+    encryption._table = apply_guard_overlay_table.OverlayTable(active)
+    encryption.remember(OF_DOCKER)
+    encryption.networks.of = lambda overlay: NETWORKS[overlay.identity]
+    assert [*encryption.mark(), *encryption.keep_table()] == []
+    flushed: Any = SimpleNamespace(saved={4: ""}, unread=set(), errors=[])
+    assert len(encryption.repairs(flushed)) == restored
 
 
 @pytest.mark.parametrize(
