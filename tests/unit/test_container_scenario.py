@@ -69,7 +69,8 @@ def test_each_variable_is_replaced_or_known_to_stay_in_the_test() -> None:
     # The variable of a role wins over that of the inventory.
     kept |= {name for name, source in OF_INVENTORY.items() if source in kept}
     hidden = {OF_INVENTORY.get(name) for name in replaced()}
-    assert free_text_variables() - kept - replaced() - hidden == set()
+    unknown = free_text_variables() - kept - replaced() - hidden
+    assert unknown == set(), "Add these to KEPT, unless they could reach a real system from the scenario. In that case, replace them there."
 
 
 def test_the_scenario_replaces_only_variables_that_exist() -> None:

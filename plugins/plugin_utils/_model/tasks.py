@@ -69,6 +69,10 @@ class LastLines:
     function: Callable[[Run], Outcome]
     only_reads: bool = False
 
+    def __call__(self, run: Run) -> Outcome:
+        """Return the outcome."""
+        return self.function(run)
+
 
 def module_task(**fields: Any) -> Callable[[Callable[[Run], Options]], ModuleTask[Options]]:
     """Declare a `ModuleTask`."""

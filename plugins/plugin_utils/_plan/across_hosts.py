@@ -19,7 +19,7 @@ from ...module_utils._cluster.membership.first_bridge import with_first_bridge
 from ...module_utils._cluster.membership.leftovers import plan_restart
 from ...module_utils._cluster.membership.replaced_managers import describe_demotion
 from ...module_utils._cluster.nodes.model import NODE, read_node
-from ...module_utils._cluster.nodes.plan import RequestedNodes, joining_node, plan_nodes
+from ...module_utils._cluster.nodes.plan import RequestedNodes, joining_node, null_labels, plan_nodes
 from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
 from .._model.run import Run
@@ -204,16 +204,18 @@ def _plan_nodes(run: Run, plans: Plans) -> Mapping[str, Any]:
         listed = run.info_of(run.live_manager)["nodes"]
         names = node_names(run, listed)
         named = [{**node, "hostname": names[node["id"]]} for node in listed]
-        plans[run.active[0]]["nodes"] = plan_listed_nodes(update_nodes(run)["nodes"], named)
+        options = run.own.options("nodes", "merge_labels", "zone_label")
+        plans[run.active[0]]["nodes"] = plan_listed_nodes(update_nodes(run)["nodes"], named, **options)
     return choice
 
 
-def plan_listed_nodes(requested: Sequence[Json], listed: Sequence[Json]) -> Json:
+def plan_listed_nodes(requested: Sequence[Json], listed: Sequence[Json], merge_labels: bool = True, zone_label: str = "zone") -> Json:
     """Return the plan of the module `nodes` for the `requested` nodes, from the nodes that `cluster_info` has `listed` on a manager."""
     joining = [joining_node({**node, "id": node["name"]}) for node in requested if not node["id"]]
     entries = [{**node, "id": node["id"] or node["name"]} for node in requested]
     try:
-        wanted = RequestedNodes(parse_items(NODE, entries, "nodes", key="id"))
+        items = parse_items(NODE, entries, "nodes", key="id")
+        wanted = RequestedNodes(items, merge_labels, zone_label=zone_label, removed_labels=null_labels(entries))
         members = [read_node(_document(node)) for node in listed]
         plan = plan_nodes(wanted, (*members, *joining))
     except SwarmError as error:

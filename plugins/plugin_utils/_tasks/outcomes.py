@@ -29,7 +29,7 @@ def outcome_of(last: LastLines, run: Run) -> Outcome:
     elif run.check_mode and not last.only_reads:
         outcome = Outcome(["Nothing was changed, because of --check."], (), ["To apply the plan, run again without --check."])
     else:
-        outcome = last.function(run)
+        outcome = last(run)
     if unread:
         return replace(outcome, omitted=[*outcome.omitted, f"{', '.join(unread)}, which Ansible could not read."])
     return outcome

@@ -27,6 +27,7 @@ from .plan import (
     UpdateNode,
     find_id,
     joining_node,
+    null_labels,
     plan_nodes,
     settled,
 )
@@ -55,7 +56,7 @@ class NodesWork(ManagerWork[Nodes]):
             module.params["merge_labels"],
             forced,
             zone_label=module.params["zone_label"],
-            removed_labels={entry["id"]: _null_labels(entry) for entry in entries},
+            removed_labels=null_labels(entries),
             unmatched=frozenset(hostnames.intersection(entry["id"] for entry in entries)),
             demoted_later=frozenset(context_of(module.params).site.get("demoted_later", ())),
         )
@@ -130,10 +131,6 @@ class NodesWork(ManagerWork[Nodes]):
 
     def results(self, state: Nodes) -> Mapping[str, Any]:
         return {"nodes": [show_node(node) for node in state]}
-
-
-def _null_labels(entry: Mapping[str, Any]) -> list[str]:
-    return [str(name) for name, value in (entry["labels"] or {}).items() if value is None]
 
 
 def options() -> dict[str, Any]:

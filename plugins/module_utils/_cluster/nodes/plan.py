@@ -201,6 +201,11 @@ def _unknown_hostnames(requested: RequestedNodes, found: Nodes) -> Iterator[str]
             yield f"{item.where}: no node has this hostname, so the module removes nothing. The hostnames are {known}."
 
 
+def null_labels(entries: Sequence[Mapping[str, Any]]) -> dict[str, list[str]]:
+    """Return the `removed_labels` of these entries."""
+    return {entry["id"]: [str(name) for name, value in (entry.get("labels") or {}).items() if value is None] for entry in entries}
+
+
 def joining_node(entry: Mapping[str, Any], own_hostname: str = "") -> Item:
     """Return the node of a host that will join in this run, for check mode. It has no ID yet."""
     role = entry.get("role") or "worker"

@@ -89,5 +89,5 @@ def test_the_removal_of_the_old_node_leaves_its_host_alone():
     variables = {"removal_node": "old", "groups": {"all": ["m1", "m2", "m3"]}}
     plan = plan_removal(run_of(hosts("manager"), common=variables))
     assert plan["servers"] == ["old"]
-    outcome = str(remove_node_outcome.function(run_of(hosts("manager"), common={**variables, "removal_plan": plan})))
+    outcome = str(remove_node_outcome(run_of(hosts("manager"), common={**variables, "removal_plan": plan})))
     assert "m3 stays in the swarm" in outcome and "firewall" not in outcome

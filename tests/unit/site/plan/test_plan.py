@@ -165,3 +165,10 @@ def test_nodes_are_planned_from_the_list_of_a_manager_outside_of_the_run(
 ) -> None:
     plan = plan_listed_nodes([{"name": "w1", **requested}], NODES)
     assert ([step["description"] for step in plan["steps"]], plan["problems"]) == (steps, problems)
+
+
+@pytest.mark.parametrize(("labels", "merges"), [({}, False), ({"old": None}, True)], ids=["without merge", "without a value"])
+def test_the_plan_without_the_manager_shows_that_a_label_is_removed(labels: dict[str, Any], merges: bool) -> None:
+    listed = [NODES[0], {**NODES[1], "labels": {"old": "1"}}]
+    (step,) = plan_listed_nodes([{"id": "id-w1", "name": "w1", "labels": labels}], listed, merges)["steps"]
+    assert "old" in step["description"]

@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-from .._model.run import Run
-from .._model.tasks import Outcome, last_lines
-from .._results.operations import REBALANCE_RESULT
+from ..._model.run import Run
+from ..._model.tasks import Outcome, last_lines
+from ..._results.operations import REBALANCE_RESULT
 
 
 @last_lines()
