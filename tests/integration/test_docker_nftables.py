@@ -39,6 +39,8 @@ MESH, LIMITED_MESH, HOST_MODE, LIMITED_HOST_MODE = 8000, 9000, 9100, 9101
 LIMITED = (LIMITED_MESH, LIMITED_HOST_MODE)
 ROUTED = "198.51.100.9"
 OWN_UNIT = "/etc/systemd/system/docker.service.d/own.conf"
+CLEARTEXT = f"{VXLAN} and not src host 10.97.0.1 and udp[12:4] != 0xffffff00"
+"""The story itself sends from the router. Before a join, preflight tests the port with the highest VNI, which no network has."""
 SILENCE = 15
 """The longest time in which no node answers during a change, in seconds."""
 
@@ -236,7 +238,7 @@ def test_a_swarm_in_use_changes_to_nftables_and_back(swarm: Swarm, figures: list
             knocked(machines, swarm.targets(LIMITED), folder) as accepted,
         ):
             step(swarm)
-        cleartext, silence = capture.count(f"{VXLAN} and not src host 10.97.0.1"), longest_silence(answers)
+        cleartext, silence = capture.count(CLEARTEXT), longest_silence(answers)
         lost = ", ".join(f"{sum(not answered for _at, answered in each)} of {len(each)}" for each in answers.requests.values())
         figures.append(
             f"{step.__name__}: {time.monotonic() - began:.0f} s; lost requests by node {lost}; no node answered for {silence:.1f} s; "
