@@ -34,3 +34,8 @@
   releases: [1.9.0]
   plays: [role-results]
   lines: ['run < (exit code 2|node\d failed)', run > exit code 0]
+
+- changelog: ran in place of a role's own file of the same name
+  releases: [1.9.0]
+  plays: [role-beside-task-files]
+  lines: ['node1 Engine (services (web|tick)|configs meshwork\.swarm\.release\.\S+) > .+']

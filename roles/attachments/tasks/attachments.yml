@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Read the networks of the swarm
-  ansible.builtin.import_tasks: read.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read.yml"
 
 - name: Connect containers to networks
   meshwork.swarm.attachments:

@@ -8,4 +8,4 @@
     tasks_from: call
 
 - name: Manage the attachments of this host
-  ansible.builtin.import_tasks: attachments.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/attachments.yml"

@@ -8,7 +8,7 @@
     tasks_from: call
 
 - name: Send the checks
-  ansible.builtin.import_tasks: read.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read.yml"
 
 - name: Report that there is no check
   meshwork.swarm._show:

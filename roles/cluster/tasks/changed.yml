@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Read the hosts again
-  ansible.builtin.import_tasks: read.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read.yml"
 
 - name: Check all nodes
-  ansible.builtin.import_tasks: repair.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/repair.yml"

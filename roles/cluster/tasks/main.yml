@@ -13,4 +13,4 @@
   when: __live_manager_hosts.prepares | default(true)
 
 - name: Create or update the swarm, and join new hosts
-  ansible.builtin.import_tasks: swarm.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/swarm.yml"

@@ -4,7 +4,7 @@
 ---
 # For a role, which names its steps in `__cluster_paths_of`. The plan of site includes only read_paths.yml.
 - name: Test the ports between the hosts
-  ansible.builtin.import_tasks: read_paths.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_paths.yml"
 
 - name: Check that the ports are open
   meshwork.swarm._decide:

@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Read the hosts again
-  ansible.builtin.import_tasks: read.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read.yml"
 
 - name: Read the data of the hosts that join
-  ansible.builtin.import_tasks: read_data.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_data.yml"
 
 - name: Check the state of all hosts again
   meshwork.swarm._decide:

@@ -21,7 +21,7 @@
   no_log: true
 
 - name: Read the new membership of the hosts
-  ansible.builtin.import_tasks: read.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read.yml"
 
 - name: Check the state of all hosts again
   meshwork.swarm._decide:

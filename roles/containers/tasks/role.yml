@@ -16,7 +16,7 @@
   when: __live_manager_hosts.hosts.limits | default([]) | length > 0
 
 - name: Manage the containers of this host
-  ansible.builtin.import_tasks: containers.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/containers.yml"
 
 - name: Manage the containers on the networks of stacks
-  ansible.builtin.import_tasks: after_stacks.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/after_stacks.yml"

@@ -15,14 +15,14 @@
 
 # Tasks that start or stop at this moment cause findings that are gone in the next diagnosis.
 - name: Read the evidence of each host again
-  ansible.builtin.import_tasks: evidence.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/evidence.yml"
   vars:
     __doctor_details: true
     __doctor_watch: "{{ doctor_watch_seconds | int and doctor_watch_seconds | int + 5 }}"
     __doctor_repeat: "{{ doctor_diagnosis._repeat | default([]) }}"
 
 - name: Send the checks
-  ansible.builtin.import_tasks: checks.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/checks.yml"
 
 - name: Show the problems
   meshwork.swarm.diagnosis:

@@ -4,12 +4,12 @@
 
 ---
 - name: Read the evidence of each host
-  ansible.builtin.import_tasks: evidence.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/evidence.yml"
   vars:
     __doctor_watch: "{{ doctor_watch_seconds }}"
 
 - name: Send the checks
-  ansible.builtin.import_tasks: checks.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/checks.yml"
 
 - name: Compare all hosts
   meshwork.swarm.diagnosis:

@@ -3,6 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Restore the availability of the node
-  ansible.builtin.import_tasks: maintenance.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/maintenance.yml"
   vars:
     __drain_tasks: restore

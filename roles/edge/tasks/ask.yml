@@ -4,7 +4,7 @@
 ---
 # The roles verify and doctor include this file with run_once.
 - name: Ask each route
-  ansible.builtin.import_tasks: read.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read.yml"
   vars:
     __edge_step: ask
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Update the backends
-  ansible.builtin.import_tasks: write.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Repeat the update after that of a parallel run
   ansible.builtin.include_tasks: write.yml

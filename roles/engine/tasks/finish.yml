@@ -11,4 +11,4 @@
   when: __engine_install | length > 0 and not ansible_check_mode
 
 - name: Restart the nodes of the swarm
-  ansible.builtin.import_tasks: restart.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/restart.yml"

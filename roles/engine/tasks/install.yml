@@ -7,7 +7,7 @@
   when: __engine_install.repository | length > 0
 
 - name: Install the missing packages
-  ansible.builtin.import_tasks: packages.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/packages.yml"
   vars:
     __engine_list: packages
   # before an upgrade, apt needs current lists

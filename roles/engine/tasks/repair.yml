@@ -24,4 +24,4 @@
   when: inventory_hostname in engine_repairs and engine_restart == 'never'
 
 - name: Restart the nodes of the swarm
-  ansible.builtin.import_tasks: restart.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/restart.yml"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Install what the download and the package manager need
-  ansible.builtin.import_tasks: packages.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/packages.yml"
   vars:
     __engine_list: prerequisites
   when: __engine_install.prerequisites | length > 0

@@ -4,7 +4,7 @@
 ---
 # The work on a node that the role maintenance has taken out of service.
 - name: Upgrade the packages of the Engine
-  ansible.builtin.import_tasks: packages.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/packages.yml"
   vars:
     __engine_list: upgrade
   when: engine_config['_install'].upgrade | default([]) | length > 0

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Apply the firewall rules
-  ansible.builtin.import_tasks: rules.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/rules.yml"
 
 - name: Install packages, start firewalld, or restore the rules of Docker
   ansible.builtin.include_tasks:

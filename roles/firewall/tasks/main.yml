@@ -22,4 +22,4 @@
       when: __firewall_has_checks or live_manager_info is not defined
 
     - name: Open the ports of the swarm for its nodes, and limit the published ports
-      ansible.builtin.import_tasks: apply.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"

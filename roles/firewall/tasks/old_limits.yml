@@ -3,4 +3,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Remove the limits of the ports that the services have left
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"

@@ -34,7 +34,7 @@
         _phase: allow_vrrp
 
 - name: Configure keepalived
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"
 
 - name: Check the floating addresses
-  ansible.builtin.import_tasks: check.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/check.yml"

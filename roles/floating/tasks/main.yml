@@ -11,7 +11,7 @@
         tasks_from: once
 
     - name: Configure keepalived
-      ansible.builtin.import_tasks: apply.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"
 
     - name: Check the floating addresses
-      ansible.builtin.import_tasks: check.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/check.yml"

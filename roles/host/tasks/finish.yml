@@ -9,4 +9,4 @@
   when: __host_first_host_skips
 
 - name: Create or update docker_gwbridge
-  ansible.builtin.import_tasks: gwbridge.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/gwbridge.yml"

@@ -12,7 +12,7 @@
       run_once: true
 
     - name: Configure kernel modules and sysctls
-      ansible.builtin.import_tasks: kernel.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/kernel.yml"
       when: not __host_first_host_skips
 
     - name: Create or update docker_gwbridge

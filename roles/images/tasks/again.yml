@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Resolve the images with the current nodes
-  ansible.builtin.import_tasks: resolve.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/resolve.yml"
 
 - name: Pull or copy them
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"

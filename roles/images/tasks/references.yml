@@ -8,4 +8,4 @@
     tasks_from: once
 
 - name: Resolve the images
-  ansible.builtin.import_tasks: resolve.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/resolve.yml"

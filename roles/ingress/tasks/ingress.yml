@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Configure the ingress network
-  ansible.builtin.import_tasks: network.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/network.yml"
 
 # Otherwise the first task did everything.
 - name: Continue with a bypass for the published ports

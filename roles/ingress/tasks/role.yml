@@ -16,4 +16,4 @@
   when: __live_manager_hosts.hosts.newly_encrypted | default([]) | length > 0
 
 - name: Configure the ingress network
-  ansible.builtin.import_tasks: ingress.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/ingress.yml"

@@ -4,7 +4,7 @@
 ---
 # The first tasks of the roles that support `when`. They treat the hosts that skip them like those outside of the play.
 - name: Select the hosts for this role
-  ansible.builtin.import_tasks: enter.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/enter.yml"
 
 - name: Find a live manager
-  ansible.builtin.import_tasks: once.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/once.yml"

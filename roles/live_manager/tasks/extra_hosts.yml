@@ -5,7 +5,7 @@
 # --limit defines which hosts can change. The managers outside of it are only read.
 # view.yml includes this file once. The tasks here must not have run_once: it would end the play if a manager is unreachable.
 - name: Gather missing facts
-  ansible.builtin.import_tasks: facts.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/facts.yml"
 
 - name: Read the managers outside of this run
   meshwork.swarm.cluster_info:

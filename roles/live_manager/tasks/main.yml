@@ -22,4 +22,4 @@
   when: live_manager_info._lost is defined
 
 - name: Compare the hosts and choose a live manager
-  ansible.builtin.import_tasks: view.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/view.yml"

@@ -10,4 +10,4 @@
   run_once: true
 
 - name: Find a live manager
-  ansible.builtin.import_tasks: unread.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/unread.yml"

@@ -9,4 +9,4 @@
   register: live_manager_info
 
 - name: Compare the hosts and choose a live manager
-  ansible.builtin.import_tasks: view.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/view.yml"

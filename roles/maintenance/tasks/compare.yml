@@ -39,7 +39,7 @@
   when: __maintenance_worse | length > 0
 
 - name: Test the nodes, now that they have tasks
-  ansible.builtin.import_tasks: overlays.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/overlays.yml"
   when: maintenance_require_traffic | bool and inventory_hostname in __maintenance_compared
 
 - name: Compare the ports and checks on all nodes

@@ -12,7 +12,7 @@
         - hostvars[__maintenance_nodes[0].host].live_manager_info.membership.state | default('') == 'locked'
 
     - name: Unlock the node, and wait until it is ready
-      ansible.builtin.import_tasks: ready.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/ready.yml"
 
     - name: Wait longer for the node
       ansible.builtin.include_tasks: late.yml
@@ -25,7 +25,7 @@
       run_once: true
 
 - name: Return the node to service
-  ansible.builtin.import_tasks: restore.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/restore.yml"
 
 - name: Stop if a service or a container does not run again
   meshwork.swarm._show:

@@ -11,7 +11,7 @@
 - name: Recreate the bridge, and wait until the node is back
   block:
     - name: Read the unlock key
-      ansible.builtin.import_tasks: key.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/key.yml"
       when: maintenance_info.nodes | selectattr('id', 'in', __maintenance_ids) | selectattr('role', 'equalto', 'manager') | length > 0
 
     - name: Recreate docker_gwbridge with its current options
@@ -30,7 +30,7 @@
       delegate_to: "{{ __maintenance_repaired }}"
 
     - name: Unlock the node, and wait until it is ready
-      ansible.builtin.import_tasks: ready.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/ready.yml"
 
     - name: Wait longer for the node
       ansible.builtin.include_tasks: late.yml
@@ -43,4 +43,4 @@
       run_once: true
 
 - name: Wait for the routing mesh on the new bridge
-  ansible.builtin.import_tasks: await_mesh.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/await_mesh.yml"

@@ -4,7 +4,7 @@
 ---
 # Each task runs once, on the host of a node or on a manager. Restart Docker on the host after these tasks, then run finish.yml.
 - name: Record what runs on the node
-  ansible.builtin.import_tasks: save.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/save.yml"
 
 - name: Disable the node in HAProxy
   ansible.builtin.include_tasks: edge_hosts.yml
@@ -14,12 +14,12 @@
   when: maintenance_edge_hosts | length > 0
 
 - name: Drain the node
-  ansible.builtin.import_tasks: drain.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/drain.yml"
 
 - name: Return a node that cannot be drained, and stop
   ansible.builtin.include_tasks: undrained.yml
   when: maintenance_undrained | length > 0
 
 - name: Read the unlock key
-  ansible.builtin.import_tasks: key.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/key.yml"
   when: maintenance_info.nodes | selectattr('id', 'in', __maintenance_ids) | selectattr('role', 'equalto', 'manager') | length > 0

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Wait for the routing mesh
-  ansible.builtin.import_tasks: await_mesh.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/await_mesh.yml"
 
 - name: Recreate a docker_gwbridge that has lost its interface
   ansible.builtin.include_tasks: gwbridge.yml

@@ -9,7 +9,7 @@
     __checks_scope: operation
   block:
     - name: Record the running services and containers
-      ansible.builtin.import_tasks: baseline.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/baseline.yml"
 
     - name: Plan the order of the nodes
       meshwork.swarm._decide:
@@ -18,7 +18,7 @@
       run_once: true
 
     - name: Show the plan
-      ansible.builtin.import_tasks: show.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/show.yml"
       vars:
         __maintenance_plan: "{{ maintenance_plan }}"
 

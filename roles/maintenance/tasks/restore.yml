@@ -4,7 +4,7 @@
 ---
 # Returns the node to service. The role drain uses it alone.
 - name: Wait for its routing mesh and its overlay networks
-  ansible.builtin.import_tasks: mesh.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/mesh.yml"
 
 - name: Enable the node in HAProxy
   ansible.builtin.include_tasks: edge_hosts.yml
@@ -14,4 +14,4 @@
   when: maintenance_edge_hosts | length > 0
 
 - name: Restore its availability, and wait for its services and containers
-  ansible.builtin.import_tasks: resume.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/resume.yml"

@@ -4,13 +4,13 @@
 ---
 # The turn of one node, or of a batch of workers. Ansible prints each include, so the usual steps are imports.
 - name: Take the node out of service
-  ansible.builtin.import_tasks: main.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
   # without hosts, the turn only completes that of an interrupted run
   when: __maintenance_batch.hosts | length > 0
 
 # a node has an overlay network only while it runs a task on it
 - name: Test the nodes of the previous batch, now that they have tasks
-  ansible.builtin.import_tasks: overlays.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/overlays.yml"
   when: inventory_hostname in __maintenance_batch.previous
 
 - name: Do the work on the hosts
@@ -47,7 +47,7 @@
   when: __maintenance_failures | map(attribute='returns') is not all
 
 - name: Wait for the node, and return it to service
-  ansible.builtin.import_tasks: finish.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/finish.yml"
 
 - name: Report why the work failed
   meshwork.swarm._show: *failed_work

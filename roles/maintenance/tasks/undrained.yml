@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Return the node to service
-  ansible.builtin.import_tasks: restore.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/restore.yml"
 
 - name: Report why the node cannot be drained
   meshwork.swarm._show:

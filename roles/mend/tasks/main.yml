@@ -9,4 +9,4 @@
     doctor_fail: false
 
 - name: Repair them
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"

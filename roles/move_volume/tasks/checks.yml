@@ -20,4 +20,4 @@
       run_once: true
 
 - name: Continue
-  ansible.builtin.import_tasks: next.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/next.yml"

@@ -8,37 +8,37 @@
     __move_volume_imports: true
   block:
     - name: Begin
-      ansible.builtin.import_tasks: next.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/next.yml"
 
     - name: Find the service
-      ansible.builtin.import_tasks: read_manager.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_manager.yml"
 
     - name: Choose the data
-      ansible.builtin.import_tasks: read_node.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_node.yml"
 
     - name: Show the plan
-      ansible.builtin.import_tasks: show.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/show.yml"
 
     - name: Remove the task of an interrupted run
-      ansible.builtin.import_tasks: manager.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/manager.yml"
 
     - name: Create the volumes
-      ansible.builtin.import_tasks: manager.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/manager.yml"
 
     - name: Prepare the data
-      ansible.builtin.import_tasks: node.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/node.yml"
 
     - name: Start the temporary task
-      ansible.builtin.import_tasks: manager.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/manager.yml"
 
     - name: Check the data
-      ansible.builtin.import_tasks: node.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/node.yml"
 
     - name: Remove the temporary task
-      ansible.builtin.import_tasks: manager.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/manager.yml"
 
     - name: Remove the download
-      ansible.builtin.import_tasks: node.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/node.yml"
 
 - name: Show the result, or include the steps that are left
-  ansible.builtin.import_tasks: show.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/show.yml"

@@ -7,7 +7,7 @@
     live_manager_needs: [swarm, manager]
 
 - name: Lock the swarm, and read the history
-  ansible.builtin.import_tasks: history.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/history.yml"
 
 - name: Check the variables
   meshwork.swarm._decide:
@@ -16,4 +16,4 @@
   run_once: true
 
 - name: Move the service
-  ansible.builtin.import_tasks: next.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/next.yml"

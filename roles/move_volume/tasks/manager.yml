@@ -14,4 +14,4 @@
         __move_volume_done: "{{ ansible_failed_result | combine({'failed': true}) }}"
 
 - name: Continue
-  ansible.builtin.import_tasks: next.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/next.yml"

@@ -8,4 +8,4 @@
   when: __move_volume_next.step.tasks == 'read_manager'
 
 - name: Continue
-  ansible.builtin.import_tasks: next.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/next.yml"

@@ -11,4 +11,4 @@
   changed_when: __move_volume_next.step.changes
 
 - name: Continue
-  ansible.builtin.import_tasks: next.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/next.yml"

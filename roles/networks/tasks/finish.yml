@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Continue the replacement of a network
-  ansible.builtin.import_tasks: replace.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/replace.yml"
 
 - name: Remove local networks
   meshwork.swarm.networks:

@@ -7,4 +7,4 @@
     _phase: move_containers
 
 - name: Continue on the manager
-  ansible.builtin.import_tasks: networks.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/networks.yml"

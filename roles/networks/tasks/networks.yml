@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Change the networks on the manager
-  ansible.builtin.import_tasks: swarm.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/swarm.yml"
 
 - name: Continue the replacement of a network
-  ansible.builtin.import_tasks: replace.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/replace.yml"

@@ -26,4 +26,4 @@
   when: networks_local_use.used
 
 - name: Create local networks
-  ansible.builtin.import_tasks: local.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/local.yml"

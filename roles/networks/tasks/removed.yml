@@ -4,7 +4,7 @@
 ---
 # For playbooks that run the role services after this one, with networks_services_follow.
 - name: Remove the networks of the swarm
-  ansible.builtin.import_tasks: absent.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/absent.yml"
 
 - name: Remove the networks of the hosts
-  ansible.builtin.import_tasks: absent_local.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/absent_local.yml"

@@ -4,4 +4,4 @@
 ---
 # For `tasks_from: role`.
 - name: Manage the networks
-  ansible.builtin.import_tasks: main.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"

@@ -47,4 +47,4 @@
         error: "{{ __networks_verdict.failures | join(' ') }}"
 
 - name: Continue on the manager
-  ansible.builtin.import_tasks: networks.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/networks.yml"

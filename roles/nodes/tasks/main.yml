@@ -8,7 +8,7 @@
     tasks_from: once
 
 - name: Change the nodes
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"
 
 - name: Update the edge
   ansible.builtin.include_role:
@@ -19,4 +19,4 @@
   when: groups.edge | default([]) | length > 0
 
 - name: Complete the demotions
-  ansible.builtin.import_tasks: demoted.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/demoted.yml"

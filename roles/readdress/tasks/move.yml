@@ -48,7 +48,7 @@
   when: readdress_move.leaves
 
 - name: Add the routes that the new address needs
-  ansible.builtin.import_tasks: routes.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/routes.yml"
   when: inventory_hostname == readdress_move.host
 
 - name: Read the join tokens

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Add the routes that the new address needs
-  ansible.builtin.import_tasks: routes.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/routes.yml"
   when: inventory_hostname == readdress_restart.host
 
 - name: Restart Docker with the new addresses

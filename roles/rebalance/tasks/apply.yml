@@ -8,7 +8,7 @@
     tasks_from: note
 
 - name: Spread the tasks evenly
-  ansible.builtin.import_tasks: spread.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/spread.yml"
 
 - name: Compare the ports and checks
   ansible.builtin.include_role:

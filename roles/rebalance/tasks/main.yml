@@ -10,7 +10,7 @@
     live_manager_needs: [swarm, manager]
 
 - name: Plan the moves
-  ansible.builtin.import_tasks: spread.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/spread.yml"
   check_mode: true
 
 - name: Move the tasks, and compare the swarm with its state before

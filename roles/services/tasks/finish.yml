@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Remove old objects of secrets and configs
-  ansible.builtin.import_tasks: old_contents.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/old_contents.yml"
 
 - name: Remove secrets and configs
-  ansible.builtin.import_tasks: absent_contents.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/absent_contents.yml"
 
 - name: Clear stale conntrack entries for new UDP ports
   ansible.builtin.include_role:

@@ -8,7 +8,7 @@
     tasks_from: unread
 
 - name: Install the timers of jobs
-  ansible.builtin.import_tasks: role_timers.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/role_timers.yml"
   vars:
     __services_removed: []
 

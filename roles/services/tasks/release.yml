@@ -10,10 +10,10 @@
 - name: Deploy and check the release
   block:
     - name: Create or update secrets and configs
-      ansible.builtin.import_tasks: contents.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/contents.yml"
 
     - name: Create, update or remove services
-      ansible.builtin.import_tasks: deploy.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/deploy.yml"
 
     - name: Remove old objects, and check the updated services
       ansible.builtin.include_tasks: finish.yml

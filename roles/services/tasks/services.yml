@@ -4,13 +4,13 @@
 ---
 # For `tasks_from: services`: only the objects, without timers, limits and checks.
 - name: Create or update secrets and configs
-  ansible.builtin.import_tasks: contents.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/contents.yml"
 
 - name: Change the services
-  ansible.builtin.import_tasks: update.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/update.yml"
 
 - name: Remove old objects of secrets and configs
-  ansible.builtin.import_tasks: old_contents.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/old_contents.yml"
 
 - name: Remove secrets and configs
-  ansible.builtin.import_tasks: absent_contents.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/absent_contents.yml"

@@ -5,7 +5,7 @@
 - name: Apply the release
   block:
     - name: Create, update or remove services
-      ansible.builtin.import_tasks: deploy.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/deploy.yml"
   always:
     - name: Check the services after a failed release
       ansible.builtin.include_role:

@@ -38,7 +38,7 @@
 - name: Deploy and check the release
   block:
     - name: Deploy the stacks
-      ansible.builtin.import_tasks: stacks.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/stacks.yml"
 
     - name: Clear stale conntrack entries for new UDP ports
       ansible.builtin.include_role:

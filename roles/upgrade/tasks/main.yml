@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Upgrade the hosts in turn
-  ansible.builtin.import_tasks: hosts.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/hosts.yml"
   vars:
     __upgrade_plan: plan_upgrade
     __upgrade_work:

@@ -4,7 +4,7 @@
 
 ---
 - name: Test the swarm and collect the results
-  ansible.builtin.import_tasks: results.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/results.yml"
 
 - name: Find the cause of the failures
   ansible.builtin.include_role:

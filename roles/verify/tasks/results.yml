@@ -4,7 +4,7 @@
 
 ---
 - name: Test the swarm with traffic
-  ansible.builtin.import_tasks: probe.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/probe.yml"
 
 # If such a host does not answer, the report lists its tests as not tested. With run_once, it would end the play for all hosts.
 - name: Test the firewalls from hosts outside of the swarm

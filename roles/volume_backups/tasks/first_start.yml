@@ -4,7 +4,7 @@
 ---
 # The option restore_on_create. The playbook site includes this before it creates the services.
 - name: Install the backups
-  ansible.builtin.import_tasks: main.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
 
 - name: Create the services that have a snapshot, without replicas
   run_once: true

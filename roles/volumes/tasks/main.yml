@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Create volumes and folders
-  ansible.builtin.import_tasks: volumes.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/volumes.yml"
 
 - name: Remove volumes
-  ansible.builtin.import_tasks: absent.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/absent.yml"

@@ -36,7 +36,7 @@ def test_services_get_new_secrets_with_their_other_changes(
 ) -> None:
     secret: dict[str, Any] = {"name": "db", "object": "db-2", **({"old_objects": old_objects} if old_objects else {})}
     variables = {"live_manager_host": "one", "services_manager": "one", "swarm_services": SERVICES, "swarm_secrets": SECRETS}
-    done, output = play(TASKS, {"secrets": [secret]}, files=FILES, check=check, **variables)
+    done, output = play(TASKS, {"secrets": [secret]}, files=FILES, role_path=str(ROLE), check=check, **variables)
     assert done[:1] == [FIRST], output
     assert done[1].startswith("services ") and PLANNED in done[1]
     assert done[2:] == expected
