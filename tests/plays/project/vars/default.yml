@@ -21,7 +21,6 @@ swarm_services:
     networks: [front]
     publish: [{target_port: 8080, published_port: 9100, mode: host}]
     placement: {constraints: [node.role == worker]}
-swarm_require_answer: true
 swarm_volumes:
   - {name: cache-data, driver_opts: {type: tmpfs, device: tmpfs, o: size=1m}}
   - {path: /srv/cache, owner: www-data, mode: '0750'}
