@@ -30,7 +30,7 @@ class OverlayTable:
     def keep(self, vnis: Collection[int]) -> Iterator[str]:
         """Note the table, or restore it for the encrypted networks in use. Raises CommandFailed."""
         process = docker_pid(self._host) if vnis else ""
-        family = nf_tables.family_with_rules(OVERLAY_TABLE) if process else None
+        family = nf_tables.family_with_rules(OVERLAY_TABLE) if process else ""
         is_new = bool(family and process != self.process)
         # A Docker that returns to iptables inherits both tables. It removes that of the bridges during its start, and the other later.
         self.waits = is_new and self._host.run(IS_ACTIVE).output.strip() != "active"
