@@ -104,7 +104,9 @@ def differences(play: str, old: Record, new: Record) -> Iterator[Difference]:
     for subject in {**old, **new}:
         before, after = old.get(subject, []), new.get(subject, [])
         lost, added = Counter(before) - Counter(after), Counter(after) - Counter(before)
-        if before != after and not lost and not added:
+        # this subject has several objects, which a host pulls at the same time
+        is_ordered = not subject.endswith("Engine images")
+        if is_ordered and before != after and not lost and not added:
             yield Difference(play, subject, ">", "another order")
         if subject.endswith("_result") and before:
             known = {_field(line) for line in before}
