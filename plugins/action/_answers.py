@@ -369,11 +369,14 @@ class ActionModule(ActionBase):
 
         answers = await_aloud(ask, request.before, request.seconds)
         dead = released_ports.failing_ports(request, rounds[-1].all_silent_ports)
+        overruled = set(rounds[-1].overruled)
         if dead and request.before and not rules.worse_answers(request.before, answers):
             remaining = released_ports.seconds_to_answer(self._run, request, dead) - request.answer_seconds
             if remaining > 0:
                 Display().display(f"Waiting for up to {remaining:.0f} s: no answer from {list_names([port.name for port in dead])}.")
-                return self._ask_services(replace(request, answer_seconds=remaining))
+                rounds.append(self._ask_services(replace(request, answer_seconds=remaining)))
+                overruled |= rounds[-1].changed_since(rounds[-2]).intersection(port.service for port in dead)
+        released_ports.check_other_clients(request, {*overruled, *rounds[-1].overruled})
         return rounds[-1]
 
     def _ask_services(self, request: CheckRequest, is_last: bool = False) -> CheckResults:

@@ -25,6 +25,7 @@ from .._base.system.port_limits import LIMITS_FILE
 from .backends.iptables_chain import SETS
 from .guard_service.apply_guard_cleartext import block_cleartext, remove_block
 from .guard_service.apply_guard_encryption import Encryption
+from .guard_service.apply_guard_forwarding import keep_forwarding_filter
 from .guard_service.read_guard_tables import OF_HOST, OF_NETWORK
 from .guard_service.read_lost_rules import StoredRules, stored_limits
 from .guard_service.read_overlays import read_ends
@@ -176,7 +177,8 @@ def main() -> None:
 
     def block() -> bool:
         is_blocked = _logged(INFO, block_cleartext(host, encryption.encrypted, has_tables))
-        return _logged(WARNING, encryption.keep_table(), HINT) and is_blocked
+        is_filtered = _logged(WARNING, keep_forwarding_filter(host), HINT)
+        return _logged(WARNING, encryption.keep_table(), HINT) and is_blocked and is_filtered
 
     _logged(INFO, encryption.mark())
     block()

@@ -123,7 +123,9 @@ argument_specs:
         type: bool
         default: false
       engine_allow_incompatible:
-        description: Allow an upgrade, a join or another firewall backend although its Docker breaks encrypted networks, a published port, or pulls from a local registry.
+        description: >-
+          Allow an upgrade, a join or another firewall backend although its Docker breaks encrypted networks, a published port,
+          or pulls from a local registry.
         type: bool
         default: false
       engine_rebalance:

@@ -33,6 +33,7 @@ class Context:
 
     # services, containers
     requires_answer: bool = False  # a published port that is dead fails the run
+    compares: bool = False  # a new container must serve the ports of the one that it replaces
 
     # services
     progress: Values | None = None

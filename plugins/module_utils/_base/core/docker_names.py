@@ -17,6 +17,8 @@ PID_FILE = "/run/docker.pid"
 PROXY = "docker-proxy"
 DOCKER_TABLE = "docker-bridges"
 """Has the published ports with `firewall-backend: nftables`."""
+FORWARDING_TABLE, FORWARDING_FILE = "docker-forwarding-meshwork", "/etc/meshwork-swarm/docker-forwarding.nft"
+"""Our table in place of Docker's policy DROP. The firewall backends leave a table alone whose name begins with that of Docker."""
 PORT_HOLDERS = ("dockerd", PROXY)
 """The programs that listen on published ports."""
 NAMESPACE_FOLDER = "/var/run/docker/netns"

@@ -15,15 +15,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..._base.core.commands import Action, Command, Commands, RemoveFile, WriteFile
+from ..._base.core.docker_names import FORWARDING_FILE, FORWARDING_TABLE
 from ..._base.core.plan import Problem, Step
 from .config_file import Settings, argument
 from .start_order import RELOAD
 
 SETTING, NO_DROP = "firewall-backend", "ip-forward-no-drop"
 DROP_IN = "/etc/systemd/system/docker.service.d/92-meshwork-swarm-nftables.conf"
-RULES_FILE = "/etc/meshwork-swarm/docker-forwarding.nft"
-TABLE = "docker-forwarding-meshwork"
-"""The firewall backends leave a table alone whose name begins with that of Docker."""
+TABLE, RULES_FILE = FORWARDING_TABLE, FORWARDING_FILE
 NOTE = "# Written by the Ansible module meshwork.swarm.daemon_config. Manual changes will be overwritten.\n"
 IPTABLES = {4: "iptables", 6: "ip6tables"}
 SWITCHES = {
@@ -95,7 +94,8 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
             reason = f"with {SETTING}: nftables, Docker cannot accept the packets of containers in other tables, and {found.closing}"
             yield Problem(path, reason, f"run `{'; '.join(found.opening)}`, and store the rules with this policy for the next boot, {KEEP}")
         if found.user_rules_decide:
-            fix = f"move these rules to swarm_published or to your own table of nftables, and delete them there, {KEEP}"
+            moves = "move each rule that accepts to the chain FORWARD, and each that denies to swarm_published or a table of your own"
+            fix = f"{moves}, {KEEP}"
             yield Problem(path, _unused_rules(family, found), fix)
 
 
@@ -150,12 +150,13 @@ def prepare_steps(facts: BackendFacts, settings: Settings, is_new: bool) -> list
 
 def return_steps(facts: BackendFacts) -> list[Step]:
     """Plan the return to Docker's own policy, once it runs with iptables. It sets none while forwarding is on."""
-    if facts.drop_in is None:
+    if facts.drop_in is None and not facts.has_table:
         return []
     policies = [_policy(family, "DROP") for family in IPTABLES if facts.filters(family)]
     deletion = [Command(("nft", "-f", "-"), _DELETE_TABLE)] if facts.has_table else []
     description = "leave forwarding to Docker again" + (", and restore the policy DROP of the chain FORWARD" if policies else "")
-    return [_step("remove", DROP_IN, description, *policies, *deletion, RemoveFile(DROP_IN), RELOAD, RemoveFile(RULES_FILE))]
+    # the guard restores the table as long as its file exists
+    return [_step("remove", DROP_IN, description, *policies, RemoveFile(DROP_IN), RELOAD, RemoveFile(RULES_FILE), *deletion)]
 
 
 def _step(action: str, item: str, description: str, *actions: Action) -> Step:

@@ -11,6 +11,7 @@ import os
 import socket
 import struct
 from collections.abc import Mapping
+from contextlib import suppress
 
 from ..._base.kernel.namespaces import Namespace
 from . import dns
@@ -25,6 +26,7 @@ IP_PMTUDISC_PROBE = 3
 ICMP_ECHO = 8
 ICMP_ECHO_REPLY = 0
 IPV4_HEADER = 20
+PORT_UNREACHABLE = bytes((3, 3))
 ICMP_HEADER = struct.Struct("!BBHHH")
 SMALL_PAYLOAD = 56
 
@@ -66,7 +68,8 @@ class Ping(Exchange):
         if self.socket is None:
             return
         self._sequence += 1
-        self.socket.send(echo_request(self._identifier, self._sequence, self._size))
+        with suppress(ConnectionRefusedError):
+            self.socket.send(echo_request(self._identifier, self._sequence, self._size))
         self.timeout_at = min(now + RESEND_SECONDS, self._until)
 
     def on_event(self, now: float) -> None:
@@ -76,10 +79,11 @@ class Ping(Exchange):
             packet = self.socket.recv(65535)
         except OSError as error:
             # a raw socket also gets the errors of other sockets that send to the same address
-            if error.errno == errno.EMSGSIZE and self._mtus is None:
+            if error.errno == errno.ECONNREFUSED or (error.errno == errno.EMSGSIZE and self._mtus is None):
                 return
             raise
-        if is_reply(packet, self._identifier, self._size):
+        # with Docker's firewall backend nftables, a task rejects each ping to its address on the ingress network
+        if is_reply(packet, self._identifier, self._size) or is_rejection(packet, self._identifier):
             self._end(answered=True)
 
     def on_timeout(self, now: float) -> None:
@@ -205,6 +209,17 @@ def is_reply(packet: bytes, identifier: int, size: int) -> bool:
         return False
     kind, _code, _sum, found, _sequence = ICMP_HEADER.unpack(packet[header : header + ICMP_HEADER.size])
     return bool(kind == ICMP_ECHO_REPLY and found == identifier and len(packet) == header + ICMP_HEADER.size + size)
+
+
+def is_rejection(packet: bytes, identifier: int) -> bool:
+    """Return whether an IPv4 packet from a raw socket says that the destination has received this request, and rejects it."""
+    header = (packet[0] & 0x0F) * 4 if packet else 0
+    quoted = packet[header + ICMP_HEADER.size :]
+    request = quoted[(quoted[0] & 0x0F) * 4 :] if quoted else b""
+    if packet[header : header + 2] != PORT_UNREACHABLE or len(request) < ICMP_HEADER.size:
+        return False
+    kind, _code, _sum, found, _sequence = ICMP_HEADER.unpack(request[: ICMP_HEADER.size])
+    return bool(kind == ICMP_ECHO and found == identifier)
 
 
 def checksum(message: bytes) -> int:

@@ -45,7 +45,7 @@ class ContainersWork(Reconciliation[Containers]):
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
         self.deadline = float(module.params["wait_timeout"])
         self._containers = ContainerReader(self.engine)
-        self._changes = Changes(self.engine, self._containers, self.deadline)
+        self._changes = Changes(self.engine, self._containers, self.deadline, context_of(module.params).compares)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
         self._requires_answer = context_of(module.params).requires_answer
         self._changed: set[str] = set()

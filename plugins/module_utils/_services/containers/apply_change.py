@@ -21,9 +21,10 @@ from ..._networks.attachments.apply import is_temporary, named_error
 from ..._networks.attachments.aside import FAILED, REPLACED, aside
 from ..spec.container import SECOND
 from .model import CONTAINER
-from .plan import Change, unready
+from .plan import Change, is_running, unready
 from .ports import ENDPOINTS
 from .read import ContainerReader
+from .read_silent_ports import lost_ports, served_ports
 from .spec import endpoint_settings
 
 MONITOR_SECONDS = 2.0
@@ -51,8 +52,11 @@ class Changes:
     They cannot start while another container has their port. So the changes that involve them stay on trial until all have succeeded.
     """
 
-    def __init__(self, engine: Engine, containers: ContainerReader, deadline: float) -> None:
+    def __init__(self, engine: Engine, containers: ContainerReader, deadline: float, compares: bool = False) -> None:
         self._engine = engine
+        self._compares = compares and engine.on_this_host
+        self._served: set[str] = set()
+        """The ports that answered before their containers were stopped."""
         self._containers = containers
         self._deadline = deadline
         self.displaced: dict[str, Item] = {}
@@ -70,6 +74,8 @@ class Changes:
 
     def _change(self, action: str, change: Change) -> None:
         old = change.old
+        if old and self._compares and action in ("replace", "stop") and is_running(old):
+            self._served |= served_ports(self._engine, old)
         if old and action not in ("start", "wait"):
             self._stop(old)
         if action == "remove":
@@ -190,6 +196,7 @@ class Changes:
         if entry.state == "present":
             self._start(trial.started)
             self._await(trial.started, entry)
+            self._await_ports(trial.started, entry)
         ignored = differences(CONTAINER, entry.values, self._containers.one(trial.started, entry).values)
         if ignored:
             warnings = answer.get("Warnings") or ()
@@ -224,6 +231,13 @@ class Changes:
             raise NotReady(f"Timed out after {self._deadline:g} s: {fault}.")
         if fault:
             raise NotReady(sentence(fault))
+
+    def _await_ports(self, identity: str, entry: Item) -> None:
+        """Wait until a container serves the ports that it has taken over. Raises NotReady."""
+        lost = lost_ports(self._engine, self._containers.one(identity, entry), self._served, self._deadline) if self._served else []
+        if lost:
+            advice = f"It answered before this run. For a program that needs more than {self._deadline:g} s, raise containers_wait_timeout."
+            raise NotReady(" ".join([*(port.line for port in lost), advice]))
 
     def _start(self, identity: str) -> None:
         """Start a container, with attempts until the deadline. The Engine waits only 20 s for a network, and a busy node needs longer."""

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from ..._base.core.item import Item
@@ -22,7 +22,21 @@ UNBOUND_FIX = "Give the container a bridge or an overlay network that is not int
 
 def find_silent_ports(engine: Engine, containers: Sequence[Item], seconds: float) -> list[SilentPort]:
     """Return the ports that are dead after `seconds`. The sockets decide, since docker-proxy accepts each connection of this host."""
-    ports = [port for container in containers for port in _tested_ports(engine, container)]
+    return _dead(engine, [port for container in containers for port in _tested_ports(engine, container)], seconds)
+
+
+def served_ports(engine: Engine, container: Item) -> set[str]:
+    """Return the names of the ports on which the program of a running container accepts connections."""
+    ports = read_causes(engine, [port for port in _tested_ports(engine, container) if not port.cause])
+    return {port.name for port in ports if not port.cause}
+
+
+def lost_ports(engine: Engine, container: Item, served: Collection[str], seconds: float) -> list[SilentPort]:
+    """Return the ports that the previous container has `served`, and that are dead after `seconds`."""
+    return _dead(engine, [port for port in _tested_ports(engine, container) if port.name in served], seconds)
+
+
+def _dead(engine: Engine, ports: Sequence[SilentPort], seconds: float) -> list[SilentPort]:
     unbound = [port for port in ports if port.cause]
     return [*unbound, *(port for port in read_causes(engine, [port for port in ports if not port.cause], seconds) if port.cause)]
 
@@ -35,7 +49,7 @@ def _tested_ports(engine: Engine, container: Item) -> list[SilentPort]:
     # such a program listens on the host itself, or on behalf of another container
     if str(dig(document, ("HostConfig", "NetworkMode"))).partition(":")[0] in ("host", "container"):
         return []
-    untested = untested_reasons(numbers, dig(document, ("Config", "Labels")) or {})
+    untested = untested_reasons(numbers, dig(document, ("Config", "Labels")) or {}, is_new=True)
     bound = dig(document, ("NetworkSettings", "Ports"))
     ports = []
     for published, target in numbers:

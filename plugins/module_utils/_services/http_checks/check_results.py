@@ -73,6 +73,8 @@ class CheckResults:
     """The services whose release an earlier run has not verified."""
     silent_ports: Sequence[SilentPort] = ()
     """Without those of the remote checks."""
+    overruled: Sequence[str] = ()
+    """The services that another client has changed or removed during the wait for their ports."""
 
     @classmethod
     def read(cls, document: Document) -> CheckResults:
@@ -85,6 +87,10 @@ class CheckResults:
     def all_silent_ports(self) -> list[SilentPort]:
         """The ports that do not answer, with those that another node has yet to explain."""
         return [*self.silent_ports, *(port for remote_check in self.remote_checks for port in remote_check.silent_ports)]
+
+    def changed_since(self, earlier: CheckResults) -> set[str]:
+        """Return the `earlier` services that have changed or are gone."""
+        return {name for name, value in earlier.fingerprints.items() if self.fingerprints.get(name) != value}
 
     def shown(self) -> Json:
         """Return the results as JSON."""

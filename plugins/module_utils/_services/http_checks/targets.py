@@ -16,6 +16,8 @@ from .model import Check
 
 MAX_PORTS = 10
 """For each service."""
+MAX_RELEASED_PORTS = 100
+"""For each service that the run has changed."""
 DATABASE_PORTS = frozenset({1433, 1521, 3306, 5432, 6379, 9042, 26257, 27017, 33060})
 """A database logs a connection without a login. After max_connect_errors of them, MySQL and MariaDB block the address,
 which all clients of a node share in the routing mesh."""
@@ -64,7 +66,7 @@ class Target:
         return self.answer.node_id != self.answer.sender and not self.network
 
 
-def port_targets(swarm: Swarm, deployed: Collection[str] | None = None, most: int = MAX_PORTS) -> list[Target]:
+def port_targets(swarm: Swarm, deployed: Collection[str] | None = None, are_released: bool = False) -> list[Target]:
     """Return the published TCP ports of all services, on each node that should serve them.
 
     A deploy asks the port of a database only if this is among its `deployed` services.
@@ -72,7 +74,7 @@ def port_targets(swarm: Swarm, deployed: Collection[str] | None = None, most: in
     targets = []
     for service in swarm.services:
         name = service["Spec"]["Name"]
-        for port in tested_ports(service)[:most]:
+        for port in tested_ports(service, are_released)[: MAX_RELEASED_PORTS if are_released else MAX_PORTS]:
             if deployed is not None and name not in deployed and port["TargetPort"] in DATABASE_PORTS:
                 continue
             subject = port_subject(name, port)

@@ -15,7 +15,7 @@ from ..._base.engine.client import Engine, argument_spec
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
-from ..http_checks.answers import Answer, Baseline
+from ..http_checks.answers import PASSED, Answer, Baseline
 from ..http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, list_services
 from ..http_checks.model import check_labels, collect_checks, secrets_of
 from ..http_checks.read import read_swarm
@@ -28,8 +28,6 @@ from ..http_checks.targets import Node, Swarm, Target, check_targets, failing_ta
 from .read_silent_ports import find_silent_ports
 
 MOST_LOGS = 5
-MOST_RELEASED_PORTS = 100
-"""For each service that the run has changed."""
 REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."
 
 
@@ -78,6 +76,7 @@ class SwarmChecks:
         self._rounds = 0
         self._swarm: Swarm | None = None
         self._released: set[str] = set()
+        self._overruled: set[str] = set()
 
     def run(self) -> CheckResults:
         """Send the requests, and return their answers."""
@@ -87,14 +86,14 @@ class SwarmChecks:
         is_worse = any(map(self._before.is_worse, answers))
         silent_ports = self._silent_ports(sender, answers, is_worse)
         is_dead = request.requires_answer and any(port.is_dead for port in silent_ports)
-        verified = not self._remote_checks and not is_worse and not is_dead
+        verified = not self._remote_checks and not (is_worse or is_dead or (request.requires_answer and self._overruled))
         if verified and request.verifies:
             mark_verified(self._engine, request.verifies)
         if request.broken:
             note_broken(self._engine, request.blamed, request.broken)
         warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]
         results = replace(list_services(self._services), answers=answers, remote_checks=self._remote_checks, warnings=warnings)
-        return replace(results, logs=self._read_logs(), verified=verified, silent_ports=silent_ports)
+        return replace(results, logs=self._read_logs(), verified=verified, silent_ports=silent_ports, overruled=sorted(self._overruled))
 
     def _silent_ports(self, sender: Sender, answers: Sequence[Answer], is_worse: bool) -> list[SilentPort]:
         """Wait for the ports of the release, unless the run fails anyway. Return the silent ones that no other node must explain."""
@@ -103,7 +102,7 @@ class SwarmChecks:
             names = {answer.name for answer in asked if self._before.is_worse(answer)}
             asked = [answer for answer in asked if answer.name in names]
         else:
-            asked = await_ports(sender, self._find_targets, list(filter(self._before.is_unproved, asked)), self._request.answer_seconds)
+            asked = self._await_ports(sender, list(filter(self._before.is_unproved, asked)))
         if not asked or self._swarm is None:
             return []
         remote_checks = {remote_check.node_id: remote_check for remote_check in self._remote_checks}
@@ -116,6 +115,18 @@ class SwarmChecks:
             remote_checks[port.node_id] = replace(remote_check, silent_ports=[*remote_check.silent_ports, port])
         self._remote_checks = list(remote_checks.values())
         return explained
+
+    def _await_ports(self, sender: Sender, first: Sequence[Answer]) -> list[Answer]:
+        """Wait for the ports. The wait for a service ends as soon as another client has changed it."""
+        awaited = {answer.service for answer in first if answer.state != PASSED}
+        noted = list_services(self._services)
+
+        def find_targets() -> list[Target]:
+            targets = self._find_targets()
+            self._overruled |= awaited.intersection(list_services(self._services).changed_since(noted))
+            return [target for target in targets if target.answer.service not in self._overruled]
+
+        return await_ports(sender, find_targets, first, self._request.answer_seconds)
 
     def _remote_check(self, node: Node, targets: Sequence[Target]) -> RemoteCheck:
         return RemoteCheck(node.id, node.name, node.address, targets, self._labels)
@@ -161,7 +172,7 @@ class SwarmChecks:
             released = [service for service in swarm.services if service["Spec"]["Name"] in self._released]
             others = [service for service in swarm.services if service["Spec"]["Name"] not in self._released]
             targets += port_targets(replace(swarm, services=others), request.deployed)
-            targets += port_targets(replace(swarm, services=released), request.deployed, MOST_RELEASED_PORTS)
+            targets += port_targets(replace(swarm, services=released), request.deployed, are_released=True)
         services = {service["Spec"]["Name"]: service for service in swarm.services}
         for name, old_ips in request.with_new_mode(now).items():
             targets += name_targets(swarm, services[name], old_ips) if name in services else []

@@ -6,9 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 
+from ....module_utils._base.core.errors import SwarmError
+from ....module_utils._base.core.wording import list_names
 from ....module_utils._services.http_checks.answers import FAILED
 from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults
 from ....module_utils._services.http_checks.silent_ports import ANSWER_SECONDS, SilentPort
@@ -25,6 +27,13 @@ def with_released_ports(run: Run, request: CheckRequest) -> CheckRequest:
 def failing_ports(request: CheckRequest, ports: Iterable[SilentPort]) -> list[SilentPort]:
     """Return the ports that fail the run."""
     return [port for port in ports if request.requires_answer and port.is_dead]
+
+
+def check_other_clients(request: CheckRequest, overruled: Collection[str]) -> None:
+    """Raise SwarmError if another client has changed a service whose required port had not answered yet."""
+    if request.requires_answer and overruled:
+        names = list_names(sorted(overruled))
+        raise SwarmError(f"Another client has changed or removed {names} while the run waited for a port. That change stays. Run again.")
 
 
 def seconds_to_answer(run: Run, request: CheckRequest, ports: Iterable[SilentPort]) -> float:

@@ -61,6 +61,8 @@ def _options(run: Run, late: bool) -> Json | None:
     options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host)}
     if own.value("swarm_require_answer"):
         options["_requires_answer"] = True
+    if own.value("swarm_compare") is not False:
+        options["_compares"] = True
     if run.check_mode or run.planning:
         local = [{"driver": "bridge", **network} for network in present(requested_local(own))]
         options["_network_traits"] = planned_traits([*(swarm_networks(manager) if late else present(manager.networks_list)), *local])

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import socket
+import time
 from contextlib import nullcontext
 from dataclasses import replace
 from types import SimpleNamespace
@@ -19,10 +20,15 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host i
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_namespaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_forwarding
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import apply_guard_overlay_table
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import (
+    apply_guard_forwarding,
+    apply_guard_overlay_table,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import firewall_backend
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.firewall_backend import DROP_IN, RULES_FILE, BackendFacts
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_loop import Listener, RequestLoop
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_requests import Ping
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_mesh
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 
@@ -350,3 +356,24 @@ def test_the_guard_restores_the_table_only_for_this_docker_and_its_networks(node
     docker.pid = "8"
     shell("nft flush ruleset")
     assert list(table.keep([4097])) == []
+
+
+@pytest.mark.parametrize("families", [[4], []], ids=["our table", "the host filters"])
+def test_the_guard_restores_the_filter_for_forwarded_packets(node, tmp_path, monkeypatch, families):
+    stored = tmp_path / "forwarding.nft"
+    monkeypatch.setattr(apply_guard_forwarding, "FORWARDING_FILE", str(stored))
+    assert list(apply_guard_forwarding.keep_forwarding_filter(Host())) == []
+    stored.write_text(firewall_backend._rules(families, []))
+    assert [len(list(apply_guard_forwarding.keep_forwarding_filter(Host()))) for _check in range(2)] == [len(families), 0]
+    assert any(chain["table"] == firewall_backend.TABLE for chain in netlink.nftables_chains()) == bool(families)
+
+
+@pytest.mark.parametrize(("rule", "answers"), [("", [True, True]), ("meta length > 1000 drop;", [True, False])], ids=["all", "only small"])
+def test_a_ping_has_arrived_if_the_task_rejects_it(node, rule, answers):
+    chain = f"type filter hook input priority 0; {rule} icmp type echo-request reject;"
+    shell("nft -f -", f"table ip task {{ chain input {{ {chain} }}; }}")
+    pings = [Ping(socket, "127.0.0.1", 2), Ping(socket, "127.0.0.1", 2, {"127.0.0.1": 1400})]
+    loop = RequestLoop(Listener())
+    loop.run(pings, time.monotonic() + 30)
+    loop.close()
+    assert [ping.answer.answered for ping in pings] == answers

@@ -11,6 +11,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.action import _answers
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
@@ -218,3 +219,51 @@ def test_the_port_of_a_standalone_container(run_module, monkeypatch, target, req
     text = result["msg"] if result["failed"] else " ".join(result.get(SILENT_PORTS, ()))
     assert ("of container web does not answer: the program listens on 8080/tcp, not on 80/tcp" in text) == (target == 80)
     assert result["failed"] == (required and target == 80)
+
+
+def test_a_release_with_only_consecutive_ports_is_asked(swarm):
+    result, _seconds = swarm.deploy({"publish": [port(8002 + step, 80 + step) for step in range(5)]})
+    assert len(result[SILENT_PORTS]) == 3 and result[SILENT_PORTS][0].startswith(WRONG_TARGET)
+
+
+def test_a_range_beside_a_fixed_port_is_not_asked(swarm):
+    result, _seconds = swarm.deploy({"publish": [port(21, 8080), *(port(9000 + step, 9000 + step) for step in range(5))]})
+    assert result == {SILENT_PORTS: []}
+
+
+@pytest.mark.parametrize("after", [5, 20], ids=["in the first wait", "in the second"])
+@pytest.mark.parametrize("removes", [True, False], ids=["removed", "changed"])
+def test_another_client_ends_the_wait_for_a_required_port(swarm, monkeypatch, removes, after):
+    clock, connect, asked = swarm.run_module.clock, swarm._connect, []
+
+    def meanwhile(address, number):
+        asked.append(clock.now)
+        services = swarm.engine.managed().services
+        if clock.now - asked[0] >= after and removes:
+            services.clear()
+        elif clock.now - asked[0] >= after:
+            next(iter(services.values()))["Spec"]["Labels"]["by"] = "hand"
+        return connect(address, number)
+
+    monkeypatch.setattr(swarm, "_connect", meanwhile)
+    with pytest.raises(SwarmError, match="Another client has changed or removed web"):
+        swarm.deploy({"publish": [port(8002, 80)], "failure_timeout": 150}, **REQUIRED)
+    assert asked[-1] - asked[0] < after + 5
+
+
+@pytest.mark.parametrize(("compares", "image"), [(True, WEB["image"]), (False, "web:2")])
+def test_a_container_that_loses_its_port_is_restored(run_module, monkeypatch, compares, image):
+    host = Host(run_module)
+    host.engine.on_this_host = True
+
+    def sockets(engine, container):
+        is_new = engine.get(f"/containers/{container}/json")["Config"]["Image"] == "web:2"
+        return {"8080/tcp": ["127.0.0.1"]} if is_new else ON_8080
+
+    monkeypatch.setattr(read_causes, "read_program_ports", sockets)
+    entry = {**WEB, "publish": [{"published_port": 8031, "target_port": 8080}]}
+    run_module("containers", host.engine, {"containers": [entry]})
+    result = run_module("containers", host.engine, {"containers": [{**entry, "image": "web:2"}], "_compares": compares})
+    assert ("of 127.0.0.1 only" in result.get("msg", ""), result["failed"]) == (compares, compares)
+    running = host.engine.get("/containers/web/json")
+    assert (running["Config"]["Image"], running["State"]["Running"]) == (image, True)
