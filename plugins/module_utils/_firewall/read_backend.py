@@ -12,12 +12,12 @@ from dataclasses import dataclass
 from glob import glob
 
 from .._base.core.commands import Command, failed
+from .._base.core.docker_names import DOCKER_TABLE
 from .._base.core.errors import CommandFailed
 from .._base.core.plan import Problem
 from .._base.system.host import Host
 from .backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy
 from .backends.nftables_table import KEY
-from .ruleset.docker_rules import DOCKER_TABLE
 from .ruleset.nftables_parse import read_ruleset
 
 OWN_FILES: Mapping[str, tuple[str, ...]] = {

@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from .._base.core.commands import Command
-from .._base.core.docker_names import INGRESS_SANDBOX
+from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
 from .._base.engine.balancers import find_balancer
@@ -100,7 +100,7 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
 
 def _lost_tables() -> Iterator[str]:
     """Yield what Docker lacks with its backend nftables. After a flush, it restores each table only when it changes that one."""
-    if nf_tables.family_with_rules(docker_rules.DOCKER_TABLE) != "ip":
+    if nf_tables.family_with_rules(DOCKER_TABLE) != "ip":
         yield FORWARDING
     with suppress(SwarmError):
         # a task can bring the first encrypted network during the request
@@ -109,7 +109,7 @@ def _lost_tables() -> Iterator[str]:
 
 
 def _read_nftables(host: Host, family: str) -> Ports:
-    tables = read_ruleset(host.output(Command(("nft", "-j", "list", "table", family, docker_rules.DOCKER_TABLE))))
+    tables = read_ruleset(host.output(Command(("nft", "-j", "list", "table", family, DOCKER_TABLE))))
     return _published(from_nft(tables))
 
 

@@ -15,13 +15,12 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, product
 
+from ...module_utils._base.core.constraint import canonical, named_node
 from ...module_utils._base.core.item import Item
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.values import overlap
 from ...module_utils._base.core.wording import list_names
 from .local_networks import HostNetworks, is_one_address, shared_pools
-
-ONE_NODE = ("node.hostname==", "node.id==")
 
 
 @dataclass(frozen=True)
@@ -44,6 +43,11 @@ class SharedAddresses:
         """Return the single address that several hosts assign, by the name of the config-only network."""
         pools = Counter((name, pool.ip_range) for host in self.hosts for name, pool in shared_pools(host) if is_one_address(pool))
         return {name: address.partition("/")[0] for (name, address), hosts in pools.items() if hosts > 1}
+
+    @property
+    def fixed_networks(self) -> list[str]:
+        """Return the networks of the swarm that have such an address."""
+        return [network["name"] for config in self.fixed for network in self._of_config(config)]
 
     @cached_property
     def conflicts(self) -> dict[tuple[str, str, str], list[str]]:
@@ -69,13 +73,15 @@ class SharedAddresses:
             for (one, other, reason), hosts in self.conflicts.items()
         ]
 
-    def second_tasks(self, services: Sequence[Json]) -> list[str]:
-        """Return a problem for each fixed address that more than one task can get."""
+    def second_tasks(self, services: Sequence[Json], others: Sequence[Json] = ()) -> list[str]:
+        """Return a problem for each fixed address that more than one task can get. The run does not change the `others`."""
         problems = []
         for config, address in self.fixed.items():
             networks = [network["name"] for network in self._of_config(config)]
             users = [service for service in _users(services, *networks) if service.get("replicas") != 0]
             reasons = [f"service {service['name']} {reason}" for service in users if (reason := _second_task(service))]
+            if users:
+                users += [service for service in _users(others, *networks) if service.get("replicas") != 0]
             if len(users) > 1:
                 reasons = [f"the services {list_names([service['name'] for service in users])} use it"]
             problems += [
@@ -124,12 +130,12 @@ def _users(services: Sequence[Json], *networks: str) -> list[Json]:
 
 
 def _constraints(service: Json) -> set[str]:
-    return {str(text).replace(" ", "") for text in (service.get("placement") or {}).get("constraints") or ()}
+    return {canonical(str(text)) for text in (service.get("placement") or {}).get("constraints") or ()}
 
 
 def _own_node(service: Json) -> set[str]:
     """Return the constraints that keep a service on one node."""
-    return {text for text in _constraints(service) if text.startswith(ONE_NODE)}
+    return {text for text in _constraints(service) if named_node(text)}
 
 
 def _second_task(service: Json) -> str:

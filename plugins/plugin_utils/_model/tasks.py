@@ -11,17 +11,17 @@ from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
 from ...module_utils._base.core.table import Json
-from .._results.result import Fields
+from .._results.result import Fields_co
 from .run import Run
 
-Options = TypeVar("Options", bound="Json | None", covariant=True)
+Options_co = TypeVar("Options_co", bound="Json | None", covariant=True)
 
 
 @dataclass(frozen=True)
-class ModuleTask(Generic[Options]):
+class ModuleTask(Generic[Options_co]):
     """A task whose `function` returns the options of its module, or None if there is nothing to do."""
 
-    function: Callable[[Run], Options]
+    function: Callable[[Run], Options_co]
     problems: Callable[[Run], Sequence[str]] = lambda _run: ()
     """Returns why the module must not run."""
     after: Callable[[Run, Json], Json] = lambda _run, result: result
@@ -33,22 +33,22 @@ class ModuleTask(Generic[Options]):
     only_reads: bool = False
     """True if it continues with the valid variables. The plan reports the others later, all at once."""
 
-    def __call__(self, run: Run) -> Options:
+    def __call__(self, run: Run) -> Options_co:
         """Return the options of the module."""
         return self.function(run)
 
 
 @dataclass(frozen=True)
-class Decision(Generic[Fields]):
+class Decision(Generic[Fields_co]):
     """A task that runs on the controller alone. It fails if the result of its `function` has `problems`."""
 
-    function: Callable[[Run], Fields]
+    function: Callable[[Run], Fields_co]
     in_any_play: bool = False
     """True if it reads only the variables and results of its role. It works with `serial`, any strategy and any inventory then."""
     before_plan: bool = False
     """True if it continues with the valid variables. The plan reports the others later, or the task that needs them."""
 
-    def __call__(self, run: Run) -> Fields:
+    def __call__(self, run: Run) -> Fields_co:
         """Return the result."""
         return self.function(run)
 
@@ -74,12 +74,12 @@ class LastLines:
         return self.function(run)
 
 
-def module_task(**fields: Any) -> Callable[[Callable[[Run], Options]], ModuleTask[Options]]:
+def module_task(**fields: Any) -> Callable[[Callable[[Run], Options_co]], ModuleTask[Options_co]]:
     """Declare a `ModuleTask`."""
     return lambda function: ModuleTask(function, **fields)
 
 
-def decision(**fields: Any) -> Callable[[Callable[[Run], Fields]], Decision[Fields]]:
+def decision(**fields: Any) -> Callable[[Callable[[Run], Fields_co]], Decision[Fields_co]]:
     """Declare a `Decision`."""
     return lambda function: Decision(function, **fields)
 

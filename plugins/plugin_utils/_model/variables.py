@@ -24,7 +24,7 @@ from .._inventory.source import located
 from .._inventory.templates import explain
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
 from .._results.common import LIVE_MANAGER_INFO
-from .._results.result import Fields, Result
+from .._results.result import Fields_co, Result
 from .._runtime.ansible_internals import extra_variables
 from .._stacks.request import load_stacks
 from .other_roles import FOREIGN_VALUES, HINT, IGNORED, SECOND_NAMES, ignore_problem
@@ -230,7 +230,7 @@ class Variables:
         """Return the value of any variable as text, "" if it is not set."""
         return str(self.template(self.raw[name]) or "") if name in self.raw else ""
 
-    def result(self, result: Result[Fields]) -> Fields:
+    def result(self, result: Result[Fields_co]) -> Fields_co:
         """Return what a task registered for this host, {} if nothing."""
         return result.of(self.raw)
 

@@ -14,7 +14,7 @@ from .._model.playbook_variables import playbook_variable
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
 from .._results.operations import SCALE_PLAN
-from .._roles.networks_role.tasks import address_problems
+from .._roles.networks_role.fixed_addresses import address_problems
 from .._roles.services_role.options import volume_nodes
 from .._roles.volume_backups_role.service_backups import backups_option
 

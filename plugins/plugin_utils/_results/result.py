@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, TypedDict, TypeVar, cast
 
-Fields = TypeVar("Fields", bound=Mapping[str, Any], covariant=True)
+Fields_co = TypeVar("Fields_co", bound=Mapping[str, Any], covariant=True)
 
 
 class Registered(TypedDict, total=False):
@@ -28,13 +28,13 @@ class Registered(TypedDict, total=False):
 
 
 @dataclass(frozen=True)
-class Result(Generic[Fields]):
+class Result(Generic[Fields_co]):
     """The `name` under which YAML registers a result, and the type of its `fields`."""
 
     name: str
-    fields: type[Fields]
+    fields: type[Fields_co]
 
-    def of(self, variables: Mapping[str, Any]) -> Fields:
+    def of(self, variables: Mapping[str, Any]) -> Fields_co:
         """Return the result in the variables of a host, {} if they have none."""
         found = variables.get(self.name)
-        return cast(Fields, found if isinstance(found, Mapping) else {})
+        return cast(Fields_co, found if isinstance(found, Mapping) else {})

@@ -18,6 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 from fakes.refusal import NO_LEADER
+from fakes.scheduling import SchedulingEngine
 
 from ..base.core.test_reconcile import new_swarm
 
@@ -468,3 +469,17 @@ def test_an_unused_network_is_created_again_after_the_end_of_ansible(run_module:
     monkeypatch.setattr(reconcile, "Controller", Ending)
     run_module("networks", engine, {"networks": [{"name": "back", "mtu": 1300, "replace": "unused"}]})
     assert "encrypted" in network(engine)["Options"]
+
+
+@pytest.mark.parametrize(("fixed", "order"), [(["lan"], "stop-first"), ([], "start-first")])
+def test_a_service_with_a_fixed_address_never_has_two_tasks(run_module: Runner, fixed: list[str], order: str) -> None:
+    engine = SchedulingEngine.with_three_nodes()
+    run_module("networks", engine, {"networks": [{"name": "lan"}, {"name": "side"}]})
+    template = {"ContainerSpec": {"Image": "app:1"}, "Networks": [{"Target": "lan"}, {"Target": "side"}]}
+    spec = {"Name": "dns", "Labels": {}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": template}
+    engine.do(Call("POST", "/services/create", body=spec))
+    options = {"networks": [{"name": "side", "encrypted": True, "replace": "rolling"}], "_site": {"fixed_addresses": fixed}}
+    result = run_module("networks", running(engine), options)
+    assert not result["failed"], result
+    moves = [call.body for call in engine.done if call.path.endswith("/update") and call.path.startswith("/services/")]
+    assert {body.get("UpdateConfig", {}).get("Order", "stop-first") for body in moves[:4]} == {order}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any
 
@@ -14,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import plan_scaling
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_INFO
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.fixed_addresses import address_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
 from fakes.engine import Json
 from fakes.site import report, run_of
@@ -130,3 +132,17 @@ def test_a_missing_parent_is_one_problem_without_the_interfaces_of_docker() -> N
     ]
     # the plans of the hosts have it
     assert judged(site(configs))["problems"] == []
+
+
+@pytest.mark.parametrize(("running", "network", "stops"), [("old", "dns", True), ("new", "dns", False), ("old", "other", False)])
+def test_a_deploy_counts_the_service_that_already_has_the_address(running: str, network: str, stops: bool) -> None:
+    listed = [{"name": running, "stack": "", "replicas": 1, "networks": [{"name": "dns"}]}]
+    run = replace(site(FIXED, service("new", network)), selection={"service": ["new"]})
+    run.info["services"] = listed
+    assert ("the services new, old use it" in str(address_problems(run))) == stops
+
+
+def test_the_replacement_of_another_network_learns_of_the_fixed_address() -> None:
+    networks = [{"name": "dns", "driver": "macvlan", "config_from": "dns-config"}, {"name": "side", "replace": "rolling"}]
+    options = BY_NAME["networks"].options(site(FIXED, swarm_networks=networks))
+    assert options["_site"]["fixed_addresses"] == ["dns"]

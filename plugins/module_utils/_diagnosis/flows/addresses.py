@@ -46,7 +46,7 @@ class Addresses:
         source, usual = next(self._clients(limit), ("", self._somewhere))
         for address in self.all:
             interface = self._routing.addresses[address]
-            subnet = next(own for own in self._routing.links[interface]["addresses"] if own.startswith(f"{address}/"))
+            subnet = min(own for own in self._routing.links[interface]["addresses"] if own.startswith(f"{address}/"))
             clients = usual if source or interface == self._uplink else self._samples(subnet) or usual
             yield _flows(replace(port, kind=TRACED, sources=source), clients, address, self._entrance(clients[0]) or interface)
 

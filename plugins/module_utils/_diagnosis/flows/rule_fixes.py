@@ -14,9 +14,10 @@ import shlex
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
+from ..._base.core.docker_names import DOCKER_TABLE
 from ..._firewall.removal.commands import allow_commands
 from ..._firewall.removal.verdicts import End
-from ..._firewall.ruleset.docker_rules import DOCKER_TABLE, PORT_CHAINS, USER_CHAIN, port_chains
+from ..._firewall.ruleset.docker_rules import PORT_CHAINS, USER_CHAIN, port_chains
 from ..._firewall.ruleset.matches import all_hold
 from ..._firewall.ruleset.model import NFT, Place, Rule, Ruleset
 from ..._firewall.ruleset.packet import Packet

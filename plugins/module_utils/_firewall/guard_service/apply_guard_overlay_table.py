@@ -10,10 +10,11 @@ import re
 from collections.abc import Collection, Iterator
 
 from ..._base.core.commands import Command
+from ..._base.core.docker_names import DOCKER_TABLE
 from ..._base.kernel import nf_tables
 from ..._base.system.docker_process import docker_pid
 from ..._base.system.host import Host
-from ..ruleset.docker_rules import DOCKER_TABLE, OVERLAY_TABLE
+from ..ruleset.docker_rules import OVERLAY_TABLE
 
 IS_ACTIVE = Command(("systemctl", "is-active", "docker.service"))
 

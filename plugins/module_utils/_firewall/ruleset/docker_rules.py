@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ..._base.core.bridge_subnets import GWBRIDGE
-from ..._base.core.docker_names import DOCKER_TABLE as DOCKER_TABLE
+from ..._base.core.docker_names import DOCKER_TABLE
 from ..._cluster.membership.ports import IPSEC_MARK
 from .changes import SetMark
 from .matches import inside

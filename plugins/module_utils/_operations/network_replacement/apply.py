@@ -66,6 +66,7 @@ class NetworksWork(ManagerWork[Networks]):
         self._configs: set[str] = set()
         self.used = UsedNetworks()
         self._may_interrupt = bool(module.params["allow_interruption"])
+        self._fixed: Sequence[str] = context.site.get("fixed_addresses", ())
         self._removals = Removals(**context.removals)
         self._former: dict[str, Item] = {}
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
@@ -102,7 +103,7 @@ class NetworksWork(ManagerWork[Networks]):
         replacements = find_replacements(self.requested, found)
         self._former.update({replacement.requested.name: replacement.existing for replacement in replacements if replacement.existing})
         if replacements:
-            used = read_used_networks(self.engine, found, replacements)
+            used = read_used_networks(self.engine, found, replacements, self._fixed)
             self.used = replace(used, container_nodes=self._container_nodes, may_interrupt=self._may_interrupt)
         if replacements and self._tested is not None:
             # the swarm lists the removed containers of a test for some seconds

@@ -23,7 +23,6 @@ from ..._services.spec.scheduling import Candidates
 from ..._services.spec.suspended_ports import mesh_ports
 from .containers import containers_on
 from .model import Replacement, UsedNetworks
-from .service import stops_first
 from .stages import NEW, Stage
 
 INTERRUPTION = "tasks cannot reach each other on this network until all have moved"
@@ -49,7 +48,7 @@ class _Usage:
         """Count the addresses for these numbers of tasks."""
         names = [spec["Name"] for spec in self.specs]
         moving = {name: service for name, service in self.current.services.items() if name in names}
-        at_once = [min(service.parallelism, tasks[name]) for name, service in moving.items() if not stops_first(service.spec)]
+        at_once = [min(service.parallelism, tasks[name]) for name, service in moving.items() if not service.stops_first]
         constrained = any(dig(spec, ("TaskTemplate", "Placement", "Constraints")) for spec in self.specs)
         # a lack of addresses shows that the constraints do not keep all tasks on one node
         is_short = any(service.lacks_addresses for service in moving.values())

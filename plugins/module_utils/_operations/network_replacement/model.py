@@ -14,6 +14,7 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._networks.definitions.model import Networks, changes_of
 from ..._services.rollout.service_progress import Progress
+from .service import stops_first
 
 
 @dataclass(frozen=True)
@@ -32,6 +33,12 @@ class NetworkService:
     """Whether tasks wait for an address, and none has failed for another reason."""
     node_ids: frozenset[str] = frozenset()
     """The nodes on which its tasks have an address."""
+    has_fixed_address: bool = False
+    """Whether it is on a network on which each node assigns the same address."""
+
+    @property
+    def stops_first(self) -> bool:
+        return stops_first(self.spec, self.has_fixed_address)
 
     @property
     def spec(self) -> Mapping[str, Any]:

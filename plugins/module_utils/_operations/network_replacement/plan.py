@@ -29,7 +29,7 @@ from .connectivity_test import connectivity_test_steps, nodes_to_test
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 from .problems import data_verdict, lost_request_warnings, option_problems, replacement_problems, subnet_problems
-from .service import ServiceMove, has_saved_settings, names_in_hosts, stops_first, update_settings_for_move
+from .service import ServiceMove, has_saved_settings, names_in_hosts, update_settings_for_move
 from .stages import (
     CONNECT,
     CREATE,
@@ -199,7 +199,7 @@ def _service_networks(service: NetworkService, replacement: Replacement) -> Serv
         on_parallel=replacement.parallel is not None and replacement.parallel.id in targets,
         known=names_in_hosts(spec),
         settings_saved=has_saved_settings(spec),
-        suitable=update_settings_for_move(spec) is None,
+        suitable=update_settings_for_move(spec, service.has_fixed_address) is None,
         vip=(spec.get("EndpointSpec") or {}).get("Mode") != "dnsrr",
         has_aliases=any(attachment.get("Aliases") for attachment in networks_of(spec) if attachment["Target"] in replacement.ids),
     )
@@ -337,8 +337,9 @@ def _step(stage: Stage, action: Action, replacement: Replacement, parallel: Item
 def _update_step(stage: Stage, action: Action, service: NetworkService, network: str, parallel: str) -> Step:
     name, identity, item = action.service, str(service.document["ID"]), f"service {action.service}"
     to_parallel = stage.network == OLD
+    unmoved = ServiceMove(name, identity, has_fixed_address=service.has_fixed_address)
     if action.kind == SWITCH:
-        move = ServiceMove(name, identity, joins=parallel, other=network, leaves=network)
+        move = replace(unmoved, joins=parallel, other=network, leaves=network)
         return Step("update", item, f"update {item}: move from network {network} to {parallel}", move, _impact(service))
     if action.kind == JOIN:
         joins, other = (parallel, network) if to_parallel else (network, parallel)
@@ -346,18 +347,18 @@ def _update_step(stage: Stage, action: Action, service: NetworkService, network:
         description = f"connect to network {joins}"
         if known:
             description += ", with the addresses of the other services in its hosts file"
-        move = ServiceMove(name, identity, joins=joins, other=other, known=known, known_on=network)
+        move = replace(unmoved, joins=joins, other=other, known=known, known_on=network)
     elif action.kind == LEAVE:
         leaves, other = (network, parallel) if to_parallel else (parallel, network)
         description = f"disconnect from network {leaves}"
-        move = ServiceMove(name, identity, leaves=leaves, other=other)
+        move = replace(unmoved, leaves=leaves, other=other)
     else:
         return Step("update", item, f"update {item}: restore its update_config", ServiceMove(name, identity, restores_settings=True))
     return with_wait(Step("update", item, f"update {item}: {description}", move, _impact(service)), service)
 
 
 def _impact(service: NetworkService) -> str:
-    order = "stop-first" if stops_first(service.spec) else "start-first"
+    order = "stop-first" if service.stops_first else "start-first"
     return f"replaces {_tasks(service)}, {order}" if service.progress.requested else ""
 
 

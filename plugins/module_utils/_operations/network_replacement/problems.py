@@ -22,7 +22,7 @@ from ..._services.spec.model import is_job
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.traefik import traefik_gap
 from .model import NetworkService, Replacement, UsedNetworks
-from .service import exclusive_data, stops_first
+from .service import exclusive_data
 from .stages import NEW, OLD, Stage
 
 
@@ -130,6 +130,8 @@ def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...
             )
             if "Replicated" in spec["Mode"] and current.services[service.name].progress.requested < current.nodes:
                 warnings[-1] += " Unless constraints prevent it, the port can then be on other nodes."
+        if current.services[service.name].has_fixed_address:
+            warnings.append(f"service {service.name}: it has a fixed address, so its old task stops before the new one starts.")
         if data := exclusive_data(spec):
             fix = "" if must_stop_first(spec) else " If two tasks may write there at once, set `update_config.order: start-first`."
             warnings.append(
@@ -146,6 +148,6 @@ def data_verdict(stage: Stage, current: UsedNetworks) -> DataReport:
     changes = []
     for service in stage.services:
         spec = current.services[service.name].spec
-        order = "stop-first" if stops_first(spec) else "start-first"
+        order = "stop-first" if current.services[service.name].stops_first else "start-first"
         changes.append(Change(spec, with_order(spec, order), current.all_nodes, pins_database=True))
     return judge(*changes)

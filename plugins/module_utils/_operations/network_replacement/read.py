@@ -25,14 +25,21 @@ from .capacity import lacks_addresses
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 
 
-def read_used_networks(engine: Engine, current: Networks, replacements: Sequence[Replacement]) -> UsedNetworks:
-    """Return the networks with the services on those that are recreated. Makes four more calls, whatever the number of networks."""
+def read_used_networks(engine: Engine, current: Networks, replacements: Sequence[Replacement], fixed: Collection[str]) -> UsedNetworks:
+    """Return the networks with the services on those that are recreated. Makes four more calls, whatever the number of networks.
+
+    On the `fixed` networks, each node assigns the same address.
+    """
     ids = {identity for replacement in replacements for identity in replacement.ids}
     listed = engine.get("/services", {"status": "true"}) or ()
     documents = [document for document in listed if any(attachment["Target"] in ids for attachment in networks_of(document["Spec"]))]
     tasks = list_tasks(engine, "service", [str(document["ID"]) for document in documents])
     nodes = {node.id: node for node in list_nodes(engine)}
     services = {str(document["Spec"]["Name"]): _network_service(document, tasks or (), nodes, ids) for document in documents}
+    fixed_ids = {item.id for item in current.items if item.name in fixed}
+    for name, service in services.items():
+        if any(attachment["Target"] in fixed_ids for attachment in networks_of(service.spec)):
+            services[name] = replace(service, has_fixed_address=True)
     active = sum(takes_tasks(node) for node in nodes.values())
     return with_services(
         current, services=services, nodes=active, all_nodes=tuple(nodes.values()), all_services=listed, attachments=show_attachments(engine)
@@ -47,7 +54,8 @@ def read_network_service(engine: Engine, current: UsedNetworks, name: str) -> Us
         return replace(current, services={})
     tasks = engine.get("/tasks", {"filters": {"service": identity}}) or ()
     nodes = {node.id: node for node in list_nodes(engine)}
-    return replace(current, services={name: _network_service(documents[0], tasks, nodes, {item.id for item in current.items})})
+    service = _network_service(documents[0], tasks, nodes, {item.id for item in current.items})
+    return replace(current, services={name: replace(service, has_fixed_address=current.services[name].has_fixed_address)})
 
 
 def _network_service(service: Document, tasks: Sequence[Document], nodes: Mapping[str, Item], networks: Collection[str]) -> NetworkService:

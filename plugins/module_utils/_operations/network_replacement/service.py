@@ -44,6 +44,7 @@ class ServiceMove:
     known: frozenset[str] = frozenset()
     known_on: str = ""
     restores_settings: bool = False
+    has_fixed_address: bool = False
 
     @property
     def switches(self) -> bool:
@@ -84,7 +85,7 @@ def _added_by_move(entry: str) -> bool:
     return entry.split()[2:] == [HOSTS_MARK]
 
 
-def update_settings_for_move(spec: Mapping[str, Any]) -> Json | None:
+def update_settings_for_move(spec: Mapping[str, Any], has_fixed_address: bool) -> Json | None:
     """Return the UpdateConfig during the move: start-first, and no further tasks after a failure.
 
     None if the service's own one is suitable.
@@ -97,7 +98,7 @@ def update_settings_for_move(spec: Mapping[str, Any]) -> Json | None:
     settings: Json = dict(DEFAULT_UPDATE if own is None else own)
     if must_stop_first(spec):
         settings["Order"] = "stop-first"
-    elif not stops_first(spec):
+    elif not stops_first(spec, has_fixed_address):
         settings["Order"] = "start-first"
     if settings.get("FailureAction") == "continue":
         settings["FailureAction"] = "pause"
@@ -109,9 +110,9 @@ def update_settings_for_move(spec: Mapping[str, Any]) -> Json | None:
     return settings
 
 
-def stops_first(spec: Mapping[str, Any]) -> bool:
-    """Return whether an old task must stop before the new one starts: it holds a port of the host, or both would write to the same data."""
-    return publishes_host_port(spec) or bool(exclusive_data(spec))
+def stops_first(spec: Mapping[str, Any], has_fixed_address: bool) -> bool:
+    """Return whether an old task must stop before the new one starts: both would have one address, one port of a host, or the same data."""
+    return has_fixed_address or publishes_host_port(spec) or bool(exclusive_data(spec))
 
 
 def exclusive_data(spec: Mapping[str, Any]) -> str:
@@ -154,7 +155,7 @@ def moved_spec(document: Mapping[str, Any], move: ServiceMove, ids: Mapping[str,
     if move.leaves:
         networks[:] = [attachment for attachment in networks if attachment["Target"] != ids[move.leaves]]
     _write_hosts(spec, hosts)
-    _save_settings(spec)
+    _save_settings(spec, move.has_fixed_address)
     return spec
 
 
@@ -169,8 +170,8 @@ def _write_hosts(spec: Json, added: Iterable[tuple[str, str]]) -> None:
         del spec["TaskTemplate"]["ContainerSpec"]["Hosts"]
 
 
-def _save_settings(spec: Json) -> None:
-    settings = update_settings_for_move(spec)
+def _save_settings(spec: Json, has_fixed_address: bool) -> None:
+    settings = update_settings_for_move(spec, has_fixed_address)
     if settings is not None:
         spec.setdefault("Labels", {}).setdefault(SETTINGS_LABEL, write_json("update-config", spec.get("UpdateConfig") or {}))
         spec["UpdateConfig"] = settings

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
@@ -27,6 +26,7 @@ from ..exclusive import exclusive_options, is_exclusive
 from ..host_role.bridges import bridge_option
 from ..nodes_role.availability import availability, listed_node
 from .addresses import host_addresses
+from .fixed_addresses import shared_addresses
 from .requested import all_services, encryption_problems, requested_local
 
 USER_ROLES = ("services", "stacks", "containers")
@@ -53,6 +53,8 @@ def swarm_network_options(run: Run) -> Json | None:
     addresses = host_addresses(run)
     frees = bool(absent(own.networks_list) or options["exclusive"]) and users_follow(run)
     addresses["_site"].update(_other_tasks(frees=frees, absent_configs=_absent_local(own)))
+    if can_replace and (fixed := shared_addresses(run).fixed_networks):
+        addresses["_site"]["fixed_addresses"] = fixed
     return {**options, **addresses, "_container_nodes": [node for node in nodes if node]}
 
 
@@ -199,24 +201,6 @@ def judge_local_networks(run: Run, report: Result[Report]) -> Json:
     except SwarmError as error:
         # the plan of the networks reports an option that is not valid
         return {"problems": [] if run.planning else [str(error)], "warnings": []}
-
-
-def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> list[str]:
-    """Return the services whose tasks would need an address that another task or network has. `replicas` replace those of the inventory."""
-    # a deploy of single services hides the other entries, and does not report their mistakes
-    whole = run.site.changed(lambda own: Variables(own.raw, own.template))
-    own = run.own if replicas is None else whole[run.host]
-    if not any(network.get("config_from") for network in own.networks_list):
-        return []
-    hosts = []
-    for name in whole.groups.hosts:
-        with suppress(SwarmError):
-            hosts.append(parse_host(name, requested_local(whole[name]), UNREAD, False))
-    shared, services = SharedAddresses(hosts, own.networks_list), all_services(own)
-    if replicas is None:
-        return [*shared.second_tasks(services), *shared.meeting_services(services)]
-    counts = {name: int(count) for name, count in replicas.items() if str(count).isdigit()}
-    return shared.second_tasks([{**service, "replicas": counts[service["name"]]} for service in services if service["name"] in counts])
 
 
 def after_networks(run: Run, result: Json) -> Json:

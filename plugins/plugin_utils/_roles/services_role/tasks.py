@@ -13,7 +13,7 @@ from ..checks_role.failed_checks import with_unchecked
 from ..earlier_roles import recorded, with_planned
 from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import service_problems
-from ..networks_role.tasks import address_problems
+from ..networks_role.fixed_addresses import address_problems
 from ..stacks_role.shared_run import SHARED, current_shares
 from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
 from .options import services_options

@@ -75,7 +75,9 @@ class Selected(WithLastDeploy):
         """Return the value of a variable. What the services use is never removed."""
         if name == "live_manager_gather":
             gather = ["addresses", "overlays", "networks"]
-            if self._selection.get("volume"):
+            # another service can have the only address of a network
+            has_config = any(network.get("config_from") for network in Variables(self.raw, self.template).networks_list)
+            if self._selection.get("volume") or has_config:
                 gather.append("services")
             return gather
         name = SAME.get(name, name)

@@ -13,8 +13,8 @@ from ..checks_role.failed_checks import with_unchecked
 from ..earlier_roles import recorded, with_planned
 from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import stack_problems
+from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import encryption_problems, stack_networks
-from ..networks_role.tasks import address_problems
 from ..services_role.waits import without_waits
 from ..volume_backups_role.tasks import with_restored_pins
 

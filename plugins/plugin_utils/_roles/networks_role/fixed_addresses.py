@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keeps two tasks from getting the one address that each host assigns on a macvlan or ipvlan network."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from ....module_utils._base.core.errors import SwarmError
+from ....module_utils._base.core.table import Json
+from ..._members.local_networks import UNREAD, parse_host
+from ..._members.shared_addresses import SharedAddresses
+from ..._model.run import Run
+from ..._model.site import Site
+from ..._model.variables import Variables
+from ..entries import names
+from .requested import all_services, requested_local
+
+
+def shared_addresses(run: Run) -> SharedAddresses:
+    """Return the networks of the whole inventory, with the local networks of all hosts if one of them depends on these."""
+    whole = _whole(run)
+    networks, hosts = whole[run.host].networks_list, []
+    for name in whole.groups.hosts if any(network.get("config_from") for network in networks) else ():
+        with suppress(SwarmError):
+            hosts.append(parse_host(name, requested_local(whole[name]), UNREAD, False))
+    return SharedAddresses(hosts, networks)
+
+
+def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> list[str]:
+    """Return the services whose tasks would need an address that another task or network has. `replicas` replace those of the inventory."""
+    shared = shared_addresses(run)
+    if not shared.hosts:
+        return []
+    if replicas is None:
+        services = all_services(run.own)
+        return [*shared.second_tasks(services, _other_services(run)), *shared.meeting_services(services)]
+    counts = {name: int(count) for name, count in replicas.items() if str(count).isdigit()}
+    scaled = [service for service in all_services(_whole(run)[run.host]) if service["name"] in counts]
+    return shared.second_tasks([{**service, "replicas": counts[service["name"]]} for service in scaled])
+
+
+def _whole(run: Run) -> Site:
+    """A deploy of single services hides the other entries, and does not report their mistakes."""
+    return run.site.changed(lambda own: Variables(own.raw, own.template))
+
+
+def _other_services(run: Run) -> list[Json]:
+    """Return the services of the swarm that a deploy leaves as they are."""
+    if not run.selection:
+        return []
+    own, stacks = names([*run.own.services_list, *run.own.stack_services]), run.selection.get("stack", ())
+    listed = run.info_of(run.live_manager).get("services", ())
+    return [service for service in listed if service["name"] not in own and service["stack"] not in stacks]
