@@ -9,6 +9,7 @@ from __future__ import annotations
 import glob
 import re
 import socket
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -87,7 +88,12 @@ def read_forwarding(host: Host, settings: Settings, stored: BackendFacts) -> Bac
         families[family] = replace(found, is_on=all(host.read(switch) == "1\n" for switch in SWITCHES[family]))
     # a stopped Engine does not name its bridges
     others = {path.parent.name for path in Path("/sys/class/net").glob("*/bridge")} - bridges
-    return replace(stored, families=families, other_bridges=sorted(name for name in others if not re.fullmatch("br-[0-9a-f]{12}", name)))
+    return replace(stored, families=families, other_bridges=_named(others), named_bridges=_named(bridges))
+
+
+def _named(bridges: Iterable[str]) -> list[str]:
+    """Leave out the bridges that Docker names after an ID, and names that are not safe in a command."""
+    return sorted(name for name in bridges if re.fullmatch(r"\w[\w.-]*", name) and not re.fullmatch("br-[0-9a-f]{12}", name))
 
 
 def read_same_ports(host: Host) -> list[str]:

@@ -146,3 +146,9 @@ def test_the_replacement_of_another_network_learns_of_the_fixed_address() -> Non
     networks = [{"name": "dns", "driver": "macvlan", "config_from": "dns-config"}, {"name": "side", "replace": "rolling"}]
     options = BY_NAME["networks"].options(site(FIXED, swarm_networks=networks))
     assert options["_site"]["fixed_addresses"] == ["dns"]
+
+
+def test_a_standalone_container_counts_as_a_user_of_the_address() -> None:
+    run = site(FIXED, service("dns"), swarm_containers=[{"name": "side", "image": "app:1", "networks": ["dns"]}])
+    (problem,) = address_problems(run)
+    assert "side (a container on m1)" in problem

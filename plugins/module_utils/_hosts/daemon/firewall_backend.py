@@ -11,7 +11,7 @@ start, after it has loaded a table that replaces the policy.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..._base.core.commands import Action, Command, Commands, RemoveFile, WriteFile
@@ -58,6 +58,8 @@ class BackendFacts:
 
     families: Mapping[int, Forwarding] = field(default_factory=dict)
     other_bridges: Sequence[str] = ()
+    named_bridges: Sequence[str] = ()
+    """The bridges of Docker whose name is not made of the ID of their network."""
     drop_in: str | None = None
     rules: str | None = None
     has_table: bool = False
@@ -68,6 +70,10 @@ class BackendFacts:
     def filters(self, family: int) -> bool:
         """Return whether the stored table replaces the policy for a family."""
         return _drop_rule(family) in (self.rules or "")
+
+    def keeps_policy(self, family: int) -> bool:
+        """Return whether the policy DROP has stayed for a family, since other programs rely on it."""
+        return " ".join(_policy(family, "DROP").argv) in (self.drop_in or "")
 
 
 def selects_nftables(settings: Settings, arguments: tuple[str, ...]) -> bool:
@@ -107,7 +113,7 @@ def backend_warnings(path: str, facts: BackendFacts, settings: Settings) -> Iter
         if found.accepting and family in _filtered(facts, settings):
             yield (
                 f"{path}: table inet {TABLE} forwards only the packets of Docker, so it overrules `{found.accepting}`. "
-                f"To filter forwarded packets yourself, set {NO_DROP}: true."
+                f"With {NO_DROP}: true, the host forwards all packets that your own rules do not deny."
             )
 
 
@@ -120,7 +126,8 @@ def _filtered(facts: BackendFacts, settings: Settings) -> list[int]:
     return [
         family
         for family, found in facts.families.items()
-        if sets_policy(settings) and (facts.filters(family) or found.is_dockers_policy or not (found.is_on or found.drops))
+        if sets_policy(settings)
+        and (facts.filters(family) or found.is_dockers_policy or not (found.is_on or found.drops or facts.keeps_policy(family)))
     ]
 
 
@@ -132,8 +139,9 @@ def prepare_steps(facts: BackendFacts, settings: Settings, is_new: bool) -> list
         return []
     steps = []
     filtered = _filtered(facts, settings)
-    kept = [family for family, found in facts.families.items() if found.drops and family not in filtered and sets_policy(settings)]
-    rules, drop_in = _rules(filtered, facts.other_bridges), _drop_in(sorted(facts.families), kept)
+    with_policy = [family for family, found in facts.families.items() if found.drops or facts.keeps_policy(family)]
+    kept = {family: _keep_policy(family, facts.named_bridges) for family in with_policy if family not in filtered and sets_policy(settings)}
+    rules, drop_in = _rules(filtered, facts.other_bridges), _drop_in(sorted(facts.families), kept.values())
     if rules != facts.rules or facts.has_table != bool(filtered):
         description = f"forward only the packets of Docker's bridges, with table inet {TABLE}"
         if not filtered:
@@ -141,6 +149,10 @@ def prepare_steps(facts: BackendFacts, settings: Settings, is_new: bool) -> list
         steps.append(_step("write", RULES_FILE, description, WriteFile(RULES_FILE, rules), Command(("nft", "-f", RULES_FILE))))
     if drop_in != facts.drop_in:
         steps.append(_step("write", DROP_IN, "turn forwarding on before each start of Docker", WriteFile(DROP_IN, drop_in), RELOAD))
+    for family, script in kept.items():
+        if not facts.families[family].drops:
+            description = f"restore the policy DROP of the chain FORWARD of {IPTABLES[family]}, and accept the packets of Docker's bridges"
+            steps.append(_step("update", IPTABLES[family], description, Command(("sh", "-c", script))))
     for family in filtered:
         if facts.families[family].is_dockers_policy:
             description = f"remove Docker's policy DROP from the chain FORWARD of {IPTABLES[family]}, which that table replaces"
@@ -183,9 +195,16 @@ def _rules(families: Sequence[int], other_bridges: Sequence[str]) -> str:
     return f"{NOTE}{_DELETE_TABLE}table inet {TABLE} {{\n\tchain forward {{\n{chain}\t}}\n}}\n"
 
 
-def _drop_in(families: Sequence[int], kept: Sequence[int]) -> str:
-    """Return the commands before a start. A policy that is `kept` can be in no file, since Docker has set it at each boot so far."""
-    scripts = [f"grep -q 1 {SWITCHES[family][-1]} || {IPTABLES[family]} --wait -P FORWARD DROP" for family in kept]
-    scripts += [f"echo 1 >{switch}" for family in families for switch in SWITCHES[family]]
+def _keep_policy(family: int, named_bridges: Sequence[str]) -> str:
+    """Return the script that does what Docker has done with iptables. The policy can be in no file: Docker has set it at each boot."""
+    program = f"{IPTABLES[family]} --wait"
+    accepts = [f"{program} -I FORWARD {side} {bridge} -j ACCEPT" for bridge in (*named_bridges, "br-+") for side in ("-i", "-o")]
+    commands = " && ".join([*accepts, " ".join(_policy(family, "DROP").argv)])
+    return f'{program} -S FORWARD | grep -q "P FORWARD DROP" || ({commands})'
+
+
+def _drop_in(families: Sequence[int], first: Iterable[str]) -> str:
+    """Return the commands before a start. The `first` scripts run before forwarding is on."""
+    scripts = [*first, *(f"echo 1 >{switch}" for family in families for switch in SWITCHES[family])]
     commands = [f"nft -f {RULES_FILE}", *(f"-/bin/sh -c '{script}'" for script in scripts)]
     return f"{NOTE}[Service]\n" + "".join(f"ExecStartPre={command}\n" for command in commands)

@@ -35,14 +35,14 @@ def parse_entries(text: str) -> dict[str, range]:
     return entries
 
 
-def untested_reasons(ports: Sequence[tuple[int, int]], labels: Mapping[str, str], is_new: bool = False) -> dict[tuple[int, int], str]:
+def untested_reasons(ports: Sequence[tuple[int, int]], labels: Mapping[str, str], asks_lowest: bool = False) -> dict[tuple[int, int], str]:
     """Say why some TCP ports of a service are not tested. Each one is its published and its target port.
 
-    A program that opens a range on demand also has a fixed port. So a release that `is_new` and has none is tested at its lowest ports.
+    A program that opens a range on demand also has a fixed port. So a run, which `asks_lowest`, tests the lowest ports if there is none.
     """
     declared = parse_entries(labels.get(LABEL, "")).values()
     targets = {target for _published, target in ports}
-    lowest = sorted(targets)[:RANGE] if is_new and all(in_range(target, targets) for target in targets) else []
+    lowest = sorted(targets)[:RANGE] if asks_lowest and all(in_range(target, targets) for target in targets) else []
     reasons = {}
     for published, target in ports:
         if any(published in entry or target in entry for entry in declared):
@@ -52,13 +52,13 @@ def untested_reasons(ports: Sequence[tuple[int, int]], labels: Mapping[str, str]
     return reasons
 
 
-def tested_ports(service: Document, is_new: bool = False) -> list[Document]:
+def tested_ports(service: Document, asks_lowest: bool = False) -> list[Document]:
     """Return the published TCP ports of a service that a test connects to, the lowest first."""
     ports = tcp_endpoints(service)
     numbers = [(port.get("PublishedPort") or 0, port.get("TargetPort") or 0) for port in ports]
     # in a Compose file, labels outside of `deploy` are those of the containers
     of_containers = dig(service, ("Spec", "TaskTemplate", "ContainerSpec", "Labels")) or {}
-    untested = untested_reasons(numbers, {**of_containers, **(dig(service, ("Spec", "Labels")) or {})}, is_new)
+    untested = untested_reasons(numbers, {**of_containers, **(dig(service, ("Spec", "Labels")) or {})}, asks_lowest)
     return [port for port, pair in zip(ports, numbers) if pair not in untested]
 
 

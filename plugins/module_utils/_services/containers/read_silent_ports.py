@@ -49,7 +49,7 @@ def _tested_ports(engine: Engine, container: Item) -> list[SilentPort]:
     # such a program listens on the host itself, or on behalf of another container
     if str(dig(document, ("HostConfig", "NetworkMode"))).partition(":")[0] in ("host", "container"):
         return []
-    untested = untested_reasons(numbers, dig(document, ("Config", "Labels")) or {}, is_new=True)
+    untested = untested_reasons(numbers, dig(document, ("Config", "Labels")) or {}, asks_lowest=True)
     bound = dig(document, ("NetworkSettings", "Ports"))
     ports = []
     for published, target in numbers:

@@ -74,7 +74,7 @@ def port_targets(swarm: Swarm, deployed: Collection[str] | None = None, are_rele
     targets = []
     for service in swarm.services:
         name = service["Spec"]["Name"]
-        for port in tested_ports(service, are_released)[: MAX_RELEASED_PORTS if are_released else MAX_PORTS]:
+        for port in tested_ports(service, asks_lowest=True)[: MAX_RELEASED_PORTS if are_released else MAX_PORTS]:
             if deployed is not None and name not in deployed and port["TargetPort"] in DATABASE_PORTS:
                 continue
             subject = port_subject(name, port)

@@ -17,7 +17,7 @@ from ..._members.shared_addresses import SharedAddresses
 from ..._model.run import Run
 from ..._model.site import Site
 from ..._model.variables import Variables
-from ..entries import names
+from ..entries import names, present
 from .requested import all_services, requested_local
 
 
@@ -38,7 +38,7 @@ def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> lis
         return []
     if replicas is None:
         services = all_services(run.own)
-        return [*shared.second_tasks(services, _other_services(run)), *shared.meeting_services(services)]
+        return [*shared.second_tasks(services, [*_other_services(run), *_containers(run)]), *shared.meeting_services(services)]
     counts = {name: int(count) for name, count in replicas.items() if str(count).isdigit()}
     scaled = [service for service in all_services(_whole(run)[run.host]) if service["name"] in counts]
     return shared.second_tasks([{**service, "replicas": counts[service["name"]]} for service in scaled])
@@ -56,3 +56,10 @@ def _other_services(run: Run) -> list[Json]:
     own, stacks = names([*run.own.services_list, *run.own.stack_services]), run.selection.get("stack", ())
     listed = run.info_of(run.live_manager).get("services", ())
     return [service for service in listed if service["name"] not in own and service["stack"] not in stacks]
+
+
+def _containers(run: Run) -> list[Json]:
+    """Return the standalone containers of all hosts."""
+    whole = _whole(run)
+    containers = [(host, entry) for host in whole.groups.hosts for entry in present(whole[host].containers_list)]
+    return [{**entry, "name": f"{entry['name']} (a container on {host})"} for host, entry in containers]

@@ -94,9 +94,9 @@ class Files:
                 Host().output(action)
         self.settings = settings
 
-    def boot(self):
+    def boot(self, forwards=0):
         """Begin without rules and without forwarding, and run what docker.service runs before Docker."""
-        shell("nft flush ruleset; sysctl -qw net.ipv4.ip_forward=0")
+        shell(f"nft flush ruleset; sysctl -qw net.ipv4.ip_forward={forwards}")
         for line in self.files[DROP_IN].split("ExecStartPre=")[1:]:
             shell(line.lstrip("-").replace(RULES_FILE, "-"), self.files[RULES_FILE])
         shell("nft -f -", BRIDGES)
@@ -377,3 +377,21 @@ def test_a_ping_has_arrived_if_the_task_rejects_it(node, rule, answers):
     loop.run(pings, time.monotonic() + 30)
     loop.close()
     assert [ping.answer.answered for ping in pings] == answers
+
+
+@pytest.mark.parametrize("returns_by", ["boot", "run"])
+def test_a_policy_that_other_rules_rely_on_returns_with_the_rules_for_docker(node, files, returns_by):
+    shell("iptables -A FORWARD -i tun0 -j ACCEPT")
+    (problem,) = files.plan(NFTABLES).problems
+    shell(problem.fix.split("`")[1])
+    files.apply(NFTABLES)
+    restart_with_nftables(node)
+    if returns_by == "boot":
+        files.boot(forwards=1)
+    else:
+        shell("iptables -P FORWARD ACCEPT; iptables -F FORWARD")
+        assert routes(node)
+        files.apply(NFTABLES)
+    assert not routes(node)
+    assert_serves(node)
+    assert files.plan(NFTABLES).steps == ()

@@ -267,3 +267,12 @@ def test_a_container_that_loses_its_port_is_restored(run_module, monkeypatch, co
     assert ("of 127.0.0.1 only" in result.get("msg", ""), result["failed"]) == (compares, compares)
     running = host.engine.get("/containers/web/json")
     assert (running["Config"]["Image"], running["State"]["Running"]) == (image, True)
+
+
+def test_a_port_among_consecutive_ones_must_still_answer(swarm):
+    ports = [port(8002 + step, 8080 + step) for step in range(3)]
+    swarm.deploy({"publish": ports})
+    connect = swarm._connect
+    swarm._connect = lambda *target: connect(*target) if swarm.images() == ["web:1"] else results.ConnectAnswer(results.REFUSED)
+    result, _seconds = swarm.deploy({"publish": ports, "image": "web:2"})
+    assert result["failed"] and "8002/tcp" in result["msg"]
