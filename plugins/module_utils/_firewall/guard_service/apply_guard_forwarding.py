@@ -15,7 +15,7 @@ from ..._base.system.host import Host
 
 
 def keep_forwarding_filter(host: Host) -> Iterator[str]:
-    """Load the stored table if it is missing. The file of a host that filters by itself has no chain. Raises SwarmError."""
+    """Load the stored table if it is missing. The file of a host with its own filter has no chain. Raises SwarmError."""
     is_stored = "hook forward" in (host.read(FORWARDING_FILE) or "")
     if is_stored and not any(chain["table"] == FORWARDING_TABLE for chain in nftables_chains()):
         host.output(Command(("nft", "-f", FORWARDING_FILE)))
