@@ -6,8 +6,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from ...module_utils._base.core.table import Json
 from .result import Registered, Result
 
@@ -55,8 +53,9 @@ class Report(Registered, total=False):
     _volumes: list[str]
     _python: str
     _lost: bool
-    _updates: Any
-    """Of the host, its pending updates. Of the swarm, the states of the updates of its services."""
+    _updates: list[str]
+    """The states of the updates of the services."""
+    _host_updates: Json
     _data: list[Json]
     _service_ports: dict[str, list[Json]]
     _endpoints: Json

@@ -69,11 +69,13 @@ class _Progress:
     """What the walk carries from play to play. It `is_ahead` once it has passed the current task.
 
     `pending` are the variables of tasks that have not run. `depends_on` is the place of such a task whose variables are not known.
+    `missed` are those of earlier files that each whole run loads, and that `--tags` or `--start-at-task` can have left out.
     """
 
     is_ahead: bool
     set_by_tasks: dict[str, Any] = field(default_factory=dict)
     pending: dict[str, Any] = field(default_factory=dict)
+    missed: dict[str, Any] = field(default_factory=dict)
     depends_on: str = ""
     regroups: bool = False
 
@@ -86,13 +88,16 @@ def other_calls(task: Any, role: str, hosts: Sequence[str]) -> Calls:
     """
     if not any(playbooks_of_user()):
         return Calls()
-    calls = _walk_playbooks(task, role, hosts, _Progress(is_ahead=False))
+    progress = _Progress(is_ahead=False)
+    calls = _walk_playbooks(task, role, hosts, progress)
     current = [call for call in calls.found if call.can_be_current]
     if not current:
         # any task can be a later one
         return _walk_playbooks(task, role, hosts, _Progress(is_ahead=True))
     if len(current) == 1:
         calls.found = [call for call in calls.found if not call.can_be_current]
+        if progress.missed:
+            calls.found.append(current[0]._replace(readings=[{**current[0].readings[0], **progress.missed}], depends_on=""))
     return calls
 
 
@@ -268,8 +273,16 @@ class _Walk:
             self._add_module(task)
         values = self._set_by(task, action)
         progress.set_by_tasks.update(values or {})
+        if action == "include_vars" and self._can_be_missed(task):
+            progress.missed.update(values or {})
         if is_pending:
             self._note_pending(task, values)
+
+    def _can_be_missed(self, task: Any) -> bool:
+        """Return whether the command line can have left out an earlier task. One with a condition or a tag is meant to be optional."""
+        if self._progress.is_ahead or task.when or set(task.tags) - set(self._play.tags):
+            return False
+        return bool(context.CLIARGS.get("start_at_task")) or not self._is_selected(task)
 
     def _is_selected(self, task: Any) -> bool:
         try:

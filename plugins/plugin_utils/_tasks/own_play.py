@@ -10,6 +10,8 @@ from collections.abc import Iterable, Mapping
 from functools import cache, partial
 from typing import Any
 
+from ansible.vars.manager import VariableManager
+
 from ...module_utils._base.core.table import Json
 from .._model.call_variables import hidden_entries
 from .._model.run import SWARM_ROLES, OwnPlay, Run
@@ -20,11 +22,12 @@ from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
 from .._roles.firewall_role.missed_limits import missed_limits
-from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
+from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit, inventory_of
 from .._runtime.output import in_our_playbook
 from .conditions import meets_conditions
 
 CALL_FACT = "__live_manager_entered"
+LIMITS = ("swarm_published", "firewall_published")
 REMOVALS = ("remove", "disconnect")
 
 
@@ -63,6 +66,17 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     limit = hosts_in_limit(task) if variables.get("ansible_limit") else None
     runs_role = cache(partial(meets_conditions, task, variables=variables))
     return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
+
+
+def limits_of_tasks(task: Any, variables: Mapping[str, Any], host: str) -> Json:
+    """Return the limits of ports that tasks such as include_vars have set for a host. Other hosts have not run these tasks."""
+    with_tasks = variables["hostvars"].raw_get(host)
+    found = {name: with_tasks[name] for name in LIMITS if name in with_tasks}
+    if not found:
+        return {}
+    inventory = inventory_of(task)
+    without = VariableManager(task.get_loader(), inventory).get_vars(host=inventory.get_host(host))
+    return {name: value for name, value in found.items() if value != without.get(name)}
 
 
 def play_warnings(task: Any, run: Run, declared: ModuleTask[Any]) -> list[str]:

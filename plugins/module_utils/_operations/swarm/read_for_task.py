@@ -19,7 +19,7 @@ def read_for_task(module: Any) -> Mapping[str, Any]:
     """Return the results for a task. In check mode, an earlier task can only have planned the swarm, whose tokens are then empty."""
     info = read_info(module.params)
     if INTERFACES in module.params["gather"] and module.params["docker_host"].startswith("unix:"):
-        info = {**info, "_updates": asdict(read_updates(Host()))}
+        info = {**info, "_host_updates": asdict(read_updates(Host()))}
     if not module.check_mode or info["membership"]["state"] != "inactive":
         return info
     planned = {"join_tokens": {"manager": "", "worker": ""}, "unlock_key": ""}

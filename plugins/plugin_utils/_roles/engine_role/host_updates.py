@@ -13,7 +13,7 @@ from ..._model.run import Run
 
 
 def _updates(run: Run, host: str) -> Updates:
-    return Updates(**run.info_of(host).get("_updates", {}))
+    return Updates(**run.info_of(host).get("_host_updates", {}))
 
 
 def _running(run: Run, host: str) -> str:

@@ -68,7 +68,7 @@ def read_membership(run: Run) -> Json:
         # also with an empty list: the networks of the swarm can need one that only other hosts have
         local = own.source("networks_local") or own.source("swarm_host_local_networks")
         gather = ["addresses", "overlays", "_data"]
-        if run.limited:
+        if run.limited or not run.selects("networks"):
             gather.append("networks")
         if local:
             gather.append("local_networks")

@@ -65,6 +65,16 @@ def all_services(own: Variables) -> list[Json]:
     return present([*own.services_list, *own.stack_services])
 
 
+def missing_networks(run: Run, services: Sequence[Json]) -> list[str]:
+    """Return a problem if these services need a network of the inventory that the tags keep `site` from creating."""
+    if not run.planning or run.selection or run.selects("networks") or "networks" not in run.info:
+        return []
+    used = {network.get("name") for service in present(services) for network in service.get("networks") or ()}
+    missing = sorted(used.intersection(names(present(run.own.networks_list))).difference(names(run.info["networks"])))
+    fix = "Remove networks from --skip-tags" if "networks" in run.skipped_tags else "Add networks to --tags"
+    return [f"network {name}: services need it, but it does not exist yet. {fix}." for name in missing]
+
+
 def defined_network(network: Json) -> Json:
     """Return what the plan of a container must know about a network of the swarm that the run creates or recreates."""
     subnets = [pool["subnet"] for pool in network.get("subnets") or () if is_subnet(pool.get("subnet"))]

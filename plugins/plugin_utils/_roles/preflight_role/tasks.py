@@ -11,6 +11,7 @@ import time
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..firewall_role.limits import RUN_THE_ROLE
 from ..networks_role.requested import requested_ingress, swarm_networks
 from .checks import site_messages
 from .encryption import member_options, unrelated_checks, untested_hosts
@@ -47,6 +48,9 @@ def collect_preflight_messages(run: Run) -> Json:
     opened = [name for name in run.active if runs_firewall and run.site[name].value("firewall_state") != "absent"]
     results = check_hosts(judge_preflight(run), {name: run.site[name].raw for name in run.active}, run.hosts.addresses, opened)
     problems, warnings = site_messages(results)
+    is_closed = any(result.name == "PortReachable" and result.state == "error" for result in results)
+    if is_closed and run.hosts.newly_encrypted and not runs_firewall:
+        problems = [*problems, f"This run does not open ESP in the firewalls of the hosts. To do so, first run {RUN_THE_ROLE}."]
     return {"problems": problems, "warnings": [*warnings, *untested_hosts(run)]}
 
 

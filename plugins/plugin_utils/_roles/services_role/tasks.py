@@ -14,6 +14,7 @@ from ..earlier_roles import recorded, with_planned
 from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import service_problems
 from ..networks_role.fixed_addresses import address_problems
+from ..networks_role.requested import missing_networks
 from ..stacks_role.shared_run import SHARED, current_shares
 from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
 from .options import services_options
@@ -21,7 +22,7 @@ from .waits import without_waits
 
 
 def _problems(run: Run) -> list[str]:
-    return [*service_problems(run), *address_problems(run), *failed_node_problems(run)]
+    return [*service_problems(run), *address_problems(run), *missing_networks(run, run.own.services_list), *failed_node_problems(run)]
 
 
 def _after_deploy(run: Run, result: Json) -> Json:

@@ -14,13 +14,13 @@ from ..earlier_roles import recorded, with_planned
 from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import stack_problems
 from ..networks_role.fixed_addresses import address_problems
-from ..networks_role.requested import encryption_problems, stack_networks
+from ..networks_role.requested import encryption_problems, missing_networks, stack_networks
 from ..services_role.waits import without_waits
 from ..volume_backups_role.tasks import with_restored_pins
 
 
 def _problems(run: Run) -> list[str]:
-    problems = [*encryption_problems(run, stack_networks(run.own)), *stack_problems(run)]
+    problems = [*encryption_problems(run, stack_networks(run.own)), *stack_problems(run), *missing_networks(run, run.own.stack_services)]
     # the plan of the services also covers those of stacks
     if not (run.planning and run.selects("services")):
         problems += address_problems(run)

@@ -24,6 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import plan_engine_restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 from fakes.evidence import recorded
+from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of
 
 from .test_server_images import APPARMOR, Server
@@ -44,7 +45,7 @@ def judged(way, updates, running="27.5.1", new="", encrypted=True, restart="the 
     overlays = {"encrypted": ["back"] if encrypted else [], "peers": []}
     manager = {"live_manager_info": {**report(1, "manager", engine_version=running), "nodes": nodes, "overlays": overlays}}
     worker = {
-        "live_manager_info": {**report(2, "worker" if running else "", engine_version=running), "_updates": updates},
+        "live_manager_info": {**report(2, "worker" if running else "", engine_version=running), "_host_updates": updates},
         "maintenance_work": {"work": way, "engine_version": new},
         "engine_config": results,
         "site_host_plan": {"plans": {"engine": {"results": results}}},
@@ -170,3 +171,8 @@ def test_doctor_names_the_installed_engine_and_what_its_start_will_split():
     (note,) = (note for note in find_notes(read_cluster(hosts)) if "is installed" in note.text)
     assert note.host == "node2"
     assert SPLIT in note.text
+
+
+def test_the_report_has_the_updates_of_the_host_beside_those_of_the_services(run_module):
+    report = run_module("cluster_info", SchedulingEngine.with_three_nodes(), {"gather": ["_ports", "interfaces"]})
+    assert (report["_updates"], "installed" in report["_host_updates"]) == ([], True)
