@@ -25,6 +25,7 @@ tag-ingress-in-use: {tag: ingress, state: converged, options: [check], extra: {s
 tag-networks: {tag: networks, state: changed, options: [exclusive], source: vault}
 tag-nodes: {tag: nodes, state: down, options: [start-at-task], source: include_vars}
 tag-preflight: {tag: preflight, state: new, options: [exclusive], source: prompt}
+tag-services-converged: {tag: services, state: converged}
 tag-services: {tag: services, state: down, options: [exclusive], source: vars_files}
 tag-stacks: {tag: stacks, state: changed, options: [limit], source: vault}
 tag-volume_backups: {tag: volume_backups, state: converged, options: [limit], variables: [converged, backups]}

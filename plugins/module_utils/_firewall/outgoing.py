@@ -41,7 +41,9 @@ class Outgoing:
         if not self.waiting:
             return []
         subjects, peers = join_words([each.subject for each in self.waiting]), join_words([each.address for each in self.waiting])
-        reason = f"its firewall allows outgoing {subjects} to {peers} only on an interface that is missing or has no address"
+        reason = (
+            f"its firewall allows outgoing {subjects} to {peers} only on an interface that is missing, or lacks its address or its route"
+        )
         return [f"This host does not reach its peers: {reason}. Start that interface, and run the role firewall again."]
 
 
@@ -68,7 +70,7 @@ class Output:
                 is_detour = not self._begins_right(rule, way)
                 # behind NAT, each way looks like a detour, and the node can depend on the current rules
                 must_stay = self._is_translated(way) and (before or desired.openings is None)
-                if is_detour and before and before.interface not in ("", *self.addresses.values()):
+                if is_detour and before and self._can_return(rule, way, before.interface):
                     openings.append(before)
                     waiting.append(before)
                 elif is_detour and not must_stay and self._awaits_interface(rule, way):
@@ -77,6 +79,13 @@ class Output:
                     openings.append(opening)
                     sends.append((rule, way))
         return Outgoing(tuple(openings), sends, waiting)
+
+    def _can_return(self, rule: Rule, way: Way, interface: str) -> bool:
+        """Return whether the interface of an earlier rule is missing, or still has the address of this host without carrying the route."""
+        # before a join, the module alone does not know which address that is
+        own = self._addresses_for(rule) or list(self.addresses)
+        has_address = interface != way.interface and any(self.addresses.get(address) == interface for address in own)
+        return has_address or interface not in ("", *self.addresses.values())
 
     def _used_ways(self, rule: Rule) -> Iterator[Way]:
         """Leave out what the host blocks on purpose: it admits the port on another network, or 2377 towards another node."""

@@ -838,6 +838,8 @@ tag-nodes:
   run: [exit code 4, node1 changed, node3 unreachable]
 tag-preflight:
   run: [exit code 0]
+tag-services-converged:
+  run: [exit code 0]
 tag-services:
   node1 /etc/meshwork-swarm/jobs/tick.json: *id006
   node1 /etc/systemd/system/meshwork-job-tick.service: *id007

@@ -22,6 +22,7 @@ tag-ingress-in-use: same
 tag-networks: same
 tag-nodes: same
 tag-preflight: same
+tag-services-converged: same
 tag-services: same
 tag-stacks: same
 tag-volume_backups: same

@@ -215,3 +215,17 @@ def test_the_inventory_and_the_swarm_say_what_each_address_is_for() -> None:
         managers=["10.7.0.1", "10.9.0.2"],
         data_path=["10.7.0.1", "10.8.0.1", "10.8.0.2", "10.9.0.3"],
     )
+
+
+@each_backend
+@each_caller
+def test_a_run_while_the_tunnel_is_down_opens_no_detour(node: Any, options: dict[str, Any], backend: str, known: Any) -> None:
+    options.update(known, backend=backend)
+    shell(NO_OUTPUT[backend])
+    apply(node, options)
+    shell("ip link set wg0 down")
+    assert "only on an interface that is missing" in str(planned(node, options).warnings)
+    apply(node, options)
+    assert not can_send(IN_TUNNEL, 4789)
+    shell("ip link set wg0 up")
+    assert can_send(IN_TUNNEL, 4789)
