@@ -127,6 +127,7 @@ def change(swarm: Swarm) -> None:
     swarm.judge("nftables", "nftables")
     assert not any("-m bpf" in rules for rules in swarm.machines.everywhere("iptables-save").values())
     assert not swarm.play("site.yml", NFTABLES).succeeded().plan["changes"]
+    swarm.play("verify.yml", NFTABLES).succeeded()
 
 
 def diagnose(swarm: Swarm) -> None:
@@ -153,6 +154,7 @@ def flush(swarm: Swarm) -> None:
         swarm.outside(sys.executable, "-c", f"import socket; socket.socket(type=2).sendto({datagram!r}, ({address!r}, 4789))")
         assert re.search(r"counter packets 1 bytes \d+ drop", machines.shell(node, "nft list chain ip docker-overlay enc-in"))
     time.sleep(10)
+    machines.everywhere(f"nft list table inet {ENGINE_TABLE}")
     silent = [target for target in swarm.targets((MESH, HOST_MODE)) if not swarm.answers(target)]
     swarm.notes.append(f"before site, these ports did not answer: {', '.join(silent) or 'none'}")
     assert not any(map(swarm.answers, swarm.targets(LIMITED)))
