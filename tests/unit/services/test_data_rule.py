@@ -332,6 +332,17 @@ def test_label_of_a_node_does_not_drive_a_service_from_its_data(swarm: Swarm) ->
     assert label("node3", accept_data_loss=["db"]) == "silent"
 
 
+def test_a_label_that_leaves_a_pinned_database_without_a_node(swarm: Swarm) -> None:
+    def label(value: str, **options: Any) -> str:
+        return swarm.run("nodes", nodes=[{"id": swarm.node("node2"), "labels": {"db": value}}], **options)
+
+    label("yes")
+    swarm.create(FREE_DB | {"pinned": True, "placement": {"constraints": ["node.labels.db == yes"]}})
+    outcome = label("no")
+    assert outcome.startswith("refused") and "It is pinned there, so it stops" in outcome, outcome
+    assert label("no", accept_data_loss=["db"]) == "silent"
+
+
 @pytest.mark.parametrize("change", [mount("db2"), {"image": "postgres:18"}], ids=["volume", "version"])
 @pytest.mark.parametrize(("state", "kind"), [("shutdown", "refused"), ("failed", "warned")], ids=["it ran", "it never ran"])
 def test_database_that_is_down_after_a_failed_deploy(swarm: Swarm, monkeypatch, change: dict[str, Any], state: str, kind: str) -> None:

@@ -306,6 +306,13 @@ def _leaves_nodes(change: Change, before: Document, local: Sequence[LocalData], 
     if change.changes_nodes:
         # the nodes change before the service would get a label
         accept = f"add {change.name} to nodes_accept_data_loss (in the module nodes: accept_data_loss)"
+    if change.changes_nodes and is_pinned(before) and not change.suitable:
+        return Risk(
+            f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. It is pinned there, so it stops",
+            f"First remove its other constraints. The playbook move_volume moves it with its data. To let it stop, {accept}",
+            certain=only_there,
+            database=bool(databases),
+        )
     return Risk(
         f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. On another node, the data is empty or old",
         f"{fix}. To leave the data behind, {accept}. If all nodes have the data, name the mount in {SHARED_LABEL}",

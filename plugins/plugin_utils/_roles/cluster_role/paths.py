@@ -64,6 +64,10 @@ def _join_paths(run: Run, manager: str, nodes: Collection[str]) -> Iterator[Path
         yield Path(JOIN, host, manager, host, GOSSIP_TCP)
         if role == "manager":
             yield Path(JOIN, host, manager, host, MANAGEMENT)
+        # the plan of site exchanges real packets
+        if run.own_play and run.info_of(manager).get("overlays", {}).get("encrypted"):
+            for node in (node for node in nodes if node != host):
+                yield from (Path(JOIN, host, node, host, ESP), Path(JOIN, host, host, node, ESP))
 
 
 def _opened_later(run: Run, host: str) -> bool:

@@ -36,7 +36,7 @@ def actions(requested: RequestedAddresses, found: StoredNode) -> list[str]:
     ("stored", "requested", "changed"),
     [
         ({}, Addresses(NEW), {"LocalAddr": NEW, "AdvertiseAddr": f"{NEW}:2377"}),
-        ({"LocalAddr": "", "AdvertiseAddr": ""}, Addresses(NEW), {"AdvertiseAddr": f"{NEW}:2377"}),
+        ({"LocalAddr": "", "AdvertiseAddr": ""}, Addresses(NEW), {"LocalAddr": NEW, "AdvertiseAddr": f"{NEW}:2377"}),
         ({"DataPathAddr": "10.1.0.1"}, Addresses("fd00::1"), {"LocalAddr": "fd00::1", "AdvertiseAddr": "[fd00::1]:2377"}),
         (
             {"ListenAddr": f"{OLD}:2377", "DataPathAddr": OLD},

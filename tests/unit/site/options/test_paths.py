@@ -87,3 +87,12 @@ def test_without_a_live_manager_a_changed_port_does_not_close_the_one_in_use(has
     leaderless = {"live_manager_info": report(1, "manager", mesh=has_mesh, live_manager=False, data_path_port=0, error="no leader")}
     run = run_of({"m1": leaderless}, common={"swarm_settings": {"data_path_port": 4790}})
     assert rule_options(run).get("data_path_port") == port
+
+
+@pytest.mark.parametrize("encrypted", [["back"], []])
+def test_the_role_tests_esp_for_a_host_that_joins_a_swarm_with_encryption(encrypted: list[str]) -> None:
+    given = hosts_with(**{paths.STEPS: [paths.JOIN]})
+    given["m1"]["live_manager_info"]["overlays"] = {"encrypted": encrypted, "peers": []}
+    requests = paths.list_needed_paths(run_of(given, **ROLE))["requests"]["w2"]
+    testers = {request["host"] for request in requests for path in request["paths"] if path["port"] == paths.ESP}
+    assert testers == ({"m1", "w1", "w2"} if encrypted else set())
