@@ -92,6 +92,9 @@ def _manager_of_other_swarm(cluster: Cluster) -> Iterator[HostProblem]:
     if live and not any(host.manager and host.membership.node_id in cluster.ids for host in cluster.hosts):
         reason = f"this host manages a swarm, but no host of the managers' group is in this swarm (node {live.membership.node_id})"
         fix = f"If this is your swarm, add {live.name} to the managers' group. Otherwise {LEAVE}, then run again"
+        if not any(host.manager for host in cluster.hosts):
+            reason = "this host manages a swarm, but no host of the managers' group takes part, so the run cannot tell which swarm it is"
+            fix = "Let a host of that group run the role, too, and run again"
         yield HostProblem(IN_ANOTHER_SWARM, live.name, reason, fix)
 
 
