@@ -205,7 +205,9 @@ class Trip:
         hosts = {"m1": Node("manager", variables=inventory), "w1": Node(variables=inventory)}
         playbook = playbook_of(self.way, self.folder)
         plans = {"*": {**{phase: {} for phase in OF_HOSTS}, "job_timers": CHANGED}}
-        return self.play(playbook, hosts, "--diff", "--tags", self.way.tags, *arguments, listing=LISTING, plans=plans, **self.way.extra)
+        # these tags create no network
+        listing = {**LISTING, "networks": [{"name": "back"}]} if self.way.tags in ("services", "stacks") else LISTING
+        return self.play(playbook, hosts, "--diff", "--tags", self.way.tags, *arguments, listing=listing, plans=plans, **self.way.extra)
 
     def write(self, name: str, content: Any) -> str:
         return write(self.folder / name, content)
