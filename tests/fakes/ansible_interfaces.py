@@ -90,8 +90,7 @@ OF_EXEC = ("parsing.splitter:split_args", "parsing.quoting:is_quoted")
 
 OF_CACHES = (
     "executor.module_common:_find_module_utils",
-    "executor.module_common:ModuleDepFinder",
-    "executor.module_common:ModuleDepFinder.submodules",
+    "executor.module_common:_compile_module_ast",
     "executor.module_common:_BuiltModule.b_module_data",
     "plugins.loader:module_utils_loader",
     "plugins.loader:PluginLoader._get_paths",

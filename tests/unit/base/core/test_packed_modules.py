@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import ast
+import inspect
 import json
 import os
 import re
@@ -20,6 +22,7 @@ import pytest
 import yaml
 from ansible.executor import module_common
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.payload import FOLDER
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.packing import only_imports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.startup import SWITCH
 from fakes.ansible_interfaces import OF_CACHES
 from fakes.changed_ansible import code_without
@@ -153,6 +156,25 @@ def test_a_pack_has_the_files_that_ansible_alone_would_choose(machine):
         packs.append(set(re.findall(r"Including module_utils file (\S+)", machine.output)))
     assert packs[0] == packs[1]
     assert {"reconcile.py", "wording.py", "basic.py"} <= set(map(os.path.basename, packs[0]))
+
+
+def imported_files(name, source, is_package):
+    """What Ansible finds in a source. A name that is imported from one of our files stands for this file."""
+    takes_tree = "tree" in inspect.signature(module_common.ModuleDepFinder).parameters
+    found = module_common.ModuleDepFinder(name, ast.parse(source) if takes_tree else source.encode(), is_package).submodules
+    return {parts[:-1] if CHECKOUT.joinpath(*parts[3:-1]).with_suffix(".py").is_file() else parts for parts in found}
+
+
+def test_the_imports_alone_name_the_same_files_as_the_whole_source():
+    imports = 0
+    for path in (CHECKOUT / "plugins/module_utils").rglob("*.py"):
+        is_package = path.stem == "__init__"
+        parts = (path.parent if is_package else path.with_suffix("")).relative_to(CHECKOUT).parts
+        name, source = ".".join(("ansible_collections.meshwork.swarm", *parts)), path.read_text()
+        expected = imported_files(name, source, is_package)
+        assert imported_files(name, only_imports(name, source), is_package) == expected, path
+        imports += len(expected)
+    assert imports > 1000
 
 
 def test_an_edited_file_runs_although_it_has_the_old_date_and_size(machine):
