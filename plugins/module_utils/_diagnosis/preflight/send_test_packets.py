@@ -14,7 +14,7 @@ import struct
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from typing import Any
+from typing import Any, Callable
 
 from ..._base.core.context import context_of
 from ..._base.kernel import conntrack
@@ -27,11 +27,14 @@ from .peers import DENIED, ESP, GOSSIP_UDP, expected, read_peers
 from .read_arrivals import BUFFER_FOR_A_HOST, LENGTH, SO_RCVBUFFORCE, UNUSED_VNI, Arrival, open_capture, open_esp, parse
 
 ROUND_SECONDS = 0.5
+SHORT_ROUND_SECONDS = 0.05
+"""If all packets have arrived, each host captures already, and the last rounds only repeat what a link can have lost."""
 LAST_ROUNDS, ROUNDS_WITH_LOSS = 2, 8
 """The rounds after the first packet of the last host: if the packets for all ports have arrived, and otherwise."""
 HEADERS = 28
 """IPv4 and UDP."""
 VXLAN = struct.pack("!BxxxI", 0x08, UNUSED_VNI)
+SMALL_PACKET = VXLAN + bytes(16)
 ESP_HEADER = struct.pack("!II", UNUSED_SPI, 1)
 
 
@@ -79,6 +82,11 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     rounds_since_all_answered = 0
     began = time.time()
     deadline = time.monotonic() + float(params["seconds"])
+    awaits_large = {(source, name) for source, name in missing if name == f"{port}/udp"}
+
+    def is_complete() -> bool:
+        return not (missing or silent_peers or awaits_large)
+
     with open_capture({source for source, _name in missing}, sorted({MANAGEMENT_PORT, GOSSIP_PORT, port})) as capture:
         while outgoing and time.monotonic() < deadline:
             max_rounds = ROUNDS_WITH_LOSS if missing else LAST_ROUNDS
@@ -87,10 +95,12 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
             if not silent_peers:
                 rounds_since_all_answered += 1
             _send_round(outgoing, sent)
-            for source, name, size, payload in _captured(capture):
+            for source, name, size, payload in _captured(capture, is_complete):
                 sizes = arrived.setdefault(source, {})
                 sizes[name] = max(size, sizes.get(name, 0))
                 missing.discard((source, name))
+                if size > HEADERS + len(SMALL_PACKET):
+                    awaits_large.discard((source, name))
                 sender = senders.get((source, name))
                 # The Engine of a member keeps calling the address of a node that has failed, and a new host can have this address.
                 if sender and (not sender.member or payload.startswith((VXLAN, ESP_HEADER))):
@@ -107,10 +117,14 @@ def _send_round(outgoing: list[tuple[str, str, str, str]], sent: dict[str, dict[
             sent[host].update(_send(name, source, destination))
 
 
-def _captured(capture: socket.socket) -> Iterator[Arrival]:
+def _captured(capture: socket.socket, is_complete: Callable[[], bool]) -> Iterator[Arrival]:
     """Yield the packets of one round."""
-    until = time.monotonic() + ROUND_SECONDS
-    while (left := until - time.monotonic()) > 0 and select.select([capture], [], [], left)[0]:
+    began = time.monotonic()
+
+    def seconds_left() -> float:
+        return began + (SHORT_ROUND_SECONDS if is_complete() else ROUND_SECONDS) - time.monotonic()
+
+    while (left := seconds_left()) > 0 and select.select([capture], [], [], left)[0]:
         found = parse(capture.recv(LENGTH))
         if found is not None:
             yield found
@@ -150,7 +164,7 @@ def _send(port: str, source: str, address: str) -> dict[str, Any]:
                     found["source"] = sender.getsockname()[0]
                     found["mtu"] = sender.getsockopt(socket.IPPROTO_IP, IP_MTU)
                     sender.send(VXLAN + bytes(found["mtu"] - HEADERS - len(VXLAN)))
-                sender.send(VXLAN + bytes(16))
+                sender.send(SMALL_PACKET)
     except (BlockingIOError, ConnectionRefusedError):
         # the first packet of TCP was sent, or the other host has answered that no program listens
         return found

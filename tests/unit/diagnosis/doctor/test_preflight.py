@@ -227,11 +227,34 @@ def test_a_new_host_waits_for_the_test_packets_of_a_late_member(
     count = itertools.count(1)
     monkeypatch.setattr(send_test_packets, "open_capture", lambda _sources, _ports: nullcontext())
     monkeypatch.setattr(send_test_packets, "_send", lambda port, _source, _address: {port: ""})
-    monkeypatch.setattr(send_test_packets, "_captured", lambda _capture: early if next(count) < 20 else late)
+    monkeypatch.setattr(send_test_packets, "_captured", lambda _capture, _is_complete: early if next(count) < 20 else late)
     options = {"peers": [asdict(own), asdict(other)], "own": own.name, "data_path_port": 4789, "encrypted": False, "seconds": 60}
     arrived = send_test_packets.exchange_packets(options)["arrived"]
     assert next(count) - 1 == rounds
     assert ("4789/udp" in arrived[other.address]) == member
+
+
+@pytest.mark.parametrize(
+    ("lost", "size", "is_short"),
+    [("", 1500, True), ("", 52, False), ("7946/udp", 1500, False)],
+    ids=["all", "only small packets", "a closed port"],
+)
+def test_the_last_rounds_are_short_only_if_all_packets_have_arrived(
+    monkeypatch: pytest.MonkeyPatch, lost: str, size: int, is_short: bool
+) -> None:
+    own, other = PEERS[1], PEERS[0]
+    rounds = []
+
+    def captured(_capture, is_complete):
+        yield from (Arrival(other.address, port, size, b"") for port in expected(other, own, 4789, False) if port != lost)
+        rounds.append(is_complete())
+
+    monkeypatch.setattr(send_test_packets, "open_capture", lambda _sources, _ports: nullcontext())
+    monkeypatch.setattr(send_test_packets, "_send", lambda port, _source, _address: {port: ""})
+    monkeypatch.setattr(send_test_packets, "_captured", captured)
+    options = {"peers": [asdict(own), asdict(other)], "own": own.name, "data_path_port": 4789, "encrypted": False, "seconds": 60}
+    send_test_packets.exchange_packets(options)
+    assert rounds == [is_short] * (9 if lost else 3)
 
 
 def test_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts) -> None:
