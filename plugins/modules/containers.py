@@ -63,7 +63,8 @@ steps:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.apply import ContainersWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.apply import ContainersWork
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.read_options import options
 
 
 def main() -> None:

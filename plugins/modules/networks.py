@@ -279,7 +279,8 @@ steps:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.apply import NetworksWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.apply import NetworksWork
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.read_options import options
 
 
 def main() -> None:

@@ -52,8 +52,9 @@ def _workload_module(name: str) -> Module:
         return attachments.options(), attachments.AttachmentsWork
     if name == "containers":
         from .._services.containers import apply as containers
+        from .._services.containers.read_options import options
 
-        return containers.options(), containers.ContainersWork
+        return options(), containers.ContainersWork
     if name == "_data_manager":
         from .._backups.restore_and_move import apply_first_start as first_start
 

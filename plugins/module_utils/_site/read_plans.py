@@ -249,8 +249,9 @@ def deploy_module(name: str) -> Module:
         return volumes.options(), volumes.VolumesWork
     if name == "networks":
         from .._operations.network_replacement import apply as networks
+        from .._operations.network_replacement.read_options import options
 
-        return networks.options(), networks.NetworksWork
+        return options(), networks.NetworksWork
     if name == "services":
         from .._services.rollout import apply as services
 

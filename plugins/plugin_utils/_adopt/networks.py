@@ -20,7 +20,7 @@ from ...module_utils._networks.definitions.check import check_network
 from ...module_utils._networks.definitions.model import MTU_OPTION, NETWORK, read_network
 from ...module_utils._networks.definitions.subnets import Pool
 from ...module_utils._networks.gwbridge import plan as gwbridge
-from ...module_utils._operations.ingress import apply as ingress
+from ...module_utils._operations.ingress.model import INGRESS
 from ...module_utils._operations.network_replacement.plan import SUCCESSOR_LABEL
 from ...module_utils._operations.swarm.read_documents import NETWORK_SPECS
 from .model import Host, accepted, filled, of_compose, without_defaults
@@ -53,7 +53,7 @@ def ingress_network(manager: Host, notes: list[str]) -> Json:
     for item in _networks(manager, "swarm"):
         if item.document.get("Ingress"):
             name = {} if item.name == "ingress" else {"name": item.name}
-            return {**name, **short_network(_options(ingress.TABLE, item, None, "ingress network", notes))}
+            return {**name, **short_network(_options(INGRESS, item, None, "ingress network", notes))}
     return {}
 
 

@@ -17,17 +17,17 @@ from ...module_utils._backups.schedules.model import BACKUPS
 from ...module_utils._base.core import renames
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import argument_spec
-from ...module_utils._firewall import apply as firewall
+from ...module_utils._firewall.rules.model import OPTIONS as FIREWALL
 from ...module_utils._hosts.floating_addresses.model import ADDRESSES as FLOATING
 from ...module_utils._networks.attachments import apply as attachments
 from ...module_utils._networks.gwbridge.plan import TABLE as GWBRIDGE
-from ...module_utils._operations.ingress import apply as ingress
+from ...module_utils._operations.ingress.model import INGRESS
 from ...module_utils._operations.job_timers.model import NOTIFICATIONS
-from ...module_utils._operations.network_replacement import apply as networks
+from ...module_utils._operations.network_replacement import read_options as networks
 from ...module_utils._operations.swarm.model import SWARM
-from ...module_utils._services.containers import apply as containers
+from ...module_utils._services.containers import read_options as containers
 from ...module_utils._services.http_checks.model import CHECKS, parse_check
-from ...module_utils._services.rollout import apply as services
+from ...module_utils._services.rollout import read_options as services
 from ...module_utils._services.secret_rotation.apply import contents_options
 from ...module_utils._services.secrets.model import CONFIG, SECRET
 from ...module_utils._services.volumes import apply as volumes
@@ -53,7 +53,7 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_settings": {"type": "dict", "options": argument_spec(SWARM)},
     "swarm_signing_ca_key": TEXT,
     "swarm_unlock_key": TEXT,
-    "swarm_ingress": {"type": "dict", "options": {**argument_spec(ingress.TABLE), "name": TEXT, "attachable": {"type": "bool"}}},
+    "swarm_ingress": {"type": "dict", "options": {**argument_spec(INGRESS), "name": TEXT, "attachable": {"type": "bool"}}},
     "swarm_networks": networks.options()["networks"],
     "swarm_local_networks": networks.options()["networks"],
     "swarm_host_local_networks": networks.options()["networks"],
@@ -72,7 +72,7 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_backups": BACKUPS,
     "swarm_job_notifications": NOTIFICATIONS,
     "swarm_attachments": attachments.options()["attachments"],
-    "swarm_published": firewall.options()["published"],
+    "swarm_published": FIREWALL["published"],
     "swarm_firewall_state": {"type": "str", "choices": ["present", "absent"]},
     "swarm_floating_addresses": FLOATING,
     "swarm_checks": CHECKS,

@@ -24,7 +24,6 @@ from ..._networks.definitions.check import check_network
 from ..._networks.definitions.model import NETWORK, Networks, is_allocated
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_host_addresses import with_own_host
-from ..._networks.definitions.subnets import SWARM_POOLS
 from ..._services.endpoints.port_change import for_all_tasks
 from ..._services.rollout.apply_canceled import SentUpdates
 from ..._services.rollout.service_progress import Progress, unfinished
@@ -32,15 +31,10 @@ from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
 from ..._services.volumes.read_pins import with_database_pins
 from . import bypass
-from .model import Ingress, RequestedIngress
+from .model import INGRESS, Ingress, RequestedIngress
 from .plan import SET_UP_LABEL, NodeRefresh, PortUpdate, describe_wait, is_settled, plan_ingress, seconds_suspended
 from .read import read_bypass, read_ingress, read_ingress_users
 
-TABLE = tuple(
-    replace(row, kind=SWARM_POOLS) if row.option == "subnets" else row
-    for row in NETWORK
-    if row.option in ("subnets", "encrypted", "mtu", "driver_opts", "labels")
-)
 WHERE = "ingress_network"
 
 
@@ -53,7 +47,7 @@ class IngressWork(ManagerWork[Ingress]):
 
     def __init__(self, module: Any) -> None:
         params = module.params
-        network = Item(params["name"] or "ingress", parse(TABLE, params, WHERE), where=WHERE)
+        network = Item(params["name"] or "ingress", parse(INGRESS, params, WHERE), where=WHERE)
         check_network(network)
         if params["attachable"]:
             raise InvalidOption(f"{WHERE}.attachable", "false", True, "Create another network for standalone containers")
@@ -190,7 +184,7 @@ def options() -> dict[str, Any]:
         **client.wait_option(),
         **client.host_address_options(),
         "name": {"type": "str"},
-        **argument_spec(TABLE),
+        **argument_spec(INGRESS),
         "attachable": {"type": "bool"},
         "resume_only": {"type": "bool", "default": False},
         "repair_nodes": {"type": "list", "elements": "str", "default": []},

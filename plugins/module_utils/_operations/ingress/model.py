@@ -6,13 +6,20 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
 from ..._cluster.nodes.model import Nodes
-from ..._networks.definitions.model import Networks
+from ..._networks.definitions.model import NETWORK, Networks
 from ..._networks.definitions.pools import DefaultPools
+from ..._networks.definitions.subnets import SWARM_POOLS
 from ..._services.rollout.service_progress import Progress
+
+INGRESS = tuple(
+    replace(row, kind=SWARM_POOLS) if row.option == "subnets" else row
+    for row in NETWORK
+    if row.option in ("subnets", "encrypted", "mtu", "driver_opts", "labels")
+)
 
 
 @dataclass(frozen=True)

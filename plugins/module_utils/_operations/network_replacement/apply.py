@@ -17,9 +17,8 @@ from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequ
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Step
-from ..._base.core.table import Json, argument_spec, check_api, show
+from ..._base.core.table import Json, check_api, show
 from ..._base.core.waiting import look_until
-from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_names
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
@@ -243,22 +242,6 @@ def _with_scope(item: Item, scope: str) -> Item:
         fix = "Manage networks of different scopes in separate tasks, with the option scope of the module"
         raise InvalidOption(f"{item.where}.scope", scope, item.values["scope"], fix)
     return replace(item, values={**item.values, "scope": scope})
-
-
-def options() -> dict[str, Any]:
-    """Return the argument spec of the module."""
-    suboptions: dict[str, Any] = {**client.named_item(), **argument_spec((*NETWORK, *POLICY))}
-    return {
-        **client.argument_spec(),
-        **client.wait_option(),
-        **client.host_address_options(),
-        "scope": {"type": "str", "choices": ["swarm", "local"], "default": "swarm"},
-        "networks": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
-        "exclusive": {"type": "bool", "default": False},
-        "allow_interruption": {"type": "bool"},
-        "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
-        "planned_services": {"type": "dict", "default": {}},
-    }
 
 
 def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNetworks) -> Json:

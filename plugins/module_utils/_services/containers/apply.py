@@ -14,19 +14,19 @@ from ..._base.core.commands import Commands
 from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, SwarmError
 from ..._base.core.plan import Plan, Step
-from ..._base.core.table import argument_spec, check_api, show
+from ..._base.core.table import check_api, show
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.system.host import Host
 from ..._networks.attachments.apply import named_error
 from ..._networks.attachments.plan import Attachments
-from ..._networks.attachments.read import NetworkReader, network_options
+from ..._networks.attachments.read import NetworkReader
 from ..http_checks.silent_ports import ANSWER_SECONDS
-from ..registries.registry import credentials, registry_options
+from ..registries.registry import credentials
 from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.mounts import without_defaults
 from .apply_change import Changes
-from .model import CONTAINER, STATES, check_sysctls, parse_containers
+from .model import CONTAINER, check_sysctls, parse_containers
 from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, unready
 from .read import ContainerReader
 from .read_silent_ports import find_silent_ports
@@ -95,20 +95,3 @@ class ContainersWork(Reconciliation[Containers]):
         if lines and self._requires_answer:
             raise SwarmError("\n".join([*lines, "swarm_require_answer fails the run for this. For a slow program, add a health check."]))
         return {**self.results(found), "_silent_ports": lines} if lines else self.results(found)
-
-
-def options() -> dict[str, Any]:
-    """Return the argument spec of the module."""
-    suboptions: dict[str, Any] = {
-        **client.named_item(),
-        "state": {"type": "str", "choices": list(STATES), "default": "present"},
-        "recreate": {"type": "bool", "default": False},
-        **argument_spec(CONTAINER),
-    }
-    return {
-        **client.argument_spec(),
-        **client.wait_option(),
-        **network_options(),
-        "containers": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
-        "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
-    }
