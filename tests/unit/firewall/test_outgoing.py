@@ -119,6 +119,16 @@ def test_the_next_run_narrows_the_rules_of_1_9_0(node: Any, options: dict[str, A
 
 
 @each_backend
+def test_the_stored_rules_of_1_10_0_stay_narrow_without_their_tunnel(node: Any, options: dict[str, Any], backend: str) -> None:
+    node.files.update(yaml.safe_load((Path(__file__).parents[1] / "released/version_1_10_0.yml").read_text())["outgoing"][backend])
+    shell(f"ip link delete wg0; {NO_OUTPUT[backend]}")
+    apply(node, options, backend=backend, **KNOWN)
+    assert can_send(PEER) and not can_send(IN_TUNNEL, 4789)
+    shell(TUNNEL)
+    assert can_send(IN_TUNNEL, 4789) and not can_send(PEER, 4789)
+
+
+@each_backend
 def test_a_new_manager_opens_and_a_worker_stays_closed(node: Any, options: dict[str, Any], backend: str) -> None:
     only_manager = {
         "iptables": f"iptables -A OUTPUT ! -d {PEER} -p tcp --dport 2377 -j DROP; iptables -A OUTPUT -p udp -j DROP",
