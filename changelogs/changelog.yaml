@@ -214,6 +214,224 @@ releases:
         release keep working. ``docs/upgrading.md`` lists the old names and the stored
         formats.
     release_date: '2026-12-26'
+  1.10.0:
+    changes:
+      bugfixes:
+        - A file in your folder ``tasks`` ran in place of a role's own file of the
+          same name, such as ``deploy.yml`` or ``rules.yml``. The run could end with
+          0 without the work of the role.
+        - A run whose only extra variables were an empty vault file failed with a
+          demand for the vault password.
+        - The Molecule scenario compared a stack only with itself. It now reads the
+          Compose files, also compares the networks and the endpoint mode of services
+          and ``attachable``, and skips no declared network or port. To get this,
+          copy its folder ``tests`` again. Older copies keep working.
+        - The warning about a port that is dead before a run no longer suggests the
+          label ``meshwork.swarm.untested-ports``, which only hides it.
+        - Waits for tasks name them with their nodes and states.
+        - cluster - before a join, the role also checks that the firewalls admit ESP
+          if the swarm has an encrypted network.
+        - containers - a run ended with 0 although a replaced container no longer
+          served a port that had answered. The role now restores the previous container,
+          and fails. ``swarm_compare=false`` turns this off.
+        - containers - the plan says that a new network is not attachable. It said
+          that the network does not exist.
+        - doctor - a fix deleted the NAT rule of another program, such as Kubernetes,
+          and broke its clients. It now puts an exception before the rule.
+        - doctor - a hint said that connections fail although a later one had succeeded.
+          Otherwise it now gives the age of the last failure.
+        - doctor - it no longer reports F107 for a container whose default route belongs
+          to a macvlan, ipvlan or bridge network. Its repair replaced that route.
+        - doctor - it no longer reports F71 for an unused subnet of an encrypted network.
+        - doctor - the fix for a rule that drops all outgoing connections opened one
+          server at a time. It now covers all, and names the entry of a set that matches.
+        - doctor, trace - a default route on an interface of Docker counted as the
+          way to clients, and the nameserver got the blame.
+        - engine - the role replaced the address in a user's ``docker-ce.repo``, such
+          as Docker's repository for Rocky Linux, AlmaLinux or Oracle Linux.
+        - firewall - a host that allows 2377 only towards managers got a false warning,
+          and one whose ipset admits the peers got needless rules.
+        - firewall - port 2377/tcp stayed closed on a host that ``nodes_role`` or
+          ``nodes_managers_group`` makes a manager.
+        - firewall - the outgoing rules opened each port towards all peers on all
+          interfaces, also past a rule that keeps VXLAN inside of a tunnel. Each port
+          now opens only where the swarm uses it, and the next run narrows the existing
+          rules.
+        - firewall - with Mitogen, libssh or paramiko, the open connection confirmed
+          a change that blocked new SSH connections. The host now restores its rules.
+        - firewall - without a live manager, the role closed a data-path port that
+          differs from the one in the inventory.
+        - firewall, doctor - a limit to the range of Tailscale caused a false warning
+          and the finding F63, whose fixes admitted spoofed packets.
+        - floating - after its restart, a manager could take an address up to 30 s
+          before it knew the tasks of the published ports.
+        - host - a run can start at the task for kernel modules and sysctls again.
+        - host - in Docker-in-Docker, the role stopped if ``br_netfilter`` was not
+          loaded. It now requests the module from the kernel, as Docker does.
+        - host - on the 32-bit Raspberry Pi OS, the fix for missing IPsec named a
+          package that does not exist.
+        - host, engine - later tasks can read ``host_gwbridge_result`` and ``engine_waiting``
+          again, also if the role had no work.
+        - maintenance - a node on which no published port answers after a restart
+          stays drained, and the message says how to return to its earlier settings.
+          It took tasks again.
+        - networks - ``validate`` and the plan refuse a local macvlan or ipvlan network
+          that Docker cannot create, because of its mode or because another one needs
+          its parent. The run failed after its first changes. Before Engine 27, the
+          plan also warns about two macvlan networks on one parent.
+        - networks - ``validate`` and the plan refuse a name that the swarm does not
+          accept, such as ``shop.backend``. The run failed after its first changes.
+        - networks - ``validate`` and the plan warn about a macvlan or ipvlan network
+          of the swarm without a parent interface, with an invalid mode, or with the
+          parent or the config-only network of another one. They also warn about aliases
+          of services on a bridge network, for which ``doctor`` has a hint.
+        - networks role - ``networks_exclusive`` kept a network with ``config_from``
+          silently. It now removes it with its absent config-only network, and warns
+          otherwise.
+        - networks role - a missing parent interface or a shared range is one problem
+          for all hosts, and Docker's own interfaces are not offered as parents.
+        - networks role - one run removes a service, its macvlan network and the config-only
+          network. The plan passed, and the run failed. A network also waits for the
+          stacks, containers and unlisted services that the same run removes.
+        - networks, services - one placement constraint hid that a network is full,
+          so its replacement stopped halfway. The plan now counts the nodes of each
+          service.
+        - nodes - a change of labels or roles stopped a pinned service with a volume,
+          with only a warning. The plan now refuses it.
+        - readdress - the only manager kept its old address for IPsec if it had once
+          joined the swarm, so encrypted networks did not reach it.
+        - reboot, upgrade, engine - a restart could start an Engine from an unattended
+          upgrade that split encrypted networks. The plan now stops, unless ``engine_allow_incompatible``
+          is true.
+        - restore_volume, undo_restore - the run ended with 0 if the checks of the
+          service failed both before and after it. Now it fails, and keeps the new
+          data and the replaced data.
+        - services - a pin that was spelled ``node.hostname==node2`` or ``Node.Hostname
+          == node2`` was lost in a rollback, or added a second time. All spellings
+          now mean the same.
+        - services - the warning about an interrupted replacement of a network asked
+          for another run, although the same run completes it.
+        - services, networks - ``exclusive`` also keeps the entries of a call with
+          ``tasks_from=role``.
+        - services, networks - ``exclusive`` removed what only a file lists whose
+          ``include_vars`` was left out by ``--tags`` or ``--start-at-task``. It now
+          keeps these entries, unless the task has a tag or a condition.
+        - services, networks - ``exclusive`` took the only call of the role for another
+          one. It then kept what a skipped ``include_vars`` lists, or removed nothing
+          if the play had a prompt, a ``vars_files`` name with a fact, or a ``group_by``.
+        - services, stacks - a node that is down no longer stops a limited port in
+          host mode whose constraints exclude that node.
+        - services, stacks - a play on the managers published a limited port although
+          the swarm had more nodes than the inventory, so the port was open there.
+          It now stops, as a play on all hosts does.
+        - services, stacks - if another client changed or removed a service during
+          the wait, the run waited until its timeout, and then reported the new release
+          or overwrote the change. Now it fails at once, names the change, and leaves
+          it in place.
+        - services, stacks - the refusal of a limited port called healthy nodes down
+          if ``swarm_address`` is an interface. It now names the hostname of the node
+          that is down.
+        - services, stacks - the removal of a service failed if Docker kept one of
+          its tasks that never started. That is now a warning.
+        - site - ``--tags cluster`` names the missing tags for a new host without
+          Docker. A demotion with ``--limit`` no longer reports another swarm.
+        - site - a node that such a promotion took down no longer stops the run. It
+          opens the port, and restarts Docker there.
+        - site - if ``--limit`` left out the manager, the plan did not show the labels
+          that the run removes from a node.
+        - site - on macOS, the DNS lookup for the first deploy with a URL check could
+          end with "A worker was found in a dead state".
+        - site - the warning about an even number of managers counted the manager
+          that the run demotes last.
+        - site - with ``--tags services``, the plan stops if a network does not exist
+          yet, and names the tag to add. So does the test of ESP.
+        - site, nodes - a promotion behind a closed port 2377/tcp took the node down,
+          for example with ``--tags nodes``. The run now tests the port first, and
+          names the tag or role that opens it. The same holds for a join, and for
+          ESP on the nodes that ``--limit`` or the play leaves out.
+        - site, stack - the plan also counts the addresses of a network that the same
+          run creates. If it was too small, the run failed after its first changes.
+        - stacks - the examples in ``inventories/models`` find their Compose files
+          from any folder.
+        - validate - a YAML error in ``group_vars`` or ``host_vars`` has its file
+          and line. Files of variables with an ending that Ansible skips are listed.
+        - validate - it refuses a service on the network ``none``, as the plan does.
+      minor_changes:
+        - A playbook or role that creates or changes a service or a container asks
+          its published TCP ports afterwards. The last lines name each port that does
+          not answer, with its cause and its fix. With the new variable ``swarm_require_answer``,
+          such a port fails the run, and ``on_failure`` applies.
+        - doctor - follows published ports for IPv6 clients, too, and finds a default
+          route that IPv6 forwarding has removed.
+        - doctor - names systemd-networkd or NetworkManager if it manages the interfaces
+          of containers, with a fix that lasts.
+        - doctor, trace - they follow packets through all rules of a host, also if
+          Docker uses nftables.
+        - 'engine, daemon_config - a swarm on Engine 29.10 can change to ``firewall-backend:
+          nftables`` and back. The role turns forwarding on before Docker starts,
+          and replaces the policy that Docker leaves behind. The plan stops if a policy
+          of yours, the chain ``DOCKER-USER``, or the program ``nft`` of a host would
+          not work with it. Before, the change closed all published ports, and Docker
+          did not start after a boot.'
+        - engine, services, doctor, trace - Docker's backend nftables rejects each
+          port of the routing mesh that equals its target port, as in ``80:80``. The
+          plan stops for it, unless ``engine_allow_incompatible`` is set, and the
+          diagnosis names it.
+        - firewall - the guard restores the table with which Docker's backend nftables
+          drops arriving cleartext.
+        - networks role - ``replace=rolling`` corrects a config-only network that
+          services use. Their tasks stop for the change, and the plan says so.
+        - networks role - the plan names two config-only networks with the same gateway.
+          It refuses services that need both on one node.
+        - networks role - the same single address as ``ip_range`` on each host is
+          accepted for one task with ``stop-first``, with a warning about partitions.
+        - services, stacks, containers - ``validate`` and the plan warn about a published
+          port that Docker accepts and never opens, and ``doctor`` reports it as F129.
+          That is a port in host mode behind macvlan, ipvlan or only internal networks,
+          one that shares its target port with another one, or one that differs from
+          its target port on the network ``host``.
+        - site - a first run is quicker. The controller packs modules in half the
+          time and imports less code, and the test packets end as soon as all have
+          arrived.
+        - site, doctor - they name an installed Engine that differs from the running
+          one, and whether its next start splits encrypted networks.
+        - site, upgrade, reboot, doctor - they name hosts on which AppArmor can hang
+          PostgreSQL and other programs, as on Ubuntu 26.04 with Docker before 29.10.1.
+        - stack, service, restart, rollback - a deploy reads the manager before it
+          plans, at any verbosity. That takes one more module run.
+        - trace - ``to`` accepts each address of a node, also those of IPv6.
+      release_summary: '``exclusive`` removes retired services and networks again
+        where 1.9.0 kept them, so run such a play with ``--check`` first. A promotion
+        behind a closed port 2377 no longer takes the node down. A run names each
+        new port that is dead, with its cause and its fix. A restore whose checks
+        fail no longer ends with 0. If a play calls ``containers`` or ``stacks`` with
+        ``tasks_from=role``, run ``site``, since a limited port can be open on some
+        hosts.'
+      security_fixes:
+        - containers, stacks - with ``tasks_from=role``, only the first host got the
+          limit of a new port, and the port was open on the others.
+        - services, stacks - if ``include_vars`` or ``set_fact`` set ``swarm_published``,
+          a new port stayed open on the nodes outside of the play or of the batch.
+          They now get this limit, too.
+    fragments:
+      - controller.yml
+      - dead-ports.yml
+      - docker-nftables.yml
+      - doctor-methods.yml
+      - hosts-of-today.yml
+      - macvlan.yml
+      - new-ports.yml
+      - own-plays.yml
+      - read-facts.yml
+      - release.yml
+      - replaced-containers.yml
+      - restores-and-waits.yml
+      - roles-alone.yml
+      - scenario.yml
+      - tags.yml
+      - task-files.yml
+      - variables-of-tasks.yml
+    release_date: '2027-01-04'
   1.2.0:
     changes:
       breaking_changes:
