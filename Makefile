@@ -137,8 +137,8 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
-	@# The tests of such a file share one Engine, so each file stays in one process.
-	@pytest $(IN_PARALLEL) --dist loadfile tests/unit tests/plays tests/integration/contract \
+	@# The tests of such a file share one Engine, so each file stays in one process. The slow files come first, so that no core idles at the end.
+	@pytest $(IN_PARALLEL) --dist loadfile --no-loadscope-reorder tests/plays tests/integration/contract tests/unit \
 	    -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
 
 .PHONY: unit-playbooks

@@ -148,7 +148,8 @@ def contract() -> Phase:
 def daily() -> list[list[Phase]]:
     """The phases of ``test``, in two lists that run at the same time."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("test_life", "tests/integration/test_life.py")]
-    return [on_the_lab, [make(target, niceness=BESIDE_A_LAB) for target in ("lint-quick", "unit")]]
+    # the lab ends before the unit tests
+    return [[*on_the_lab, make("lint-quick")], [make("unit", niceness=BESIDE_A_LAB)]]
 
 
 def slow() -> list[list[Phase]]:
