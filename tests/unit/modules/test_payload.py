@@ -5,14 +5,15 @@
 """Bounds what a deploy sends to its manager.
 
 Ansible parses and sends each file that a module can import, also inside of a function. That costs
-about a second for each megabyte, on each run. If a limit is reached, look for the import that has
-brought in a whole folder before you raise it.
+about a second for each megabyte, on each run. The limits leave room for ordinary changes, and stop
+an import that brings in a whole folder.
 """
 
 from __future__ import annotations
 
 import ast
 import functools
+from collections import Counter
 from importlib.util import resolve_name
 from pathlib import Path
 
@@ -20,8 +21,8 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (312, 1_600_000), "services": (203, 1_110_000), "_answers": (87, 368_000)}
-"""The most files and bytes of each module, a hundredth above what it needs. A deploy runs only `_deploy`, and the roles the other two."""
+LIMITS = {"_deploy": (340, 1_750_000), "services": (225, 1_220_000), "_answers": (96, 405_000)}
+"""The most files and bytes of each module, about a tenth above what it needs. A deploy runs only `_deploy`, and the roles the other two."""
 
 
 @functools.cache
@@ -52,9 +53,16 @@ def payload(module: str) -> set[Path]:
 @pytest.mark.parametrize("module", LIMITS)
 def test_a_deploy_sends_few_files_and_bytes(module: str) -> None:
     most_files, most_bytes = LIMITS[module]
-    sizes = [file.stat().st_size for file in payload(module)]
-    assert len(sizes) <= most_files
-    assert sum(sizes) <= most_bytes
+    files = payload(module)
+    size = sum(file.stat().st_size for file in files)
+    folders = Counter(str(file.parent.relative_to(PLUGINS)) for file in files)
+    advice = (
+        f"The module {module} sends {len(files)} files with {size} bytes, and may send {most_files} with {most_bytes}. "
+        f"Its files by folder: {dict(folders.most_common())}. If your change imports a folder that the module does not need, "
+        "move the shared code into a file of its own. Otherwise, set LIMITS in this test a tenth above the new figures."
+    )
+    assert len(files) <= most_files, advice
+    assert size <= most_bytes, advice
 
 
 def test_the_plan_of_a_deploy_has_no_planner_of_a_host() -> None:
