@@ -93,7 +93,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._closed_ports: list[ClosedPort] = []
         self._reloads = False
         self._pending = False
-        self._guard_started = False
+        self._has_applied = False
         self._options = options
         self._desired: Desired = parse_firewall(options)
         self._active = read_active(host)
@@ -226,8 +226,8 @@ class FirewallWork(Reconciliation[Observed]):
         packages = [step for step in planned.steps if isinstance(step.call, Requires)]
         rules = [step for step in planned.steps if step not in packages]
         found = planned.before.guard
-        if self._guard_started:
-            # a second start would add no further table
+        if self._has_applied:
+            # A second start would add no further table, and the verification applies no step for a namespace that is new by then.
             found = replace(found, unprotected=())
         steps = (*packages, *guard.guard_steps(self._guard, found, rules), *rules)
         after = guard.Guard(installed=self._guard, enabled=self._guard, running=self._guard)
@@ -237,7 +237,7 @@ class FirewallWork(Reconciliation[Observed]):
         if self._options.get("keep_rules") and self._desired.present and not self._systemd:
             return (guard.NO_SYSTEMD_WARNING,)
         warnings = []
-        if found.guard.unprotected and (self._guard_started or not found.guard.can_mark):
+        if found.guard.unprotected and (self._has_applied or not found.guard.can_mark):
             warnings.append(guard.unprotected_message(found.guard.unprotected, guard.JOURNAL_FIX))
         if self._guard and not found.guard.can_mark and any(rule.subject == ESP for rule in self._desired.rules):
             warnings.append(guard.NO_MARKS_WARNING)
@@ -268,7 +268,7 @@ class FirewallWork(Reconciliation[Observed]):
         if isinstance(step.call, Requires):
             package = step.call.package
             raise SwarmError(f"Package {package} is not installed on this host. Install it, or use the role meshwork.swarm.firewall.")
-        self._guard_started |= step.action == "guard"
+        self._has_applied = True
         if step.action == RELOAD:
             reload_firewalld(self._host, step.call)
         else:

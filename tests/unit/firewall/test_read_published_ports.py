@@ -369,3 +369,16 @@ def test_a_network_without_the_table_of_the_guard_is_in_each_plan(node, options,
     assert step not in work.plan(work.read()).steps
     work.final_results(work.read())
     assert "no table for the encrypted network back" in warnings[0]
+
+
+def test_a_namespace_that_docker_recreates_during_the_change_does_not_fail_it(node, options, monkeypatch):
+    node.nat[4], unprotected = OF_ENGINE_29, []
+    monkeypatch.setattr(apply, "read_unprotected", lambda _host: unprotected)
+    monkeypatch.setattr(apply, "read_guard", lambda *_arguments: Guard(installed=True, enabled=True, running=True))
+    work = FirewallWork({**options, "keep_rules": True}, node)
+    steps = work.plan(work.read()).steps
+    assert steps and "guard" not in [step.action for step in steps]
+    for step in steps:
+        work.apply(step)
+    unprotected.append("back")
+    assert work.plan(work.read()).steps == ()
