@@ -476,6 +476,62 @@ def test_a_guard_without_the_namespace_of_a_network_says_so(machines: Machines, 
     assert machines.everywhere("cat /run/docker.pid") == engines
 
 
+@contextmanager
+def as_neighbor(machines: Machines, node: str) -> Iterator[dict[str, str]]:
+    """Give the client routes to a task and to a container on a local network, and return their addresses."""
+    options = "-o com.docker.network.bridge.gateway_mode_ipv4=nat-unprotected" * has_gateway_modes(machines)
+    create = f"docker network create --ipv6 --subnet fd18::/64 --subnet 192.168.18.0/24 {options} own"
+    machines.shell(node, f"{create} && docker run -d --name own --network own --ip 192.168.18.2 --ip6 fd18::2 -e DRAIN=0 meshwork-lab:1")
+    endpoints = machines.inspect("network", "docker_gwbridge", node)["Containers"]
+    task = machines.inspect("container", machines.containers("web", node)[0], node)["Id"]
+    addresses = {"task": endpoints[task]["IPv4Address"].partition("/")[0], "unprotected": "192.168.18.2", "IPv6": "fd18::2"}
+    in_ipv6 = f"fd97::{int(machines.addresses[node].rpartition('.')[2]):x}"
+    try:
+        with ExitStack() as stack:
+            for address in addresses.values():
+                route = ["ip", "-netns", machines.netns, "route"]
+                run([*route, "add", address, "via", in_ipv6 if ":" in address else machines.addresses[node]])
+                stack.callback(run, [*route, "delete", address])
+            yield addresses
+    finally:
+        machines.shell(node, "docker rm -f own && docker network rm own", check=False)
+
+
+def has_gateway_modes(machines: Machines) -> bool:
+    return int(machines.engine_versions()[0].partition(".")[0]) >= 28
+
+
+def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machines, tmp_path: Path, figures: list[str]) -> None:
+    """A pause of the guard is the control."""
+    flush = f"nft flush ruleset; {FLUSH}; iptables -w -P FORWARD ACCEPT; ip6tables -w -P FORWARD ACCEPT"
+
+    def reached(addresses: dict[str, str]) -> set[str]:
+        urls = [f"--globoff http://{f'[{address}]' if ':' in address else address}:8080" for address in addresses.values()]
+        with ThreadPoolExecutor() as pool:
+            return {name for name, answer in zip(addresses, pool.map(machines.curl, urls), strict=True) if answer}
+
+    for node in machines.nodes:
+        with as_neighbor(machines, node) as addresses:
+            before = reached(addresses)
+            assert before == {"unprotected"} if has_gateway_modes(machines) else "task" not in before
+            with knocked(machines, [f"{addresses[name]}:8080" for name in addresses if name not in before], tmp_path) as accepted:
+                machines.shell(node, flush)
+                ended = time.monotonic()
+                time.sleep(WINDOW + 2)
+            figures.append(f"a neighbor of {node} after a flush: open for {max(map(longest_opening, accepted.values()), default=0):.1f} s")
+            assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == []
+            assert reached(addresses) == before
+            assert "docker_gwbridge" in await_journal(machines, node, "while the rules of Docker are missing")
+            machines.shell(node, f"systemctl stop {GUARD}")
+            assert reached(addresses) == set(addresses)
+            machines.shell(node, f"systemctl start {GUARD}")
+            eventually(lambda addresses=addresses: reached(addresses), before.__eq__, 60, "the same rules after the pause")
+    on_all_nodes(machines, "systemctl restart docker")
+    ping_commands(machines, "web")
+    saved = "iptables-save; ip6tables-save"
+    eventually(lambda: str(machines.everywhere(saved)), lambda rules: "MESHWORK-BRIDGES" not in rules, 60, "the end of the copy")
+
+
 def test_events_with_iptables(machines: Machines, judge: Judge) -> None:
     engines = machines.everywhere("cat /run/docker.pid")
     judge.survives("iptables", "systemctl restart nftables", "systemctl reload nftables", FLUSH)

@@ -13,7 +13,8 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from .._base.core.commands import RemoveFile, WriteFile
@@ -22,7 +23,9 @@ from .._base.kernel.netfilter import RulesWatch
 from .._base.kernel.nf_tables import is_supported
 from .._base.system.host import Host
 from .._base.system.port_limits import LIMITS_FILE
+from .backends.apply_iptables import read_families
 from .backends.iptables_chain import SETS
+from .guard_service.apply_guard_bridges import Bridges
 from .guard_service.apply_guard_cleartext import block_cleartext, remove_block
 from .guard_service.apply_guard_encryption import Encryption
 from .guard_service.apply_guard_forwarding import keep_forwarding_filter
@@ -96,7 +99,7 @@ def try_lock(lock: int, mode: int) -> bool:
     return True
 
 
-def repair(host: Host, encryption: Encryption) -> Iterator[str]:
+def repair(host: Host, encryption: Encryption, bridges: Sequence[Bridges]) -> Iterator[str]:
     """Restore what is missing, and yield each repair. A failure does not prevent the other repairs. Raises SwarmError at the end."""
     stored = StoredRules(host)
     # Docker's rules come last, and so at the top: our rule for peers would accept their cleartext.
@@ -107,6 +110,11 @@ def repair(host: Host, encryption: Encryption) -> Iterator[str]:
                 yield step.description
             except SwarmError as error:
                 stored.errors.append(str(error))
+    for of_family in bridges:
+        try:
+            yield from of_family.keep(stored)
+        except (SwarmError, OSError) as error:
+            stored.errors.append(str(error))
     _copy_limits(host, stored)
     if stored.errors:
         raise SwarmError("; ".join(stored.errors))
@@ -126,6 +134,8 @@ def stop(host: Host, encryption: Encryption) -> Iterator[str]:
     for step in stored.fallback([]):
         host.do(step.call)
         yield step.description
+    for family in stored.saved:
+        Bridges(host, family).release(stored, forgets=not host.exists(guard.WANTED_LINK))
     if not host.exists(guard.WANTED_LINK):
         yield from encryption.release(stored.saved)
         remove_block(host)
@@ -174,6 +184,7 @@ def main() -> None:
     elif not has_tables:
         _log(WARNING, guard.NO_DROP_WARNING)
     encryption = Encryption(host, can_mark)
+    bridges = [Bridges(host, family) for family in read_families(host)]
 
     def block() -> bool:
         is_blocked = _logged(INFO, block_cleartext(host, encryption.encrypted, has_tables))
@@ -183,19 +194,25 @@ def main() -> None:
     _logged(INFO, encryption.mark())
     block()
     # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
-    encryption.remember(StoredRules(host).saved)
+    saved = StoredRules(host).saved
+    encryption.remember(saved)
+    for of_family in bridges:
+        with suppress(SwarmError, OSError):
+            of_family.observe(saved)
     _report_ready()
     while not signal.sigtimedwait([signal.SIGTERM], schedule.tick):
         encryption.networks.learn()
         # also for the fingerprint: a run cannot swap an ipset while it is read
         if not try_lock(lock, fcntl.LOCK_EX):
+            # The run waits for the table of a new namespace, which is no rule of the host.
+            _logged(INFO, encryption.mark())
             continue
         changes = [_modified(path) for path in (guard.LOCK, *encryption.watch.folders)]
         fingerprint = (watch.fingerprint(), changes, encryption.networks.answer, read_ends())
         if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
             blocked = block()
-            complete = _logged(WARNING, repair(host, encryption), HINT)
+            complete = _logged(WARNING, repair(host, encryption, bridges), HINT)
             _logged(ERROR, encryption.check_tunnels())
             _logged(ERROR, encryption.check_namespaces())
             is_clean = marked and blocked and complete and not encryption.needs_check

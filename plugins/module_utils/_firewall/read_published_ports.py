@@ -18,7 +18,7 @@ from .._base.core.waiting import look_until
 from .._base.engine.balancers import find_balancer
 from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
-from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired
+from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
@@ -37,7 +37,6 @@ from .ruleset.nftables import from_nft
 from .ruleset.nftables_parse import read_ruleset
 
 GWBRIDGE = "/sys/class/net/docker_gwbridge"
-DAEMON_FILE = "/etc/docker/daemon.json"
 ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
 IPSEC = "IPsec"
 CHANGE_SECONDS = 3.0
@@ -45,7 +44,6 @@ CHANGE_SECONDS = 3.0
 Ports = frozenset[tuple[int, str]]
 
 _LOOPBACK = re.compile(r"127\.|::1(/128)?$")
-_WITHOUT_IPTABLES = re.compile(r'--iptables=(?i:f|0)|"iptables"\s*:\s*false')
 
 
 @dataclass(frozen=True)
@@ -168,8 +166,7 @@ def _read_again(host: Host) -> DockerRules:
 
 def _must_have_rules(host: Host) -> bool:
     """Return whether Docker runs on a node of a swarm, and may write rules. Otherwise, a restart would not create any."""
-    arguments = _docker_arguments(host)
-    return arguments is not None and not _WITHOUT_IPTABLES.search(arguments + (host.read(DAEMON_FILE) or ""))
+    return _docker_arguments(host) is not None and writes_rules(host, docker_pid(host))
 
 
 def _docker_arguments(host: Host) -> str | None:

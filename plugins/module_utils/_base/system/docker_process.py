@@ -10,6 +10,7 @@ The note of these faults names its process. After any other start of Docker or o
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
@@ -18,6 +19,7 @@ from ..core.docker_names import PID_FILE
 from ..core.errors import SwarmError
 from .host import Host
 
+DAEMON_FILE = "/etc/docker/daemon.json"
 NOTE = "/run/meshwork-swarm-unrepaired.json"
 OF_FIREWALL, OF_CLUSTER, OF_MEND = "firewall", "cluster", "mend"
 """The roles that restart Docker as a repair."""
@@ -30,6 +32,13 @@ def docker_pid(host: Host) -> str:
     if not process and host.has("systemctl"):
         process = host.run(Command(("systemctl", "show", "docker.service", "--property=MainPID", "--value"))).output.strip()
     return process if process.isdigit() and int(process) else ""
+
+
+def writes_rules(host: Host, process: str, family: int = 4) -> bool:
+    """Return whether the settings of a Docker let it write firewall rules for an address family."""
+    option = "iptables" if family == 4 else "ip6tables"
+    settings = f"{host.read(f'/proc/{process}/cmdline')} {host.read(DAEMON_FILE)}"
+    return not re.search(rf'--{option}=(?i:f|0)|"{option}"\s*:\s*false', settings)
 
 
 def read_unrepaired(host: Host) -> dict[str, list[str]]:

@@ -31,6 +31,8 @@ NO_MARKS = f"/run/{NAME}/no-nf-tables"
 """This file exists if the kernel refuses the table of the guard."""
 SEEN_RULES = {4: f"/run/{NAME}.rules.v4", 6: f"/run/{NAME}.rules.v6"}
 """The rules of Docker that the guard has seen, by address family. They outlast a pause and an update, but not a boot."""
+SEEN_BRIDGES = {4: f"/run/{NAME}.bridges.v4", 6: f"/run/{NAME}.bridges.v6"}
+"""The same for the rules that close its bridges."""
 LOCK = "/run/meshwork-swarm-firewall.lock"
 """The module and its rollback share this lock while they change rules. The guard repairs nothing meanwhile."""
 NO_MARKS_WARNING = (

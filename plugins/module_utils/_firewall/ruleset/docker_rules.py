@@ -27,6 +27,8 @@ PORT_CHAINS = ("DOCKER", "DOCKER-INGRESS")
 ISOLATION_CHAIN = "DOCKER-ISOLATION-STAGE-2"
 OVERLAY_TABLE = "docker-overlay"
 """The table in which Docker with `firewall-backend: nftables` has the rules of encrypted networks."""
+BRIDGE_CHAIN, DIRECT_ACCESS_CHAIN = "filter-forward-in__", "raw-PREROUTING"
+"""Its chains for the packets to a bridge, whose name follows, and for those to the address of a container."""
 MESH_MAP, TARGET_MAP = ("docker-lb-nat", "nat-publish-port"), ("docker-container-ingress", "published-ports")
 """Its tables and maps with the ports of the routing mesh, in its namespace and in that of a task."""
 BRIDGES = ("docker", "br-")

@@ -60,7 +60,7 @@ def flush(host: Any) -> None:
 
 
 def repaired(host: Any) -> list[str]:
-    lines = list(repair(host, Encryption(host, can_mark=True)))
+    lines = list(repair(host, Encryption(host, can_mark=True), ()))
     assert StoredRules(host).repairs() == []
     return lines
 
@@ -347,7 +347,7 @@ def test_an_error_does_not_prevent_the_other_repairs(guarded: Any, failing: list
     run = guarded.run
     guarded.run = lambda command: answer if f"{' '.join(command.argv)}$".startswith(tuple(failing)) else run(command)
     with pytest.raises(SwarmError, match="incompatible"):
-        list(repair(guarded, Encryption(guarded, can_mark=True)))
+        list(repair(guarded, Encryption(guarded, can_mark=True), ()))
     saved = {family: tables.save() for family, tables in guarded.tables.items()}
     assert {(family, name) for family in saved for name in ("SWARM", "PUBLISHED") if f"-j MESHWORK-{name}" in saved[family]} == closed
 
