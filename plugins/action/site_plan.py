@@ -25,6 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import with_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.read_dns import dns_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
@@ -79,13 +80,15 @@ class ActionModule(ActionBase):
             Display().warning(gate.warning)
         if gate.note:
             Display().display(gate.note, color="green")
+        unlisted = unlisted_nodes(run)
         if not includes:
             # the playbook ends here, and the summary of the plan is its result
-            show_result(())
+            show_result((), unlisted.open_ports, unlisted.removals)
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
         files = {"_includes": includes, SHARED: shared_files(run, includes)}
-        return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **_kept(run, plan)}
+        kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals]}
+        return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **kept}
 
     def _record(self, run: Run, path: str) -> dict[str, Any]:
         """Record the plan as applied, after the last phase. A host that failed since the plan can lack its changes."""

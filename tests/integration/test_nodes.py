@@ -80,7 +80,7 @@ def test_the_firewall_still_allows_nodes_that_are_not_in_the_inventory(
     cluster.shell(cluster.manager, f"systemctl stop meshwork-swarm-guard; ipset del meshwork-swarm-4 {cluster.addresses[missing]}")
     run = ansible.playbook(*only_firewall).succeeded()
     assert [result.host for result in run.of("firewall") if result.changed] == [cluster.manager]
-    assert run.shows(f"not in the inventory: {missing} (worker, {cluster.addresses[missing]}). ")
+    assert run.shows(f"{missing} (worker, {cluster.addresses[missing]}): this node is in the swarm, but not")
     assert cluster.shell(cluster.manager, read).split() == before
 
 

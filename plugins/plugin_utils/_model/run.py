@@ -44,6 +44,8 @@ class Hosts:
     node_addresses: Sequence[str] = ()
     uses: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """Which of the peers are for what. See `Uses` in peers.py."""
+    strays: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The addresses that no known node has. See `Strays` in peers.py."""
     unlisted: Sequence[str] = ()
     complete: bool = True
     encrypted: bool = False

@@ -14,6 +14,7 @@ from .._results.objects import STACKS_HOSTS
 from .._roles.checks_role.answers import plan_warnings
 from .._roles.firewall_role.hidden_clients import client_warnings
 from .._roles.firewall_role.missed_limits import missed_limits
+from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.former_jobs import former_job_warnings
 from .._roles.services_role.jobs import omitted_timers
@@ -42,6 +43,9 @@ def site_warnings(run: Run) -> Iterator[str]:
         yield from run.site.unknown_variables(run.active)
     yield from variables_without_effect(run.site, run.active)
     yield from missed_limits(run, manager or run.host)
+    yield from unlisted_nodes(run).warnings
+    if run.selects("firewall") and not run.selection:
+        yield from stray_warnings(run)
     if left_out:
         yield f"{', '.join(left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm."
     if manager and manager not in results:

@@ -75,6 +75,7 @@ FLOATING_NODE = Result("floating_node", Report)
 NETWORKS_INFO = Result("networks_info", Report)
 NODES_INFO = Result("nodes_info", Report)
 RECOVER_LISTED = Result("recover_listed", Report)
+REMOVAL_NODES = Result("__removal_nodes", Report)
 VOLUMES_SERVICES = Result("__volumes_services", Report)
 
 
@@ -134,6 +135,8 @@ class ShownPlan(Registered, total=False):
     _unplanned: list[str]
     _awaited: dict[str, list[str]]
     _done: str
+    _open_ports: list[str]
+    _removals: list[str]
 
 
 SITE_PLAN = Result("site_plan", ShownPlan)

@@ -213,6 +213,10 @@ class Removal(Registered, total=False):
     remove: list[Json]
     successors: list[str]
     _kept_addresses: list[str]
+    _stays: str
+    """The state of the node, if no host of the run leaves the swarm for it, or has left."""
+    _awaited: list[str]
+    """The IDs of the ready nodes that nothing in the run can remove."""
 
 
 REMOVAL_PLAN = Result("removal_plan", Removal)

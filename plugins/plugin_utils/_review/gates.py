@@ -29,6 +29,7 @@ from .._plan.objects_alone import is_alone
 from .._plan.scope import scope_of
 from .._results.common import SITE_HOST_PLAN
 from .._roles.cluster_role import paths
+from .._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from .._runtime.files import write_file
 from .._runtime.vault import plain_content
 from .approval import compare_plans, parse_plan
@@ -127,6 +128,7 @@ def reviewed_plan(run: Run) -> SitePlan:
     if plan.problems:
         return plan
     found = {entry for host in run.active for entry in _unlisted(run, host)}
+    found.update(("node", name, "") for name in unlisted_nodes(run).names)
     unlisted = []
     for kind, name, host in sorted(found):
         shown = {"kind": kind, "name": name}

@@ -55,7 +55,7 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
 
 def unlisted_text(plan: SitePlan) -> str:
     """Return what the swarm has and the inventory lacks, in one line."""
-    kinds: dict[str, list[str]] = {kind: [] for kind in ("stack", "service", "container", "network", "secret", "config")}
+    kinds: dict[str, list[str]] = {kind: [] for kind in ("node", "stack", "service", "container", "network", "secret", "config")}
     for entry in plan.unlisted:
         kinds[entry["kind"]].append(f"{entry['name']} on {entry['host']}" if "host" in entry else entry["name"])
     parts = [f"{_noun(kind, len(names))} {_names(names)}" for kind, names in kinds.items() if names]
@@ -80,6 +80,9 @@ def summary(plan: SitePlan, details: bool = False) -> str:
         return f"Nothing to do for {plan.subject}."
     if not plan.changes and plan.scope:
         return f"Nothing to do. {plan.scope}"
+    nodes = [entry["name"] for entry in plan.unlisted if entry["kind"] == "node"]
+    if not plan.changes and nodes:
+        return f"Nothing to do on {hosts}, but the inventory lacks {_noun('node', len(nodes))} {_names(nodes)}."
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
         return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."

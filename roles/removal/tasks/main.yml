@@ -25,6 +25,27 @@
   register: removal_plan
   run_once: true
 
+# a node stays ready for three heartbeats after its host has left the swarm, or has stopped
+- name: Wait until the node is down, because its host is not in this run
+  meshwork.swarm.cluster_info:
+    gather: [nodes]
+  register: __removal_nodes
+  # the next task reports a node that stays ready
+  until: >-
+    __removal_nodes.attempts * 5 > [removal_wait_timeout | int, 20] | min
+    or __removal_nodes.nodes | default([]) | selectattr('id', 'in', removal_plan._awaited) | selectattr('state', 'equalto', 'ready') | length == 0
+  retries: 4
+  delay: 5
+  run_once: true
+  delegate_to: "{{ removal_plan.manager }}"
+  when: removal_plan._awaited | length > 0
+
+- name: Check that the node can be removed
+  meshwork.swarm._decide:
+    what: check_node_is_down
+  run_once: true
+  when: removal_plan._awaited | length > 0
+
 - name: Show the plan
   ansible.builtin.include_role:
     name: meshwork.swarm.maintenance

@@ -42,3 +42,14 @@ def test_an_engine_that_cannot_list_its_endpoints_yet_reports_its_peers() -> Non
 def test_an_engine_that_has_stopped_is_an_error() -> None:
     with pytest.raises(EngineUnreachable):
         overlays(JoinedEngine(stops=True))
+
+
+def test_the_addresses_of_a_separate_data_path_are_kept_apart_from_those_of_the_gossip() -> None:
+    tasks = [{"Info": {"Host IP": address}} for address in ("10.97.0.11", "10.97.1.13")]
+
+    class Engine(JoinedEngine):
+        def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
+            return [INGRESS] if path == "/networks" else {**INGRESS, "Peers": PEERS, "Services": {"": {"Tasks": tasks}}}
+
+    found = overlays(Engine())
+    assert (found["peers"], found["_only_data_path"]) == (["10.97.0.11", "10.97.0.13", "10.97.1.13"], ["10.97.1.13"])

@@ -15,7 +15,7 @@ Play = Callable[..., tuple[list[str], str]]
 TASKS = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.firewall"}}]
 ADDRESSES = [f"10.0.0.{number}" for number in (1, 2, 3)]
 NODES = [
-    {"id": str(number), "hostname": f"manager{number}", "role": "manager", "address": address}
+    {"id": str(number), "hostname": f"manager{number}", "role": "manager", "address": address, "state": "ready"}
     for number, address in enumerate(ADDRESSES, 1)
 ]
 
@@ -36,8 +36,8 @@ def module_options(done: list[str]) -> Mapping[str, Any]:
 def test_managers_that_are_not_in_the_inventory_stay_allowed(play: Play) -> None:
     done, output = play(TASKS, hosts=read(nodes=NODES))
     assert module_options(done) == {"peers": ADDRESSES, "exclusive": True, "encrypted": False}, output
-    message = "not in the inventory: manager2 (manager, 10.0.0.2), manager3 (manager, 10.0.0.3). The firewalls still allow them"
-    assert message in " ".join(output.split())
+    for node in ("manager2 (manager, 10.0.0.2)", "manager3 (manager, 10.0.0.3)"):
+        assert f"{node}: this node is in the swarm, but not in the inventory. The firewalls still allow it." in " ".join(output.split())
 
 
 def test_they_stay_allowed_if_the_user_sets_the_peers(play: Play) -> None:

@@ -7,14 +7,15 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Collection, Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from ..._base.core.errors import SwarmError
 from ..._base.core.values import host_part
 from ..._cluster.membership.addresses import is_address, resolved
-from ..._cluster.nodes.stale import with_stale_names
+from ..._cluster.nodes.stale import own_address, with_stale_names
 
 
 def peers(hosts: Sequence[Mapping[str, Any]], not_asked: Collection[str] = ()) -> list[str]:
@@ -57,12 +58,8 @@ class Members:
 
 def members(hosts: Sequence[Mapping[str, Any]]) -> Members:
     """Return the nodes of the swarm. `hosts` are the variables of each host after the role live_manager."""
-    reports = [host["live_manager_info"] for host in hosts if host.get("live_manager_info")]
-    nodes = {node["id"]: node for report in reports for node in report.get("nodes") or ()}
-    overlays = [report.get("overlays") or {} for report in reports]
-    addresses = [node["address"] for node in nodes.values()]
-    addresses += [host_part(address) for host in hosts for address in _membership(host).get("managers") or ()]
-    addresses += [address for overlay in overlays for address in overlay.get("peers") or ()]
+    nodes, overlays = _nodes(hosts), _overlays(hosts)
+    addresses = {node["address"] for node in nodes.values()} | _heard(hosts).difference(strays(hosts).former)
     inventory_nodes = {_membership(host).get("node_id") for host in hosts}
     inventory_addresses = {host_part(value) for host in hosts for value in _inventory_addresses(host)}
     named = with_stale_names(list(nodes.values()))
@@ -70,11 +67,71 @@ def members(hosts: Sequence[Mapping[str, Any]]) -> Members:
     encrypted = {name for overlay in overlays for name in overlay.get("encrypted") or ()}
     complete = bool(nodes) or all(_membership(host).get("state", "inactive") == "inactive" for host in hosts)
     return Members(
-        addresses=tuple(sorted(filter(_is_source, set(addresses)))),
+        addresses=tuple(sorted(filter(_is_source, addresses))),
         unlisted=tuple(sorted(f"{node['hostname']} ({node['role']}, {node['address']})" for node in unlisted)),
         encrypted=tuple(sorted(encrypted)),
         complete=complete,
     )
+
+
+class Strays(NamedTuple):
+    """The addresses in the gossip or in a list of managers that no known node has. A removed node stays there while its Docker runs.
+
+    The `former` ones are no peers. The `doubtful` ones can belong to the nodes with the hostnames `owners`, or to any if none is listed.
+    """
+
+    former: Sequence[str] = ()
+    doubtful: Sequence[str] = ()
+    owners: Sequence[str] = ()
+
+
+def strays(hosts: Sequence[Mapping[str, Any]]) -> Strays:
+    """Judge the addresses that only Docker's memory has.
+
+    A manager lists the source of a node's connection, which can differ from its addresses in the gossip and on the data path. Only its
+    host knows those. So an address stays while it can belong to a node whose host was not read.
+    """
+    nodes = _nodes(hosts)
+    read = [host for host in hosts if _membership(host).get("node_id") in nodes and _membership(host).get("node_addr")]
+    known = [host_part(value) for host in hosts for value in _inventory_addresses(host)]
+    known += [address for node in nodes.values() for address in (node["address"], own_address(node))]
+    known += [address for host in read for address in _own_addresses(host)]
+    unknown = _heard(hosts).difference(_sources(known))
+    if not nodes:
+        return Strays(doubtful=sorted(unknown))
+    read_ids = {_membership(host)["node_id"] for host in read}
+    up = [node for node in nodes.values() if node.get("state") != "down"]
+    unread = [node for node in up if node["id"] not in read_ids]
+    overlays = _overlays(hosts)
+    gossip = {address for each in overlays for address in each.get("peers") or () if address not in each.get("_only_data_path", ())}
+    # behind NAT, several nodes are listed with one address
+    users = Counter(map(own_address, up))
+    unplaced = [node for node in unread if own_address(node) not in gossip or users[own_address(node)] > 1]
+    data_paths = {address for each in overlays for address in each.get("_only_data_path", ())} - gossip
+    candidates = {address: unread if address in data_paths else unplaced for address in unknown}
+    doubtful = {address for address in unknown if candidates[address]}
+    owners = {node["hostname"] for address in doubtful for node in candidates[address]}
+    return Strays(sorted(unknown - doubtful), sorted(doubtful), sorted(owners))
+
+
+def _nodes(hosts: Sequence[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
+    return {node["id"]: node for host in hosts for node in (host.get("live_manager_info") or {}).get("nodes") or ()}
+
+
+def _overlays(hosts: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    return [(host.get("live_manager_info") or {}).get("overlays") or {} for host in hosts]
+
+
+def _heard(hosts: Sequence[Mapping[str, Any]]) -> set[str]:
+    """Return the addresses in the gossip, and in each host's list of managers."""
+    managers = {host_part(address) for host in hosts for address in _membership(host).get("managers") or ()}
+    return set(_sources([*managers.union(*(overlay.get("peers") or () for overlay in _overlays(hosts)))]))
+
+
+def _own_addresses(host: Mapping[str, Any]) -> Iterator[str]:
+    yield from (_membership(host).get(name) or "" for name in ("node_addr", "data_path_addr"))
+    for addresses in (host["live_manager_info"].get("interfaces") or {}).values():
+        yield from addresses
 
 
 class Uses(NamedTuple):

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
+from ..._base.core.context import context_of
 from ..._base.core.plan import Plan, Problem, Step
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..encryption.encryption_order import Correction
@@ -108,7 +109,7 @@ def last_options(found: Observed) -> dict[str, Any]:
 def with_current(options: Mapping[str, Any], found: Observed) -> dict[str, Any]:
     """Return the options, completed with what Docker uses and with the current rules.
 
-    With `exclusive` false, the current peers stay, and ESP.
+    With `exclusive` false, the current peers stay, and ESP. The gossip alone then does not bring back a peer that a run has removed.
     """
     layers = [layer for side in _sides(found) for layer in side.values()]
     kept = {**current_options(layers), "published": current_published(found), **found.in_use}
@@ -118,7 +119,8 @@ def with_current(options: Mapping[str, Any], found: Observed) -> dict[str, Any]:
         return complete
     removed = {address for layer in layers for address in layer.removed}
     current = [address for layer in layers for address in layer.peers or () if is_address(address) and address not in removed]
-    complete["peers"] = [*(options["peers"] or ()), *current]
+    returning = removed.intersection(context_of(options).site.get("doubtful_peers", ()))
+    complete["peers"] = [*(address for address in options["peers"] or () if address not in returning), *current]
     complete["encrypted"] = options["encrypted"] or kept["encrypted"]
     return complete
 

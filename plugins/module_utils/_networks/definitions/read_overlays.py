@@ -36,7 +36,11 @@ def overlays(engine: Engine) -> dict[str, Any]:
     settings = next((read_network(network) for network in networks if network["Id"] == ingress), None)
     report["_ingress_mtu"] = settings.values["mtu"] if settings else None
     report["_ingress_subnets"] = list(subnets_of(settings)) if settings else []
-    report["peers"] = sorted(set(_addresses(read_endpoints(engine, ingress)))) if ingress else []
+    endpoints = read_endpoints(engine, ingress) if ingress else {}
+    report["peers"] = sorted(set(_addresses(endpoints)))
+    data_paths = set(report["peers"]).difference(_addresses({"Peers": endpoints.get("Peers")}))
+    if data_paths:
+        report["_only_data_path"] = sorted(data_paths)
     report["encrypted"] = sorted(str(network["Name"]) for network in networks if read_network(network).values["encrypted"])
     return report
 

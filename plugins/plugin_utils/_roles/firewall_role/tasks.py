@@ -7,6 +7,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
+
+from ansible.errors import AnsibleError
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._firewall.rules.model import parse_published
@@ -20,6 +23,7 @@ from .hidden_clients import client_warnings
 from .limits import limits_for, requested_limits
 from .moved_ports import old_limits
 from .outdated_nodes import role_notes
+from .unlisted_nodes import stray_warnings, unlisted_nodes
 
 REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
 
@@ -27,7 +31,7 @@ REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
 def rule_options(run: Run) -> Json:
     """Return the options of the module firewall. A manager stays one for the firewall until it is demoted."""
     own, hosts, membership = run.own, run.hosts, run.info.get("membership", {})
-    manager = _becomes_manager(run) or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
+    manager = _becomes_manager(run, run.host) or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
     encrypted = hosts.encrypted if own.firewall_encrypted is None else own.firewall_encrypted
     given = ("state", "backend", "role", "data_path_port", "block_others", "persistent", "published", "block_local_vxlan", "confirm_within")
     peers = hosts.peers if own.firewall_peers is None else own.firewall_peers
@@ -43,6 +47,8 @@ def rule_options(run: Run) -> Json:
         "_can_install": True,
         "_site": {"uses": hosts.uses},
     }
+    if not hosts.complete and hosts.strays.get("doubtful"):
+        options["_site"]["doubtful_peers"] = [address for address in hosts.strays["doubtful"] if address not in peers]
     if not hosts.complete and run.info.get("host", {}).get("routing_mesh"):
         # only a live manager reports the port of the swarm, so the module reads the one in use
         del options["data_path_port"]
@@ -52,10 +58,22 @@ def rule_options(run: Run) -> Json:
     return options
 
 
-def _becomes_manager(run: Run) -> bool:
+def _becomes_manager(run: Run, host: str) -> bool:
     """Return whether the role cluster or nodes makes a host a manager. The role nodes validates its variables."""
     groups = (run.site.groups, run.site.groups_of("nodes_managers_group"))
-    return any(run.host in each.managers for each in groups) or run.own.text(run.own.source("nodes_role")) == "manager"
+    own = run.site[host]
+    return any(host in each.managers for each in groups) or own.text(own.source("nodes_role")) == "manager"
+
+
+def future_managers(run: Run) -> list[str]:
+    """Return the hosts that were read, and that the inventory makes managers."""
+    found = []
+    for host in run.reports:
+        # a template can still be undefined in a run that does not need it
+        with suppress(AnsibleError):
+            if _becomes_manager(run, host):
+                found.append(host)
+    return found
 
 
 def firewall_problems(run: Run) -> list[str]:
@@ -95,11 +113,9 @@ def after_firewall(run: Run, result: Json) -> Json:
 def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: bool) -> list[str]:
     """Return the messages that the role firewall prints."""
     notes = role_notes(run) if result.get("changed") else []
-    if run.hosts.unlisted and run.host == run.active[0]:
-        notes.append(
-            f"The swarm has nodes that are not in the inventory: {', '.join(run.hosts.unlisted)}. The firewalls still allow them. "
-            "Add them to the inventory, or remove them with the playbook remove_node."
-        )
+    if not run.in_site and run.host == run.active[0]:
+        unlisted = unlisted_nodes(run)
+        notes += [*unlisted.warnings, *unlisted.open_ports, *stray_warnings(run)]
     missing = result.get("missing_docker_rules")
     if missing and not restarts:
         notes.append(

@@ -17,7 +17,7 @@ from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.addresses import is_address
 from ....module_utils._cluster.membership.ports import DATA_PATH_PORT
 from ....module_utils._diagnosis.preflight.peers import list_peers
-from ....module_utils._firewall.rules.peers import members, peers, uses
+from ....module_utils._firewall.rules.peers import members, peers, strays, uses
 from ....module_utils._networks.definitions.model import is_encrypted
 from ..._members.visibility import read_view, show_view
 from ..._model.local_hosts import with_local_hosts
@@ -33,6 +33,7 @@ from ..engine_role.joining_engines import joins_with_taken_port
 from ..entries import names, present
 from ..firewall_role.limits import limit_requests
 from ..firewall_role.moved_ports import leaving_ports
+from ..firewall_role.tasks import future_managers
 from ..floating_role.tasks import share
 from ..networks_role.requested import defined_network, requested_ingress, stack_networks, swarm_networks
 from ..preflight_role.encryption import newly_encrypted
@@ -150,7 +151,8 @@ def _hosts(run: Run, live: str) -> Hosts:
         join_problems=join_problems(run),
         network_problems=acting.problems_of(*NETWORKS),
         node_addresses=nodes.addresses,
-        uses=uses(documents, managers)._asdict(),
+        uses=uses(documents, future_managers(run))._asdict(),
+        strays=strays(documents)._asdict(),
         unlisted=nodes.unlisted,
         complete=nodes.complete,
         encrypted=bool(nodes.encrypted) or any(map(is_encrypted, networks)),

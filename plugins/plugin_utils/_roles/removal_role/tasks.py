@@ -18,6 +18,7 @@ from ..._members.old_nodes import has_lost_vote
 from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
+from ..._results.common import REMOVAL_NODES
 from ..._results.operations import REMOVAL_PLAN, Removal
 from ..maintenance_role.turns import detached
 from .kept_addresses import kept_addresses
@@ -67,6 +68,7 @@ def plan_removal(run: Run) -> Removal:
     hostnames = {members[host]["hostname"] for host in remaining}
     servers = ids + [node["hostname"] for node in removed if leaving or node["hostname"] not in hostnames]
     successors = [host for host in remaining for node in removed if not leaving and _has_replaced(members[host], node)]
+    stays = "" if leaving or has_left or not removed else removed[0]["state"]
     if has_left and leftovers(run.info_of(name)["host"].get("_held")):
         leaving.append(name)
     drain = [{"id": node_id, "name": name, "availability": "drain", "role": "worker", "_away": REMOVAL} for node_id in ids]
@@ -87,7 +89,20 @@ def plan_removal(run: Run) -> Removal:
         "remove": remove,
         "successors": successors,
         "_kept_addresses": kept,
+        "_stays": stays,
+        "_awaited": ids if stays == "ready" and not force else [],
     }
+
+
+@decision()
+def check_node_is_down(run: Run) -> Json:
+    """Check that the host of a node has left the swarm, since this run cannot make it leave. Raises SwarmError."""
+    awaited = run.result(REMOVAL_PLAN)["_awaited"]
+    if any(node["id"] in awaited and node["state"] == "ready" for node in run.result(REMOVAL_NODES)["nodes"]):
+        reason = "this node is ready, and its host is not in this run, so it cannot leave the swarm"
+        fix = "Add the host to the inventory and to --limit for this run. To remove the node while its host runs, set removal_force=true."
+        raise SwarmError(f"{run.own.value('removal_node')}: {reason}. {fix} {UNCHANGED}")
+    return {}
 
 
 def _has_replaced(membership: Json, node: Json) -> bool:
@@ -148,4 +163,11 @@ def remove_node_outcome(run: Run) -> Outcome:
         "ansible HOST --become -m meshwork.swarm.firewall -a state=absent"
     )
     kept = run.result(REMOVAL_PLAN).get("_kept_addresses", ())
-    return Outcome([done], (), [*kept, next_command("Remove its host from the inventory, then update the firewalls", "site"), guard])
+    following = [*kept, next_command("Remove its host from the inventory, then update the firewalls", "site"), guard]
+    stays = run.result(REMOVAL_PLAN).get("_stays")
+    if not stays:
+        return Outcome([done], (), following)
+    state = "its host has not left the swarm. It" if stays == "ready" else "its host may not have left the swarm. If its Docker runs, it"
+    access = "can reach the ports of the swarm and those limited to peers, and forward published ports, until site updates the firewalls"
+    leave = "If you can reach its host, run `docker swarm leave --force` there."
+    return Outcome([done], [f"{node}: {state} {access}."], [leave, *following])

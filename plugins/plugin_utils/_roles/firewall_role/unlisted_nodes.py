@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a run says about the nodes that the inventory lacks. It cannot change their firewalls, and all others admit them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ....module_utils._base.core.table import Document
+from ....module_utils._base.core.values import host_part
+from ....module_utils._base.core.wording import list_names
+from ....module_utils._cluster.nodes.model import WINDOWS
+from ....module_utils._cluster.nodes.stale import own_address, without_stale
+from ....module_utils._firewall.rules.model import parse_published
+from ..._model.node_names import node_names
+from ..._model.run import Run
+from ..._model.tasks import next_command
+from ..services_role.ports import ports_of, requested_services, swarm_ports
+from .absent_nodes import is_down, opening_on
+from .limits import cut_to, requested_limits
+
+
+class Unlisted(NamedTuple):
+    """The hostnames of the nodes, the `warnings` of a plan, and for its last lines the `open_ports` and the commands for `removals`."""
+
+    names: Sequence[str] = ()
+    warnings: Sequence[str] = ()
+    open_ports: Sequence[str] = ()
+    removals: Sequence[str] = ()
+
+
+def unlisted_nodes(run: Run) -> Unlisted:
+    """Return the messages about the nodes that certainly have no host. A deploy of single objects has none."""
+    nodes, unread = _unmatched(run)
+    surplus = len(nodes) - len(unread)
+    if run.selection or surplus <= 0:
+        return Unlisted()
+    names = [node["hostname"] for node in nodes]
+    if unread:
+        reason = f"the inventory has no host for {surplus} of these nodes"
+        return Unlisted(names, [f"{list_names(names)}: {reason}. To see which, run site while it can read {list_names(unread)}."])
+    open_ports = [line for node in nodes for line in _open_ports(run, node)]
+    removals = [next_command(f"Add {node['hostname']} to the inventory, or remove it", f"remove_node {_options(node)}") for node in nodes]
+    return Unlisted(names, [_warning(node) for node in nodes], open_ports, removals)
+
+
+def _unmatched(run: Run) -> tuple[list[Document], list[str]]:
+    """Return the nodes without a known host, and the unread hosts that can be any of them. Windows nodes belong in no inventory."""
+    listed = [dict(node) for node in run.info_of(run.hosts.manager or run.host).get("nodes") or ()]
+    own_ids = {name: report["membership"].get("node_id") for name, report in run.reports.items()}
+    others = [node for node in without_stale(listed) if node["id"] not in own_ids.values() and node.get("os") != WINDOWS]
+    if not others:
+        return [], []
+    names = node_names(run, listed)
+    unmatched = {node["id"]: node for node in sorted(others, key=lambda node: str(node["hostname"]))}
+    unread = []
+    for host in (name for name in run.names if not own_ids.get(name)):
+        address = host_part(run.configured_address(host))
+        own = [node["id"] for node in others if names[node["id"]] == host or own_address(node) == address]
+        unmatched = {node_id: node for node_id, node in unmatched.items() if node_id not in own}
+        if not own and host not in run.reports:
+            unread.append(host)
+    return list(unmatched.values()), unread
+
+
+def _options(node: Document) -> str:
+    """No run can make the host of a ready node leave."""
+    force = " -e removal_force=true" if node["state"] == "ready" else ""
+    return f"-e removal_node={node['id']}{force}"
+
+
+def _warning(node: Document) -> str:
+    impact = "The firewalls still allow it."
+    if node.get("reachability") == "unreachable":
+        impact = "It is down and still has a vote, so the swarm tolerates fewer failures of managers."
+    where = f"{node['hostname']} ({node['role']}, {node['address']})"
+    fix = f"Add its host, or run the playbook remove_node with `{_options(node)}`."
+    return f"{where}: this node is in the swarm, but not in the inventory. {impact} {fix}"
+
+
+def _open_ports(run: Run, node: Document) -> Iterator[str]:
+    """Yield a line if the node serves ports that a host of the inventory limits. No run can read whether it has these limits."""
+    report = run.info_of(run.hosts.manager)
+    limits = [limit for host in run.active for limit in requested_limits(run.site[host])]
+    if not run.site[run.hosts.manager].source("firewall_published"):
+        limits += parse_published(report.get("_limits") or ())
+    if not limits:
+        return
+    # in a play of the user, the templates of the services can still be undefined
+    services = [] if run.own_play else requested_services(run.site[run.hosts.manager])
+    requested = ports_of(services)
+    ports = [requested.get(name, port) for name, port in swarm_ports(report).items()]
+    subjects = sorted({limit.subject for limit in cut_to(limits, opening_on(run, "", [node], services, ports))})
+    if subjects:
+        state = "Open after its next start" if is_down(node) else "Still open on this node"
+        reason = "no run can set a limit outside of the inventory"
+        yield f"{node['hostname']}: {reason}. {state}, unless it already had the limit: {list_names(subjects)}."
+
+
+def stray_warnings(run: Run) -> Iterator[str]:
+    """Yield a warning about the peers that can be removed nodes."""
+    addresses, owners = run.hosts.strays.get("doubtful", ()), run.hosts.strays.get("owners")
+    if owners:
+        yield (
+            f"{list_names(addresses)}: Docker still uses this address, but no node is listed with it. The firewalls allow it, because it "
+            f"can belong to {list_names(owners)}. If it is that of a removed node, run `docker swarm leave --force` on that host."
+        )
