@@ -48,7 +48,7 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
     found = set(recall(f"declared-{role}"))
     unknown: dict[str | None, str] = {}
     for other in calls.found:
-        variables = [_variables(action, with_own_entries(raw, other.call)) for raw in other.readings]
+        variables = [parsed_variables(action, with_own_entries(raw, other.call)) for raw in other.readings]
         lists = [partial_entries(own, f"{role}_list", (*KEYS[role], "state")) for own in variables]
         for parsed in lists:
             found.update(entry_name(role, entry) for entry in present(parsed.value or ()) if entry.keys() >= set(KEYS[role]))
@@ -67,7 +67,7 @@ def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
     removes_objects = module in (*KEYS, "secrets", "configs") and boolean(options.get("exclusive"), strict=False)
     if not (removes_limits or removes_objects):
         return
-    own = _variables(action, variables)
+    own = parsed_variables(action, variables)
     gaps = inventory_gaps(own)
     for gap in gaps:
         warn(gap.message)
@@ -78,5 +78,6 @@ def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
         options.pop("exclusive_team", None)
 
 
-def _variables(action: Any, raw: Mapping[str, Any]) -> Variables:
+def parsed_variables(action: Any, raw: Mapping[str, Any]) -> Variables:
+    """Return variables whose templates see only each other."""
     return Variables(raw, action._templar.copy_with_new_env(available_variables=raw).template)

@@ -13,21 +13,26 @@ from typing import Any
 from ansible.vars.manager import VariableManager
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._firewall.limits import without
 from .._model.call_variables import hidden_entries
 from .._model.run import SWARM_ROLES, OwnPlay, Run
 from .._model.tasks import ModuleTask
+from .._model.variables import Variables
 from .._model.without_effect import variables_without_effect
 from .._plan.phases import PHASES
 from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
+from .._roles.firewall_role.limits import requested_limits
 from .._roles.firewall_role.missed_limits import missed_limits
 from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit, inventory_of
 from .._runtime.output import in_our_playbook
 from .conditions import meets_conditions
+from .declared import parsed_variables
 
 CALL_FACT = "__live_manager_entered"
-LIMITS = ("swarm_published", "firewall_published")
+PUBLISHED = "firewall_published"
+LIMITS = ("swarm_published", PUBLISHED)
 REMOVALS = ("remove", "disconnect")
 
 
@@ -75,8 +80,22 @@ def limits_of_tasks(task: Any, variables: Mapping[str, Any], host: str) -> Json:
     if not found:
         return {}
     inventory = inventory_of(task)
-    without = VariableManager(task.get_loader(), inventory).get_vars(host=inventory.get_host(host))
-    return {name: value for name, value in found.items() if value != without.get(name)}
+    of_inventory = VariableManager(task.get_loader(), inventory).get_vars(host=inventory.get_host(host))
+    return {name: value for name, value in found.items() if value != of_inventory.get(name)}
+
+
+def with_loaded_limits(action: Any, raw: Mapping[str, Any], caller: Variables, loaded: Json) -> Mapping[str, Any]:
+    """Return the variables of a host with the limits that tasks have `loaded` for the `caller`. Its own limit of a port wins."""
+    source = caller.source(PUBLISHED)
+    own = parsed_variables(action, raw)
+    kept = requested_limits(own)
+    has_mistakes = own.problems_of(PUBLISHED) or (own.value(PUBLISHED) and not kept)
+    if source not in loaded or has_mistakes:
+        return raw
+    of_tasks = parsed_variables(action, {**raw, **loaded, PUBLISHED: loaded[source]})
+    # a template can need facts that only the hosts of the play have
+    added = without(requested_limits(caller if of_tasks.problems_of(PUBLISHED) else of_tasks), kept)
+    return {**raw, own.source(PUBLISHED) or source: [limit.shown() for limit in (*kept, *added)]}
 
 
 def play_warnings(task: Any, run: Run, declared: ModuleTask[Any]) -> list[str]:

@@ -37,7 +37,7 @@ from .._runtime.repeated_warnings import is_printed, warn_once
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .declared import find_declared, keep_unread_entries, record_entries
-from .own_play import limits_of_tasks, our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
+from .own_play import limits_of_tasks, our_roles, play_warnings, read_own_play, skipping_hosts, step_lines, with_loaded_limits
 from .role_gate import RoleGate, read_gate, read_module_gate
 from .whole_inventory import module_refusal, role_refusal
 
@@ -98,10 +98,11 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         if play:
             if play.role in SWARM_ROLES and host not in targeted:
                 raw = with_those_of_play(raw, variables)
-            # a port opens on all nodes, so its limit also counts for those that are not in this batch
-            if play.role in ("services", "stacks") and host not in variables["ansible_play_batch"] and limits_of(caller):
-                raw = {**raw, **limits_of(caller), **limits_of(host)}
             raw = with_own_entries(raw, call_of(action._task))
+            # a port opens on all nodes, so its limit also counts for those that are not in this batch
+            is_left_out = play.role in ("services", "stacks") and host not in variables["ansible_play_batch"]
+            if is_left_out and limits_of(caller) and not limits_of(host):
+                raw = with_loaded_limits(action, raw, variables_of(caller), limits_of(caller))
         return Variables(raw, lambda value: templar(host, raw).template(value), strict=planning)
 
     templars: dict[str, Any] = {caller: action._templar}
