@@ -76,6 +76,17 @@ def test_the_networks_of_other_roles_stay(run_module: Runner, engine: Scheduling
     assert [(step["action"], step["item"]) for step in result["steps"]] == [("remove", "network old")]
 
 
+@pytest.mark.parametrize("exclusive", [True, False])
+def test_the_last_task_removes_only_the_deferred_networks(run_module: Runner, engine: SchedulingEngine, exclusive: bool) -> None:
+    run_module("networks", engine, {"networks": [{"name": "front"}, {"name": "old"}]})
+    run_module("services", engine, {"services": [{"name": "shop", "networks": [{"name": "old"}]}]})
+    first = run_module("networks", engine, {"networks": [{"name": "front"}], "exclusive": True, "_site": {"other_tasks": {"frees": True}}})
+    run_module("services", engine, {"services": [{"name": "shop", "networks": []}]})
+    others = {"is_last": True, "deferred": first["_deferred"]}
+    last = run_module("networks", engine, {"networks": [], "exclusive": exclusive, "_site": {"other_tasks": others}})
+    assert [(step["action"], step["item"]) for step in (*first["steps"], *last["steps"])] == [("remove", "network old")]
+
+
 def test_a_refusal_in_check_mode_has_released_nothing(run_module: Runner, engine: SchedulingEngine) -> None:
     services = [{"name": "feed", "image": "web:1", "networks": [{"name": "missing"}]}]
     result = run_module("services", engine, {"services": services, "exclusive": True}, check=True)

@@ -242,6 +242,8 @@ class OtherTasks:
     """A later task removes the config-only networks."""
     is_last: bool = False
     """This task removes what has waited. The entries that are present were in an earlier one."""
+    deferred: Sequence[str] = ()
+    """The IDs of the unlisted networks that an earlier task has left to this one. It removes no other unlisted network."""
     removed_containers: Sequence[str] = ()
     """The IDs of the standalone containers that the run removes."""
     removed_networks: Sequence[str] = ()

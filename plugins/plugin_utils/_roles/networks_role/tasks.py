@@ -20,6 +20,7 @@ from ..._model.variables import Variables
 from ..._results.common import NETWORKS_INFO, SITE_PLAN, Report
 from ..._results.objects import NETWORKS_RESULT, NETWORKS_VERDICT
 from ..._results.result import Result
+from ..._runtime.output import recall, remember
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from ..exclusive import exclusive_options, is_exclusive
@@ -30,6 +31,7 @@ from .fixed_addresses import shared_addresses
 from .requested import all_services, encryption_problems, requested_local
 
 USER_ROLES = ("services", "stacks", "containers")
+DEFERRED = "deferred-networks"
 
 
 def swarm_network_options(run: Run) -> Json | None:
@@ -62,18 +64,21 @@ def swarm_network_options(run: Run) -> Json | None:
 def remove_swarm_networks(run: Run) -> Json | None:
     """Return the networks that services and containers have left in this run. In check mode, these still use them."""
     own, gone = run.own, absent(run.own.networks_list)
-    if not (gone or is_exclusive(run, "networks")) or (run.planning and not users_follow(run)):
+    # In a user's play, this call can have another list than the exclusive one, or none.
+    deferred = recall(DEFERRED) if run.own_play else []
+    prunes = bool(deferred) if run.own_play else is_exclusive(run, "networks")
+    if not (gone or prunes) or (run.planning and not users_follow(run)):
         return None
     services = [*own.services_list] if can_run(run, "services") else []
     if run.check_mode and can_run(run, "stacks"):
         services += own.stack_services
     options = {"networks": gone, "services_updated_earlier": _leaving(services, gone), **own.options("networks", "wait_timeout")}
-    if is_exclusive(run, "networks"):
-        options.update(exclusive=True, _declared=[*run.declared("networks").names, *names(own.networks_list)])
+    if prunes:
+        options.update(exclusive=is_exclusive(run, "networks"), _declared=[*run.declared("networks").names, *names(own.networks_list)])
     # only the plan of `site` knows what `exclusive` and stacks would have removed
     is_uncertain = run.check_mode and not run.planning and bool(own.services_exclusive or own.stacks_list)
-    tasks = _other_tasks(is_last=True, frees=is_uncertain, absent_configs=_absent_local(own), removed_containers=_removed_containers(run))
-    return {**options, "_site": tasks}
+    removals = {"deferred": deferred, "absent_configs": _absent_local(own), "removed_containers": _removed_containers(run)}
+    return {**options, "_site": _other_tasks(is_last=True, frees=is_uncertain, **removals)}
 
 
 def _other_tasks(**values: Any) -> Json:
@@ -205,6 +210,8 @@ def judge_local_networks(run: Run, report: Result[Report]) -> Json:
 
 def after_networks(run: Run, result: Json) -> Json:
     """Fail the task if the hosts did not do the last move. The module ends whenever the hosts must move their containers."""
+    if not result.get("failed"):
+        remember(DEFERRED, result.get("_deferred", ()))
     move = result.get("_move")
     if move and move == run.result(NETWORKS_RESULT).get("_move"):
         network = move["target" if move["action"] == "connect" else "source"]
