@@ -18,6 +18,7 @@ from ..._model.run import Hosts, Run
 from ..._model.tasks import decision
 from ..._results.common import CLUSTER_TESTED_PATHS
 from ..._results.hosts import FIREWALL_RESULT
+from ..nodes_role.availability import drained_hosts
 from ..nodes_role.tasks import promoted_hosts
 from .tasks import joining_hosts, stranded_hosts
 
@@ -133,8 +134,12 @@ def _closed(run: Run) -> Iterator[Path]:
 def judge_paths(run: Run) -> Json:
     """Return the problems and warnings about the closed paths. Hosts with the same closed ports share a message."""
     by_subject: dict[tuple[bool, str, str], list[Path]] = {}
-    for path in _closed(run):
-        by_subject.setdefault((_stops(run, path), path.step, path.subject), []).append(path)
+    closed = list(_closed(run))
+    drained = _all_drained(run) if closed else set()
+    for path in closed:
+        # a drained node has no tasks, and so no encrypted tunnel
+        is_unused = path.port == ESP and not drained.isdisjoint((path.tester, path.peer))
+        by_subject.setdefault((_stops(run, path) and not is_unused, path.step, path.subject), []).append(path)
     subjects: dict[tuple[bool, str, str], list[str]] = {}
     for (stops, step, subject), paths in by_subject.items():
         subjects.setdefault((stops, step, f"{_closed_ports(paths)}. {_fix(run, paths)}"), []).append(subject)
@@ -145,6 +150,14 @@ def judge_paths(run: Run) -> Json:
             needs = f"The encryption of {list_names(run.hosts.newly_encrypted)}"
         found["problems" if stops else "warnings"].append(f"{needs} needs {text}")
     return found
+
+
+def _all_drained(run: Run) -> set[str]:
+    """Return the hosts whose nodes are drained after the run. Those outside of it are known by their address."""
+    nodes = run.info_of(run.hosts.manager).get("nodes", ())
+    addresses = {node["address"] for node in nodes if node["availability"] == "drain"}
+    outside = {name for name, address in _addresses(run, run.hosts).items() if address in addresses and name not in run.active}
+    return outside | drained_hosts(run)
 
 
 def _stops(run: Run, path: Path) -> bool:

@@ -23,3 +23,10 @@ def availability(run: Run, host: str) -> str:
     """Return the availability of the node of a host after the role `nodes`."""
     requested = run.site[host].nodes_availability if run.selects("nodes") and (run.planning or run.in_site) else ""
     return str(requested or listed_node(run, host).get("availability") or "active")
+
+
+def drained_hosts(run: Run) -> set[str]:
+    """Return the hosts of the run that take no tasks after it. A new one can join as drained."""
+    new = [name for name in run.active if not listed_node(run, name)]
+    found = {name for name in new if run.site[name].cluster_availability == "drain"}
+    return found.union(name for name in run.active if availability(run, name) == "drain")

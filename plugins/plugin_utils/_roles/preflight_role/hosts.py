@@ -18,7 +18,11 @@ REGISTERED = (PREFLIGHT_HOST, PREFLIGHT_JOB)
 
 
 def check_hosts(
-    options: Mapping[str, Any], hosts: Mapping[str, Mapping[str, Any]], chosen: Collection[str] = (), opened: Collection[str] = ()
+    options: Mapping[str, Any],
+    hosts: Mapping[str, Mapping[str, Any]],
+    chosen: Collection[str] = (),
+    opened: Collection[str] = (),
+    drained: Collection[str] = (),
 ) -> tuple[Result, ...]:
     """Return the results of all checks.
 
@@ -38,6 +42,7 @@ def check_hosts(
         swarm_encrypts=bool(options.get("encrypted")),
         chosen=chosen,
         opened=opened,
+        drained=drained,
     )
     return run_checks(preflight, options.get("ignore") or ())
 

@@ -53,7 +53,7 @@ class Preflight:
     `facts` has the requirements, the sent and the arrived packets of each host by name. `networks` are the entries of swarm_networks and
     swarm_ingress, `pools` the default address pools. `swarm_encrypts` is true if a network of the swarm is or will be encrypted.
     `chosen` are the hosts whose address the run has chosen, since the inventory has none. The run will configure the firewalls
-    of the `opened` hosts.
+    of the `opened` hosts. The `drained` ones take no tasks, so they need no ESP yet.
     """
 
     peers: tuple[Peer, ...]
@@ -64,6 +64,7 @@ class Preflight:
     swarm_encrypts: bool = False
     chosen: Collection[str] = ()
     opened: Collection[str] = ()
+    drained: Collection[str] = ()
 
     @property
     def encrypted(self) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 
 from ....module_utils._diagnosis.preflight.peers import DENIED, ESP, Peer
 from ..._members.addresses import usable_addresses
@@ -61,7 +62,9 @@ def port_reachable(preflight: Preflight) -> Iterator[PreflightProblem]:
                 else:
                     lost.setdefault((sender.name, receiver.name), []).append(port)
     yield from misrouted.values()
-    yield from _lost_packets(preflight, lost)
+    unused = {pair: ports for pair, ports in lost.items() if ports == [ESP] and set(pair).intersection(preflight.drained)}
+    yield from _lost_packets(preflight, {pair: ports for pair, ports in lost.items() if pair not in unused})
+    yield from (replace(problem, warning=True) for problem in _lost_packets(preflight, unused))
     yield from _dropped_esp(preflight)
     yield from _held_back(preflight)
 
@@ -160,4 +163,4 @@ def _dropped_esp(preflight: Preflight) -> Iterator[PreflightProblem]:
             "Run the role firewall with `firewall_encrypted: true` on all nodes, or the playbook site with "
             "`--tags host,firewall -e firewall_encrypted=true`. Or allow ESP in your own rules"
         )
-        yield PreflightProblem(text, fix)
+        yield PreflightProblem(text, fix, warning=set(hosts).issubset(preflight.drained))

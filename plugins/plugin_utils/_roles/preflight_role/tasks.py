@@ -13,6 +13,7 @@ from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..firewall_role.limits import RUN_THE_ROLE
 from ..networks_role.requested import requested_ingress, swarm_networks
+from ..nodes_role.availability import drained_hosts
 from .checks import site_messages
 from .encryption import member_options, unrelated_checks, untested_hosts
 from .hosts import check_hosts
@@ -46,7 +47,8 @@ def collect_preflight_messages(run: Run) -> Json:
     """Return the problems and warnings of the test before a change. Raises SwarmError."""
     runs_firewall = run.planning and not run.selection and run.selects("firewall")
     opened = [name for name in run.active if runs_firewall and run.site[name].value("firewall_state") != "absent"]
-    results = check_hosts(judge_preflight(run), {name: run.site[name].raw for name in run.active}, run.hosts.addresses, opened)
+    variables = {name: run.site[name].raw for name in run.active}
+    results = check_hosts(judge_preflight(run), variables, run.hosts.addresses, opened, drained_hosts(run))
     problems, warnings = site_messages(results)
     is_closed = any(result.name == "PortReachable" and result.state == "error" for result in results)
     if is_closed and run.hosts.newly_encrypted and not runs_firewall:

@@ -291,6 +291,14 @@ def test_esp_that_the_firewall_of_a_member_drops(facts: Facts) -> None:
     assert "the firewall on node2 drops ESP" in refusals_for_members(facts, "esp")
 
 
+@pytest.mark.parametrize(("drained", "counts"), [("node2", (0, 2)), ("node1", (3, 0))])
+def test_a_drained_node_needs_no_esp(facts: Facts, drained: str, counts: tuple[int, int]) -> None:
+    close_esp(facts)
+    facts["node2"]["_drops_esp"] = True
+    problems, warnings = site_messages(run_checks(Preflight(PEERS, facts, networks=NETWORKS, drained=[drained])))
+    assert (len(problems), len(warnings)) == counts
+
+
 def test_rules_that_would_drop_the_esp_of_untested_nodes(facts: Facts) -> None:
     facts["node1"]["_drops_esp"] = True
     refusal = refusals_for_members(facts, "esp")

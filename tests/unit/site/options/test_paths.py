@@ -21,6 +21,7 @@ TAG = {"tags": ["cluster"], "planning": True}
 
 def hosts_with(new: str = "w2", **variables: Any) -> dict[str, Any]:
     nodes = [{"id": f"n{n}", "address": f"10.0.0.{n}", "hostname": f"h{n}", "state": "ready", "role": "worker"} for n in (1, 2)]
+    nodes = [{**node, "availability": "active"} for node in nodes]
     reports = {"m1": {**report(1, "manager"), "nodes": nodes}, "w1": report(2, "worker"), new: report(3)}
     return {name: {"live_manager_info": info, **variables} for name, info in reports.items()}
 
@@ -96,3 +97,20 @@ def test_the_role_tests_esp_for_a_host_that_joins_a_swarm_with_encryption(encryp
     requests = paths.list_needed_paths(run_of(given, **ROLE))["requests"]["w2"]
     testers = {request["host"] for request in requests for path in request["paths"] if path["port"] == paths.ESP}
     assert testers == ({"m1", "w1", "w2"} if encrypted else set())
+
+
+@pytest.mark.parametrize("active", [["m1", "w1", "w2"], ["m1", "w2"]], ids=["all", "limit"])
+@pytest.mark.parametrize(("drained", "kind"), [("", "problems"), ("m1", "problems"), ("w1", "warnings"), ("w2", "warnings")])
+def test_closed_esp_of_a_drained_node_is_a_warning(drained: str, kind: str, active: list[str]) -> None:
+    given = hosts_with(**{paths.STEPS: [paths.JOIN]})
+    manager = given["m1"]["live_manager_info"]
+    manager["overlays"] = {"encrypted": ["back"], "peers": []}
+    for name, node in zip(("m1", "w1"), manager["nodes"], strict=True):
+        node["availability"] = "drain" if name == drained else "active"
+    given["w2"]["swarm_availability"] = "drain" if drained == "w2" else "active"
+    options = {**ROLE, "active": active}
+    requests = paths.list_needed_paths(run_of(given, **options))["requests"]["w2"]
+    (request,) = (request for request in requests if request["host"] == "w1")
+    given["w2"]["__cluster_tested_paths"] = {"results": [{"cluster_request": request, "closed": request["paths"]}]}
+    found = paths.judge_paths(run_of(given, **options))
+    assert {name: len(texts) for name, texts in found.items()} == {"problems": 0, "warnings": 0, kind: 1}
