@@ -7,8 +7,8 @@
     step: mesh
     node_id: "{{ __maintenance_each.node_id }}"
     expected: "{{ maintenance_info.expected | default(omit) }}"
-    # in an operation, a port that did not answer before is a warning
-    only_noted_ports: "{{ __maintenance_batch is defined }}"
+    # a port that did not answer before counts only if the user asks for that
+    only_noted_ports: "{{ __maintenance_batch is defined or not maintenance_require_traffic | bool }}"
     # a node that works needs a few seconds
     seconds: "{{ [maintenance_wait_timeout | int, 120 if maintenance_require_traffic | bool else 30] | min }}"
   register: maintenance_mesh
