@@ -57,6 +57,8 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
         if registries:
             digests["digest_with_passwords"] = _digest(key, [*values, {"registries": registries}])
             digests["only_credentials"] = isinstance(step.call, NewCredentials) and not step.impact
+        elif "_role" in unshown:
+            digests["digest_with_passwords"] = _digest(key, [*values, _before_1_10(options)])
         found.append(digests)
     return found
 
@@ -68,6 +70,11 @@ def _digest(key: bytes, values: Any) -> str:
 def _without_password(registry: Mapping[str, Any]) -> dict[str, Any]:
     """Return a registry without its password, since each job of a pipeline can have its own token."""
     return {name: value for name, value in registry.items() if name not in ("password", "identity_token")}
+
+
+def _before_1_10(options: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the options of daemon_config as versions before 1.10.0 sent them, so that their plans stay valid."""
+    return {**options, "_role": {name: value for name, value in options["_role"].items() if name != "allow_incompatible"}}
 
 
 def _read_key(engine: Any) -> bytes:
