@@ -1,0 +1,148 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plays that work with 1.9.0. They run on the simulated hosts with this tree, and with that release as the control."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from plays.scenarios import TREE, Ended, Stage, play_scenario
+
+pytestmark = [
+    pytest.mark.playbook,
+    pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset"),
+]
+since_1_9 = pytest.mark.parametrize("release", ["1.9.0", TREE])
+PLATFORM = {"networks_exclusive": True, "swarm_networks": [{"name": "front"}, {"name": "jobs", "attachable": True}]}
+
+
+def role(name: str, tasks_from: str = "main", **variables: Any) -> dict[str, Any]:
+    return {"include_role": {"name": f"meshwork.swarm.{name}", "tasks_from": tasks_from}, "vars": variables}
+
+
+def play(*tasks: Any) -> list[Any]:
+    return [{"hosts": "swarm", "tasks": list(tasks)}]
+
+
+def networks(stage: Stage) -> set[str]:
+    return {network["Name"] for network in stage.swarm.engines["node1"].get("/networks")}
+
+
+def remove_the_old_network_of_a_team(stage: Stage) -> tuple[Ended, set[str]]:
+    own = [{"name": "app"}, {"name": "old", "state": "absent"}]
+    with stage.hosts():
+        stage.prepare("site", PLATFORM)
+        first = role("networks", networks_list=own, networks_exclusive=False, networks_services_follow=True)
+        return stage.play(play(first, role("services"), role("networks", "removed", networks_list=own)), PLATFORM), networks(stage)
+
+
+@since_1_9
+def test_removed_removes_only_the_absent_networks(release: str) -> None:
+    ended, left = play_scenario(release, remove_the_old_network_of_a_team)
+
+    assert ended.returncode == 0, ended.output
+    assert {"app", "front", "jobs"} <= left
+
+
+def call_removed_with_an_empty_list(stage: Stage) -> set[str]:
+    with stage.hosts():
+        stage.prepare("site", PLATFORM)
+        stage.play(play(role("services"), role("networks", "removed")), {"networks_exclusive": True})
+        return networks(stage)
+
+
+@since_1_9
+def test_an_empty_list_removes_no_network(release: str) -> None:
+    assert {"front", "jobs"} <= play_scenario(release, call_removed_with_an_empty_list)
+
+
+def remove_what_an_exclusive_call_has_deferred(stage: Stage) -> tuple[Ended, set[str]]:
+    web = {"name": "web", "image": "web:1"}
+    with stage.hosts():
+        stage.prepare("site", {**PLATFORM, "swarm_services": [{**web, "networks": ["jobs"]}]})
+        first = role("networks", networks_list=[{"name": "front"}], networks_exclusive=True, networks_services_follow=True)
+        # the first `removed` is that of another team, and comes too early
+        tasks = play(first, role("networks", "removed"), role("services"), role("networks", "removed"))
+        return stage.play(tasks, {"swarm_services": [{**web, "networks": ["front"]}]}), networks(stage)
+
+
+def test_removed_removes_what_an_exclusive_call_has_deferred() -> None:
+    ended, left = play_scenario(TREE, remove_what_an_exclusive_call_has_deferred)
+
+    assert (ended.returncode, left & {"front", "jobs"}) == (0, {"front"}), ended.output
+
+
+def maintain_a_node_that_does_not_reach_its_own_port(stage: Stage) -> tuple[Ended, str]:
+    variables = {"swarm_services": [{"name": "web", "image": "web:1", "publish": ["8080:80"]}]}
+    with stage.hosts() as hosts:
+        stage.prepare("site", variables)
+        # the port does not answer there before the maintenance, either
+        closed = "table inet own { chain output { type filter hook output priority 0; ip daddr 10.97.0.12 tcp dport 8080 reject; }; }\n"
+        hosts["node2"].run("nft", "-f", "-", stdin=closed)
+        node = hosts["node2"].engine.node_id
+        options = {"host": "node2", "node_id": node, "manager": "node1", "reason": "an update", "availability": "active", "wait_timeout": 3}
+        options = {f"maintenance_{name}": value for name, value in options.items()}
+        ended = stage.play(play(role("live_manager"), role("maintenance", **options), role("maintenance", "finish", **options)), variables)
+        return ended, hosts["node1"].engine.managed().nodes[node]["Spec"]["Availability"]
+
+
+@since_1_9
+def test_only_the_ports_that_answered_before_a_maintenance_must_answer(release: str) -> None:
+    ended, availability = play_scenario(release, maintain_a_node_that_does_not_reach_its_own_port)
+
+    assert (ended.returncode, availability) == (0, "active"), ended.output
+
+
+def join_beside_a_drained_manager_without_esp(stage: Stage) -> Ended:
+    variables = {
+        "swarm_networks": [{"name": "back", "encrypted": True}],
+        "nodes_availability": "{{ 'drain' if inventory_hostname == 'node1' else 'active' }}",
+    }
+    with stage.hosts(workers=("node2", "node3")) as hosts:
+        stage.groups(["node1"], ["node2"])
+        stage.prepare("site", variables)
+        # the manager runs no task, so it has no tunnel
+        hosts["node1"].run("iptables-nft", "-A", "INPUT", "-p", "esp", "-j", "DROP")
+        variables["firewall_encrypted"] = "{{ inventory_hostname != 'node1' }}"
+        stage.groups(["node1"], ["node2", "node3"])
+        return stage.play(play(role("firewall"), role("cluster")), variables)
+
+
+@since_1_9
+def test_a_join_needs_no_esp_on_a_drained_manager(release: str) -> None:
+    ended = play_scenario(release, join_beside_a_drained_manager_without_esp)
+
+    assert ended.returncode == 0, ended.output
+
+
+def apply_a_saved_plan(stage: Stage, saved_with: str) -> Ended:
+    changed, plan = {"engine_daemon": {"max-concurrent-downloads": 6}}, stage.project / "plan.json"
+    stage.use(saved_with)
+    with stage.hosts():
+        stage.prepare("site", changed, "--tags", "engine", "--check", "-e", f"site_plan_path={plan}")
+        stage.use()
+        return stage.play("site", changed, "--tags", "engine", "-e", f"site_approved_plan={plan}")
+
+
+def apply_a_plan_that_1_9_0_has_saved(stage: Stage) -> Ended:
+    return apply_a_saved_plan(stage, "1.9.0")
+
+
+@since_1_9
+def test_a_saved_plan_with_the_same_steps_is_still_valid(release: str) -> None:
+    ended = play_scenario(release, apply_a_plan_that_1_9_0_has_saved)
+
+    assert ended.returncode == 0, ended.output
+
+
+def apply_a_plan_that_1_10_0_has_saved(stage: Stage) -> Ended:
+    return apply_a_saved_plan(stage, "1.10.0")
+
+
+def test_a_plan_of_1_10_0_is_valid_too() -> None:
+    ended = play_scenario(TREE, apply_a_plan_that_1_10_0_has_saved)
+
+    assert ended.returncode == 0, ended.output
