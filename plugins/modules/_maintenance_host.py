@@ -19,10 +19,10 @@ extends_documentation_fragment:
 options:
   step:
     description:
-      V(read) reads the host, V(save) stores a note, V(route) adds routes, V(mesh) and V(back) wait,
+      V(read) reads the host, V(save) stores a note, V(route) adds routes, V(mesh), V(overlays) and V(back) wait,
       and V(forget) deletes what was stored.
     type: str
-    choices: ["read", "save", "route", "mesh", "back", "forget"]
+    choices: ["read", "save", "route", "mesh", "overlays", "back", "forget"]
     default: read
   node_id:
     description: The ID of the node.
@@ -57,6 +57,10 @@ options:
   expected:
     description: What answers on a manager.
     type: dict
+  silent:
+    description: The overlay networks that did not answer before. Without this list, V(save) finds them.
+    type: list
+    elements: str
   destinations:
     description: The addresses for which to read the source address.
     type: list
@@ -85,7 +89,7 @@ EXAMPLES = r"""
 RETURN = r"""
 problems:
   description: What is still missing.
-  returned: for V(mesh) and V(back)
+  returned: for V(mesh), V(overlays) and V(back)
   type: list
 acted:
   description: Whether the module has written or deleted a file, added a route, or started a container.
@@ -123,6 +127,10 @@ sources:
   description: The source address of the route to each destination.
   returned: for V(read)
   type: dict
+silent:
+  description: The overlay networks on which no other node answers.
+  returned: for V(read) and V(save)
+  type: list
 noted:
   description: Whether an earlier run has left a note.
   returned: for V(read)
@@ -150,7 +158,7 @@ def main() -> None:
     """Run the module."""
     options = {
         **argument_spec(),
-        "step": {"type": "str", "choices": ["read", "save", "route", "mesh", "back", "forget"], "default": "read"},
+        "step": {"type": "str", "choices": ["read", "save", "route", "mesh", "overlays", "back", "forget"], "default": "read"},
         "node_id": {"type": "str", "default": ""},
         "availability": {"type": "str", "default": ""},
         "services": {"type": "dict", "default": {}},
@@ -159,6 +167,7 @@ def main() -> None:
         "only_noted_ports": {"type": "bool", "default": False},
         "containers": {"type": "list", "elements": "dict"},
         "expected": {"type": "dict"},
+        "silent": {"type": "list", "elements": "str"},
         "destinations": {"type": "list", "elements": "str", "default": []},
         "sources": {"type": "dict", "default": {}},
         "keep_note": {"type": "bool", "default": False},

@@ -25,6 +25,7 @@ from .host_checks.checks_gwbridge import bridge_hints
 from .host_checks.checks_nameservers import nameserver_hints
 from .host_checks.checks_updates import update_hints
 from .host_checks.failed_units import unit_notes
+from .network_checks.checks_encryption import ipsec_hints
 from .network_checks.checks_networks import ipv6_hints
 from .network_checks.checks_overlay import hidden_namespaces
 from .network_checks.checks_published import untested_ports
@@ -52,6 +53,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         wide_route_hints,
         flow_hints,
         update_hints,
+        ipsec_hints,
         _unconfined,
         _unlimited,
         _shared_names,

@@ -24,6 +24,7 @@ from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
 from .._model.run import Run
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN
+from .._roles.cluster_role.ipsec_addresses import awaits_restart
 from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
 from .._roles.engine_role.restarts import planned_restarts
@@ -181,6 +182,8 @@ def _plan_members(run: Run, plans: Plans) -> Mapping[str, Any]:
             steps.append(("unlock", "unlock this manager"))
         if info["membership"]["restart_needed"]:
             steps.append(("repair", "restart Docker, which cannot create networks of the swarm on this host"))
+        if awaits_restart(run, name):
+            steps.append(("repair", "restart Docker, which still uses another address for IPsec"))
         if info["host"]["routing_mesh"] is False:
             steps.append(("repair", "restore the routing mesh, if necessary with a restart of Docker"))
         plans[name]["membership"] = {**planned(steps), "problems": [str(problem) for problem in problems]}

@@ -5,6 +5,7 @@
 - name: Read the swarm membership of this host
   meshwork.swarm.cluster_info:
     _phase: read_membership
+    offline: "{{ __live_manager_offline | default(false) or omit }}"
   register: live_manager_info
 
 # `__live_manager_may_be_lost` is true for the hosts whose loss is the reason for the run

@@ -40,7 +40,7 @@
 
 - name: Test the nodes, now that they have tasks
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/overlays.yml"
-  when: maintenance_require_traffic | bool and inventory_hostname in __maintenance_compared
+  when: inventory_hostname in __maintenance_compared and __maintenance_tests_overlays | default(true)
 
 - name: Compare the ports and checks on all nodes
   ansible.builtin.include_role:

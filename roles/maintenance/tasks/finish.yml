@@ -43,3 +43,22 @@
   run_once: true
   delegate_to: "{{ maintenance_manager }}"
   when: maintenance_services | length > 0
+
+# an operation tests its nodes in overlays.yml
+- name: Test the overlay networks that answered before, now that the node has tasks
+  when: __maintenance_batch is not defined and maintenance_saved.results[0].silent is defined
+  run_once: true
+  block:
+    - name: Wait until other nodes answer on the overlay networks
+      meshwork.swarm._maintenance_host:
+        step: overlays
+        silent: "{{ maintenance_saved.results[0].silent }}"
+      register: __maintenance_overlays
+      delegate_to: "{{ maintenance_host }}"
+
+    - name: Stop if the node is isolated on an overlay network
+      meshwork.swarm._show:
+        error: >-
+          {{ maintenance_host }}: the node is in service again, but {{ __maintenance_overlays.problems | join(', and ') }}.
+          Run the playbook doctor, which finds the cause.
+      when: __maintenance_overlays.problems | length > 0

@@ -7,10 +7,20 @@
     step: mesh
     expected: "{{ maintenance_before.expected }}"
   register: maintenance_traffic
+  when: maintenance_require_traffic | bool
+
+- name: Test the overlay networks that answered before
+  meshwork.swarm._maintenance_host:
+    step: overlays
+    silent: "{{ __maintenance_silent_before | default(maintenance_mounts.silent) }}"
+  register: __maintenance_overlays
+  when: not maintenance_traffic.problems | default([])
 
 - name: Check that the overlay networks of this node answer
   meshwork.swarm._show:
     error: >-
-      {{ inventory_hostname }}: this node is back, but {{ maintenance_traffic.problems | join(', and ') }}. No further host was changed.
+      {{ inventory_hostname }}: this node is back, but {{ __maintenance_problems | join(', and ') }}. No further host was changed.
       Run the playbook doctor, which finds the cause, and then run this playbook again.
-  when: maintenance_traffic.problems | length > 0
+  vars:
+    __maintenance_problems: "{{ maintenance_traffic.problems | default([]) + __maintenance_overlays.problems | default([]) }}"
+  when: __maintenance_problems | length > 0

@@ -27,6 +27,7 @@
     services: "{{ maintenance_info.services }}"
     ports: "{{ maintenance_info.published }}"
     host_ports: "{{ maintenance_info.host_ports | default([]) }}"
+    silent: "{{ maintenance_mounts.silent if __maintenance_batch is defined else omit }}"
   register: maintenance_saved
   changed_when: maintenance_saved.acted | default(false)
   loop: "{{ __maintenance_nodes }}"

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml also has the variables that have an old name, and those whose defaults follow from the inventory.
+readdress_rejoin: ""
 readdress_firewall: true
 readdress_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 readdress_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

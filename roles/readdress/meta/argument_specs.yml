@@ -19,6 +19,10 @@ argument_specs:
       readdress_data_path_addr:
         description: The address or interface for container traffic. If empty, it stays. Default is C(swarm_data_path_addr).
         type: str
+      readdress_rejoin:
+        description: A host that leaves the swarm and joins as a new node, also if its addresses stay or its Docker does not start.
+        type: str
+        default: ""
       readdress_firewall:
         description: Let the role C(meshwork.swarm.firewall) accept the old and the new addresses during the move.
         type: bool
@@ -33,6 +37,7 @@ argument_specs:
         description:
           - Move the only manager, although its host still has the old address. Docker restarts on it, and on all workers if its advertise
             address changes.
+          - Also allows C(readdress_rejoin), and the restart of one of two managers.
         type: bool
         default: false
       readdress_wait_timeout:

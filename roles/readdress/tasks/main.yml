@@ -2,6 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# first, since all managers can be affected
+- name: Start a Docker that has failed for want of a route to the address of its join
+  meshwork.swarm._node_state:
+    step: start
+    wait_timeout: "{{ readdress_wait_timeout }}"
+  register: __readdress_started
+  changed_when: __readdress_started.acted | default(false)
+
 - name: Find a live manager and read the current addresses
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
@@ -9,6 +17,7 @@
     live_manager_gather: [swarm, nodes, services, networks, interfaces, addresses, overlays]
     # the firewall of every node must accept the new addresses
     live_manager_needs: "{{ ['swarm', 'nodes'] if readdress_firewall | bool else ['swarm'] }}"
+    __live_manager_offline: "{{ inventory_hostname == readdress_rejoin }}"
 
 - name: Record the running services and containers
   ansible.builtin.include_role:
@@ -92,3 +101,9 @@
     - name: Update keepalived with the new addresses of the restarted nodes
       ansible.builtin.include_tasks: floating.yml
       when: readdress_plan.restarts | length > 0 and __live_manager_hosts.hosts.floating | default({}) | length > 0
+
+- name: Correct the addresses for IPsec, and test the overlay networks
+  ansible.builtin.include_tasks: ipsec.yml
+  when:
+    - readdress_plan.changes or readdress_plan._ipsec | length > 0
+    - not ansible_check_mode

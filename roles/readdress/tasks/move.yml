@@ -3,6 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Each task runs once: on the host that moves, or on a manager that does not move at the moment.
+- name: Copy the swarm state of the host
+  meshwork.swarm._node_state:
+    step: copy
+  changed_when: true
+  run_once: true
+  delegate_to: "{{ readdress_move.host }}"
+  when: readdress_move._copies_state
+
 - name: Disable the node in HAProxy
   ansible.builtin.include_role:
     name: meshwork.swarm.maintenance
@@ -31,6 +39,15 @@
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
   when: readdress_move.leaves
+
+- name: Start Docker without the swarm state with which it fails
+  meshwork.swarm._node_state:
+    step: discard
+    wait_timeout: "{{ readdress_wait_timeout }}"
+  changed_when: true
+  run_once: true
+  delegate_to: "{{ readdress_move.host }}"
+  when: readdress_move._discards_state
 
 - name: Make the host leave the swarm
   meshwork.swarm.membership:
@@ -140,6 +157,6 @@
     # as on a drained node, a container on an overlay network does not start again
     __maintenance_compared: "{{ {readdress_move.host: 'drain'} }}"
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
-    maintenance_require_traffic: true
+    maintenance_require_traffic: false
   # otherwise, nothing is back before the last node has moved
   when: not readdress_plan._split

@@ -8,7 +8,8 @@
     tasks_from: compare
   vars:
     __maintenance_compared: "{{ readdress_plan._compared }}"
-    maintenance_require_traffic: true
+    # ipsec.yml tests them
+    __maintenance_tests_overlays: false
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
   # a manager that was locked could not record it
   when: maintenance_before.services is defined

@@ -27,6 +27,7 @@ READING = (
     "_drain_impact",
     "_maintenance_host",
     "_maintenance_swarm",
+    "_node_state",
     "_paths",
     "_status",
     "cluster_info",

@@ -29,6 +29,9 @@ NEW_VXLAN = "vx-"
 """How the name of a VXLAN interface begins until dockerd moves it to its namespace."""
 VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list"
 
+REJOIN_COPY = "swarm.before-rejoin"
+"""Our folder in the data folder, with the state that the last join with `readdress_rejoin` has discarded."""
+
 # in the folder swarm of the data folder
 STATE_FILE = "docker-state.json"
 MANAGERS_FILE = "state.json"

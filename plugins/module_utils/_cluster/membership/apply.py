@@ -23,12 +23,13 @@ from ..._base.kernel.ports import listens, tcp_port_free
 from ..._hosts.daemon.apply_service import control
 from . import apply_manager as manager
 from .addresses import read_addresses
+from .apply_state_files import store_ipsec_address
 from .apply_unlock import unlock, unlock_after_restart
 from .leftovers import RESTART
 from .model import Membership, show_membership
-from .plan import HostMembership, RequestedMembership, manager_addresses, plan_membership
+from .plan import ITEM, HostMembership, RequestedMembership, manager_addresses, plan_membership
 from .ports import GOSSIP_PORT
-from .read import left_state, own_membership, read_held
+from .read import left_state, own_membership, read_held, state_folder
 from .read_interfaces import interfaces
 from .replaced_managers import replaced_managers
 
@@ -107,6 +108,7 @@ class MembershipWork(Reconciliation[HostMembership]):
         except EngineError as error:
             # After 20 s, the Engine answers and continues the join in the background (moby daemon/cluster/swarm.go).
             if CONTINUES in error.message:
+                self._store_ipsec_address()
                 self._complete_join()
                 return
             # If tasks stop slowly, the leave times out before it is complete. The next one succeeds (seen with Engine 20.10).
@@ -116,7 +118,22 @@ class MembershipWork(Reconciliation[HostMembership]):
         if step.action == "leave":
             self._complete_leave()
         elif step.action == "join":
+            self._store_ipsec_address()
             self._complete_join()
+
+    def _store_ipsec_address(self) -> None:
+        """Correct the address for IPsec, which no option of a join sets. The roles then restart Docker if a network is encrypted."""
+        if not self._membership_now().wrong_ipsec_address:
+            return
+        # Docker writes the file once more when the join is complete
+        if look_until(self._membership_now, lambda found: found.state != "pending", self.deadline).state != "active":
+            return
+        found = store_ipsec_address(state_folder(self.engine))
+        if found and found.is_wrong_now:
+            self._module.warn(f"{ITEM}: {found.reason} before the next restart of Docker.")
+
+    def _membership_now(self) -> Membership:
+        return own_membership(self.engine, settled=False)
 
     def _complete_join(self) -> None:
         """Demote an earlier node of this host, which only a manager sees. The role does so before the join."""

@@ -14,6 +14,7 @@ from typing import Any
 
 from ..._base.core.table import Document
 from .certificate import Certificate
+from .ipsec_address import IpsecAddress
 from .ports import DATA_PATH_PORT
 
 UNKNOWN = "unknown"
@@ -49,6 +50,7 @@ class Membership:
     certificate: Certificate | None = None
     answering: tuple[str, ...] | None = None
     restart_needed: bool = False
+    wrong_ipsec_address: IpsecAddress | None = None
 
     @property
     def role(self) -> str:

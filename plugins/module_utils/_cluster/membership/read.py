@@ -20,6 +20,7 @@ from ..._base.kernel.ports import answering
 from .certificate import FILE, Certificate, read_certificate
 from .model import Membership, held, read_membership
 from .problems import can_elect, leaderless, restarts
+from .read_ipsec_address import read_wrong_ipsec_address
 
 DETACHED = "docker-state.json.before"
 """The name of docker-state.json after a recovery restarted the Engine outside of its swarm. It stays until the host leaves a swarm."""
@@ -44,11 +45,12 @@ def _membership(engine: Engine) -> Membership:
     active = (info.get("Swarm") or {}).get("LocalNodeState") not in (None, "", "inactive")
     if not (active and engine.on_this_host):
         return read_membership(info)
-    found = read_membership(info, joined_with(info), _certificate(info))
+    joined = joined_with(info)
+    found = replace(read_membership(info, joined, _certificate(info)), wrong_ipsec_address=read_wrong_ipsec_address(joined))
     managers = found.managers
     if not managers:
         # a node that could not start, or is locked, does not report its managers
-        stored = _swarm_file(info, MANAGERS_FILE) or ()
+        stored = _swarm_file(_folder(info), MANAGERS_FILE) or ()
         managers = tuple((str(peer.get("node_id", "")), str(peer["addr"])) for peer in stored)
     if not leaderless(found):
         return replace(found, managers=managers)
@@ -64,21 +66,30 @@ def joined_with(info: Document) -> Document:
     The API never returns the data-path address: the Engine stores it only in docker-state.json (moby daemon/cluster/cluster.go), which
     only root can read.
     """
-    found = _swarm_file(info, STATE_FILE)
+    return read_state_file(_folder(info))
+
+
+def read_state_file(folder: str) -> Document:
+    """Return docker-state.json of a state folder; {} if it cannot be read."""
+    found = _swarm_file(folder, STATE_FILE)
     return found if isinstance(found, dict) else {}
 
 
-def _swarm_file(info: Document, name: str) -> Any:
+def _folder(info: Document) -> str:
+    return f"{info.get('DockerRootDir') or '/var/lib/docker'}/swarm"
+
+
+def _swarm_file(folder: str, name: str) -> Any:
     """Return the content of a JSON file in the swarm folder of the Engine; None if it cannot be read."""
     try:
-        return json.loads(Path(str(info.get("DockerRootDir") or "/var/lib/docker"), "swarm", name).read_text())
+        return json.loads(Path(folder, name).read_text())
     except (OSError, ValueError):
         return None
 
 
 def state_folder(engine: Engine) -> str:
     """Return the folder in which the Engine of this host stores the state of its swarm."""
-    return f"{engine.get('/info').get('DockerRootDir') or '/var/lib/docker'}/swarm"
+    return _folder(engine.get("/info"))
 
 
 def left_state(engine: Engine, membership: Membership) -> str:

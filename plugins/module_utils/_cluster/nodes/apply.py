@@ -58,6 +58,7 @@ class NodesWork(ManagerWork[Nodes]):
             zone_label=module.params["zone_label"],
             removed_labels=null_labels(entries),
             unmatched=frozenset(hostnames.intersection(entry["id"] for entry in entries)),
+            rejoins=any(entry["_away"] == "rejoin" for entry in entries),
             demoted_later=frozenset(context_of(module.params).site.get("demoted_later", ())),
         )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]

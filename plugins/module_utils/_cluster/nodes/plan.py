@@ -61,6 +61,8 @@ class RequestedNodes:
     """The names of the labels that each node must not have."""
     unmatched: frozenset[str] = frozenset()
     """The requested hostnames that no node had before the first step."""
+    rejoins: bool = False
+    """True while a host leaves and joins again. Its role and its data return with it."""
     demoted_later: frozenset[str] = frozenset()
     """The IDs of the managers that a later task of the run demotes."""
 
@@ -146,12 +148,13 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     managers = [node for node in after if node.values["role"] == "manager" and (manager(node) or ready(node))]
     managers = [node for node in managers if node.id not in requested.demoted_later]
     warnings = list(spread([str(node.values["labels"].get(requested.zone_label) or "") for node in managers]))
-    if any(manager(node) and not reachable(node) for node in after):
+    if requested.rejoins or any(manager(node) and not reachable(node) for node in after):
         # these numbers hold only for managers that all work
         warnings.clear()
     if (demoting or requested.demoted_later) and len(managers) == 1 and len(after) > 1:
         warnings.append(LAST_MANAGER)
-    warnings += _lost_data(removed)
+    if not requested.rejoins:
+        warnings += _lost_data(removed)
     warnings += _unknown_hostnames(requested, found)
     return Plan(found, after, tuple(steps), tuple(problems), tuple(warnings))
 

@@ -38,7 +38,7 @@ from ..._services.spec.read_listeners import read_listeners, with_containers
 from .baseline import HostBaseline, read_service_baselines, show_service_baselines
 from .read_storage import read_storage
 from .send_mesh import Mesh, wait_for_mesh
-from .send_traffic import answering, has_peers
+from .send_traffic import SILENT, answering, has_peers, silent_networks
 from .standalone import container_baseline, is_stopped, missing_containers, returns
 
 BASELINE_FILE = "/var/lib/meshwork-swarm/running"
@@ -57,8 +57,8 @@ class HostStep:
 
     def run(self) -> Mapping[str, Any]:
         """Run the requested step. Raises SwarmError."""
-        steps = {"read": self.read, "save": self.save, "route": self.route, "mesh": self.mesh, "back": self.back, "forget": self.forget}
-        return steps[self._params["step"]]()
+        steps = (self.read, self.save, self.route, self.mesh, self.overlays, self.back, self.forget)
+        return next(step for step in steps if step.__name__ == self._params["step"])()
 
     def read(self) -> Mapping[str, Any]:
         """Return what runs here, and what an interrupted run left. The work can be to start an Engine that does not answer."""
@@ -81,7 +81,7 @@ class HostStep:
         try:
             engine = reading_engine(self._params)
             left["_listeners"] = with_containers(read_listeners(), engine)
-            return {**left, "containers": _container_baselines(engine), "storage": read_storage(engine)}
+            return {**left, "containers": _container_baselines(engine), "storage": read_storage(engine), "silent": _silent(engine)}
         except (EngineError, EngineUnreachable):
             return {**left, "containers": []}
 
@@ -92,12 +92,15 @@ class HostStep:
         """
         params = self._params
         files = {}
+        result = {}
         if not self._stored():
             baseline = HostBaseline(params["node_id"], read_service_baselines(params["services"]))
             with suppress(EngineUnreachable):
                 engine = reading_engine(params)
                 ports = answering(engine, self._served_ports())
                 baseline = replace(baseline, containers=_container_baselines(engine), ports=ports, peers=has_peers(engine))
+                if params["silent"] is None:
+                    result["silent"] = _silent(engine)
             files[BASELINE_FILE] = write_json("note", asdict(baseline))
         if params["availability"]:
             files[FILE] = write_words("availability", (params["availability"], params["node_id"]))
@@ -108,7 +111,7 @@ class HostStep:
             from ..._hosts.floating_addresses.apply import leave
 
             leave(self._host)
-        return {"acted": bool(files)}
+        return {"acted": bool(files), **result}
 
     def route(self) -> Mapping[str, Any]:
         """Make the host send to each address of `sources` from the given one, until it boots or loses that address."""
@@ -138,6 +141,15 @@ class HostStep:
             ports = [port for port in ports if port in baseline.ports]
         found = wait_for_mesh(reading_engine(params), params["expected"], ports, params["seconds"])
         return {**asdict(found), "waits": waits}
+
+    def overlays(self) -> Mapping[str, Any]:
+        """Wait until other nodes answer on each overlay network of this node, except for those that were `silent` before."""
+        engine = reading_engine(self._params)
+
+        def look() -> list[str]:
+            return [SILENT.format(name) for name in _silent(engine) if name not in (self._params["silent"] or ())]
+
+        return {"problems": look_until(look, lambda found: not found, self._params["seconds"])}
 
     def back(self) -> Mapping[str, Any]:
         """Wait for what the baseline has. Without the option `containers`, it starts the containers that Docker has given up."""
@@ -203,6 +215,14 @@ class HostStep:
         except (ValueError, KeyError, TypeError, AttributeError):
             raise SwarmError(f"{BASELINE_FILE}: this file is damaged. Check what runs on this host, and delete the file.") from None
         return baseline if self._params["node_id"] in ("", baseline.node_id) else None
+
+
+def _silent(engine: Engine) -> list[str]:
+    """Return the overlay networks on which no other node answers. What cannot be tested is not among them."""
+    try:
+        return silent_networks(engine) if engine.on_this_host else []
+    except (SwarmError, OSError):  # such as a namespace that Docker has removed in the meantime
+        return []
 
 
 def _container_baselines(engine: Engine) -> list[dict[str, Any]]:

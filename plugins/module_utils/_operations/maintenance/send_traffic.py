@@ -15,9 +15,11 @@ from ..._base.core.docker_names import balancer_name, network_vnis
 from ..._base.core.errors import SwarmError
 from ..._base.engine.balancers import OVERLAYS, find_balancers, has_ingress_sandbox
 from ..._base.engine.client import Engine
+from ..._base.kernel import host_network
 from ..._base.kernel.links import vteps
 from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import docker_namespace
+from ..._cluster.membership.addresses import is_address
 from ..._cluster.nodes.model import platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.connectivity.results import ANSWERED
@@ -29,6 +31,7 @@ from ..._networks.definitions.read_overlays import read_vteps
 SECONDS = 2.0
 MAX_PORTS = 256
 MAX_PINGS = 8
+SILENT = "no other node answers on the network {}"
 
 
 def working(engine: Engine, ports: Sequence[int] = ()) -> dict[str, Any]:
@@ -87,30 +90,27 @@ def mesh_problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
     if expected["ingress"] and not has_ingress_sandbox(engine):
         return ["it has no ingress sandbox"]
     closed = sorted(set(expected["ports"]) - set(answering(engine, expected["ports"])))
-    silent = _silent_networks(engine, set(expected["peers"]) - {_own_address(engine)})
+    silent = silent_networks(engine, expected["peers"])
     problems = [f"port {port}/tcp does not answer through its routing mesh" for port in closed]
-    problems += [f"no other node answers on the network {name}" for name in silent]
-    return problems
+    return problems + [SILENT.format(name) for name in silent]
 
 
-def _silent_networks(engine: Engine, peers: Collection[str]) -> list[str]:
-    """Return the overlay networks of this node on which no ping to other nodes is answered.
+def silent_networks(engine: Engine, peers: Collection[str] | None = None) -> list[str]:
+    """Return the overlay networks of this node on which no ping to other nodes is answered: to these `peers`, or to all.
 
     If only some fail, the fault is on those nodes.
     """
+    own = {_own_address(engine), *host_network.addresses()}
     pings: dict[str, list[Ping]] = {}
     listed = engine.get("/networks", OVERLAYS) or ()
     networks = {balancer_name(network["Id"], bool(network.get("Ingress"))): network for network in listed}
     with ExitStack() as opened:
         for usual_name, balancer in find_balancers(networks).items():
             network = networks[usual_name]
-            addresses = _remote_addresses(engine, network["Id"], peers)
+            remote = {address: vtep for address, vtep in read_vteps(engine, network["Id"]).items() if is_address(vtep) and vtep not in own}
+            addresses = [address for address, vtep in remote.items() if peers is None or vtep in peers]
             if addresses:
                 namespace = opened.enter_context(closing(docker_namespace(balancer)))
                 pings[network["Name"]] = [Ping(namespace, address, SECONDS) for address in addresses[:MAX_PINGS]]
         _run(ping for sent in pings.values() for ping in sent)
     return [name for name, sent in pings.items() if not any(ping.answer.answered for ping in sent)]
-
-
-def _remote_addresses(engine: Engine, network_id: str, peers: Collection[str]) -> list[str]:
-    return [address for address, vtep in read_vteps(engine, network_id).items() if vtep in peers]

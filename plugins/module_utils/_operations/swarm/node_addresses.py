@@ -130,10 +130,9 @@ def _with_addresses(joined: Mapping[str, Any], requested: RequestedAddresses, ol
     if own.data_path_addr and own.data_path_addr != (changed.get("DataPathAddr") or new):
         changed["DataPathAddr"] = own.data_path_addr
     if requested.manager_addr:
-        # the Engine finds its local address from the route to this one
         changed["RemoteAddr"] = requested.manager_addr
-    elif new != old and not joined.get("LocalAddr"):
-        # a manager that once joined would find its old address that way, and use it for IPsec
+    if new != old:
+        # see ipsec_address.py
         changed["LocalAddr"] = new
     return changed
 

@@ -16,6 +16,7 @@ from ..._base.engine.balancers import has_ingress_sandbox
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_of, is_here
 from ..._cluster.membership.certificate import show_certificate
+from ..._cluster.membership.ipsec_address import REPORTED
 from ..._cluster.membership.model import Membership, show_membership
 from ..._cluster.membership.read import RESTORE_NOTE, own_membership, read_held
 from ..._cluster.nodes.model import platform
@@ -63,7 +64,7 @@ def _host(engine: Engine, membership: Membership, reference_clock: float | None)
     if clock is not None and reference_clock is not None:
         offset = round(clock - reference_clock, 1)
     certificate = show_certificate(membership.certificate) if membership.certificate else None
-    return {
+    shown: Shown = {
         "clock": clock,
         "clock_offset": offset,
         "address_here": is_here(address) if address else None,
@@ -76,6 +77,9 @@ def _host(engine: Engine, membership: Membership, reference_clock: float | None)
         "_is_restoring": engine.on_this_host and os.path.exists(RESTORE_NOTE),
         "_has_docker_ce": engine.on_this_host and os.path.exists(DOCKER_CE),
     }
+    if membership.wrong_ipsec_address:
+        shown[REPORTED] = dict(vars(membership.wrong_ipsec_address))
+    return shown
 
 
 def routing_mesh(engine: Engine, membership: Membership) -> bool | None:

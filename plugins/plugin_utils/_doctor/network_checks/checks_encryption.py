@@ -10,9 +10,11 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from ....module_utils._base.core.ipsec_versions import has_other_spi
+from ....module_utils._cluster.membership.ipsec_address import IpsecAddress, reported_ipsec_address
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from ..._roles.cluster_role.ipsec_addresses import RUN_READDRESS
 from ..findings.cases import PATH, SIZE, TUNNEL, Case
-from ..findings.model import Finding, Repair, observed
+from ..findings.model import HINT, Finding, Note, Repair, observed
 from ..findings.repairs import REMOVE, RESTART, RESTART_FIX, repair, text
 from ..host_checks.checks_firewall import own_rules
 
@@ -27,6 +29,10 @@ def check_tunnels(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         ipsec = host.kernel.get("ipsec")
         partners = _partners(cluster, host)
+        wrong = reported_ipsec_address(host.evidence)
+        if wrong and wrong.is_wrong_now and partners:
+            yield _other_address(host, partners, wrong)
+            continue
         if not partners or ipsec is None:
             continue
         states = {(state["to"], state["spi"]) for state in ipsec["states"] if state["from"] == host.vtep}
@@ -40,6 +46,14 @@ def check_tunnels(cluster: Cluster) -> Iterator[Case]:
         accepted = {state["spi"] for state in (other.kernel.get("ipsec") or {}).get("states") or () if state["from"] == host.vtep}
         if spi not in accepted:
             yield _not_accepted(host, other, names, bool(accepted))
+
+
+def ipsec_hints(cluster: Cluster) -> Iterator[Note]:
+    """Name the nodes with a wrong address for IPsec that does no harm yet."""
+    for host in cluster.active:
+        wrong = reported_ipsec_address(host.evidence)
+        if wrong and not (wrong.is_wrong_now and _partners(cluster, host)) and (cluster.encrypted or not wrong.is_stored):
+            yield Note(HINT, host.name, "IPsec", f"{wrong.reason}. {RUN_READDRESS}")
 
 
 def _partners(cluster: Cluster, host: HostState) -> dict[HostState, frozenset[str]]:
@@ -97,6 +111,23 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
     )
     scopes = tuple(frozenset((host.name, other)) for other in others)
     return Case(finding, TUNNEL, frozenset((host.name,)), names, frozenset((PATH, SIZE, TUNNEL)), scopes)
+
+
+def _other_address(host: HostState, partners: dict[HostState, frozenset[str]], wrong: IpsecAddress) -> Case:
+    """A restart alone does not help: Docker would choose the same address again."""
+    names = frozenset(name for networks in partners.values() for name in networks)
+    finding = Finding(
+        id="F71",
+        host=host.name,
+        subject=f"IPsec for network {', '.join(sorted(names))}",
+        seen=f"its IPsec policies have the source {wrong.now}",
+        expected=f"its advertised address {wrong.advertised}",
+        cause="Docker has taken this address from the route to the manager that the node called when it joined",
+        impact="its tasks do not reach other nodes on encrypted networks",
+        fix=f"{RUN_READDRESS}. It stores the right address, and restarts Docker on this node",
+    )
+    scopes = tuple(frozenset((host.name, other.name)) for other in partners)
+    return Case(finding, TUNNEL, frozenset((host.name,)), names, frozenset((PATH, SIZE, TUNNEL)), scopes, proven=True)
 
 
 def _not_accepted(host: HostState, other: HostState, names: frozenset[str], has_states: bool) -> Case:

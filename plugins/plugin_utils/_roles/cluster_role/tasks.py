@@ -27,6 +27,8 @@ from ..engine_role.joining_engines import engine_messages
 from ..host_role.bridges import bridge_option, bridge_warnings
 from ..host_role.tasks import configure_gwbridge
 from ..ingress_role.tasks import ingress_options
+from .ipsec_addresses import REASON as IPSEC_ADDRESS
+from .ipsec_addresses import awaits_restart, ipsec_warnings
 from .member_addresses import foreign_addresses, member_messages
 from .waiting_data import judge_joins, waiting_services
 
@@ -114,7 +116,7 @@ def judge_member_states(run: Run) -> MemberStates:
     # the hosts can have been read again since their comparison
     of_addresses = dict.fromkeys([*run.hosts.address_problems, *run.hosts.join_problems, *foreign])
     problems = [*unseen, *of_addresses, *found["problems"], *losses, *splits, *_without_engine(run)]
-    warnings = [*ignored, *found["warnings"], *doubts, *mixes]
+    warnings = [*ignored, *found["warnings"], *doubts, *mixes, *ipsec_warnings(run)]
     return {"unlock": found["unlock"], "stranded": stranded, "warnings": warnings, "problems": problems}
 
 
@@ -248,7 +250,9 @@ def kept(run: Run, host: str) -> str:
 
 def must_restart(run: Run, host: str) -> str:
     """Return why the role cluster restarts Docker on a member, "" if it does not."""
-    return NO_NETWORKS if run.info_of(host)["membership"]["restart_needed"] else kept(run, host)
+    if run.info_of(host)["membership"]["restart_needed"]:
+        return NO_NETWORKS
+    return IPSEC_ADDRESS if awaits_restart(run, host) else kept(run, host)
 
 
 @decision()

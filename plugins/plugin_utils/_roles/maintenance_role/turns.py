@@ -64,9 +64,10 @@ def listed_nodes(run: Run) -> Sequence[Node]:
 
 @decision()
 def collect_storage(run: Run) -> Json:
-    """Return what the hosts know about their mounts, by the ID of their node."""
+    """Return what the hosts know about their mounts, by the ID of their node, and the overlay networks that are `silent` on one."""
+    silent = {network for name in run.active for network in host_report(run, name).get("silent", ())}
     found = {run.info_of(name).get("membership", {}).get("node_id"): host_report(run, name).get("storage") for name in run.active}
-    return {"storage": {node: mounts for node, mounts in found.items() if node and mounts}}
+    return {"storage": {node: mounts for node, mounts in found.items() if node and mounts}, "silent": sorted(silent)}
 
 
 def plan_turns(run: Run, operation: Operation) -> Json:

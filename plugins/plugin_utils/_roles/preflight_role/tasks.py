@@ -11,6 +11,7 @@ import time
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..cluster_role.ipsec_addresses import encryption_problems
 from ..firewall_role.limits import RUN_THE_ROLE
 from ..networks_role.requested import requested_ingress, swarm_networks
 from ..nodes_role.availability import drained_hosts
@@ -53,7 +54,7 @@ def collect_preflight_messages(run: Run) -> Json:
     is_closed = any(result.name == "PortReachable" and result.state == "error" for result in results)
     if is_closed and run.hosts.newly_encrypted and not runs_firewall:
         problems = [*problems, f"This run does not open ESP in the firewalls of the hosts. To do so, first run {RUN_THE_ROLE}."]
-    return {"problems": problems, "warnings": [*warnings, *untested_hosts(run)]}
+    return {"problems": [*problems, *encryption_problems(run)], "warnings": [*warnings, *untested_hosts(run)]}
 
 
 def _preflight(run: Run) -> Json:

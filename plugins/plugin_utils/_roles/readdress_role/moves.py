@@ -15,11 +15,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
+from ....module_utils._base.core.docker_names import REJOIN_COPY
 from ....module_utils._base.core.formats import read_words, write_words
 from ....module_utils._base.core.plan import Problem
 from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.address_checks import AddressDifference, address_problems, without_interface_names
 from ....module_utils._cluster.membership.addresses import Addresses, read_addresses, read_interfaces, resolved, with_port
+from ....module_utils._cluster.membership.ipsec_address import ALL_INTERFACES
 from ....module_utils._cluster.membership.model import majority, read_shown_membership
 from ....module_utils._cluster.membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
 from ....module_utils._cluster.membership.quorum import arithmetic
@@ -65,8 +67,8 @@ class Move:
 
     `node_id` is the current node of the host, and empty if it has left. `old_ids` are the nodes to remove at the end.
     `exact` is true if all other labels are removed. `renames` is true if the host gets another advertise address.
-    `manager` is the host that manages the swarm during the move, and `remote_addr` its address for the join. A `stranded` host has lost
-    its address, so it does not learn of its demotion. Docker can demote only the managers that are `in_raft`.
+    `manager` is the host that manages the swarm during the move, and `remote_addr` its address for the join. A `stranded` host can
+    be isolated, and then does not learn of its demotion. Docker can demote only the managers that are `in_raft`.
     """
 
     host: str
@@ -83,6 +85,7 @@ class Move:
     impact: str
     rank: tuple[bool, ...] = ()
     stranded: bool = False
+    copies_state: bool = False
     in_raft: bool = False
     manager: str = ""
     remote_addr: str = ""
@@ -105,6 +108,7 @@ def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: 
     are ignored.
     """
     restarts, problems = plan_restarts(members, nodes, interruption)
+    problems += [problem for member in members if member.rejoins and (problem := _rejoin_problem(member, nodes, interruption))]
     if problems or not (nodes or restarts):
         return Moves(problems=tuple(problems) or (_no_live_manager(members),))
     by_id = {str(node["id"]): node for node in nodes}
@@ -126,6 +130,21 @@ def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: 
     if moves and not problems:
         moves, problems = _with_managers(moves, members, restarts)
     return Moves(problems=tuple(problems)) if problems else Moves(tuple(moves), restarts=tuple(restarts))
+
+
+def _rejoin_problem(member: Member, nodes: Sequence[Node], interruption: bool) -> Problem | None:
+    """Return why a host cannot give up its state. The other managers must have a majority without it, and tolerate one more loss."""
+    in_raft = [node["id"] for node in nodes if node["reachability"]]
+    if not nodes:
+        fix = "Start the other managers. If too few can return, run the playbook recover. If no manager is left, run the playbook restore"
+        return Problem(member.host, "a new join needs another host that is a live manager", fix)
+    if member.membership.node_id in in_raft and len(in_raft) < FEWEST_MANAGERS:
+        reason = f"a manager can join again only if the swarm has at least {FEWEST_MANAGERS} managers, and it has {len(in_raft)}"
+        return Problem(member.host, reason, "Make another node a manager and this one a worker with the playbook site, then run again")
+    if not interruption:
+        reason = "a new join stops the tasks of this node, and gives it another ID"
+        return Problem(member.host, reason, "To accept this, add `-e swarm_allow_interruption=true`")
+    return None
 
 
 def _no_live_manager(members: Sequence[Member]) -> Problem:
@@ -150,7 +169,7 @@ def _duplicate_addresses(members: Sequence[Member]) -> list[Problem]:
 def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None:
     """Return a problem if the host is in an error state or in another swarm."""
     membership = member.membership
-    own = own_problem(membership)
+    own = None if member.rejoins else own_problem(membership)
     if own and membership.node_addr and member.interfaces and not (member.has(membership.node_addr) or member.stranded):
         reason = f"this host no longer has the address {membership.node_addr} of its node, and the inventory has no other one"
         return Problem(member.host, reason, "Set the new address as its swarm_address, or add the old one to the host again")
@@ -168,15 +187,17 @@ def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
     own = by_id[membership.node_id] if membership.state != "inactive" else None
     records = [(node, stored) for node in by_id.values() if (stored := read_record(node)) and stored.host == member.host]
     differences = member.differences if own else ()
-    if not records and not differences:
-        return None
     recorded = [node for node, _record in records]
+    # an interrupted run can have joined it already
+    rejoins = member.rejoins and bool(own) and (not recorded or own in recorded)
+    if not (records or differences or rejoins):
+        return None
     if records:
         original, record = records[0]
     else:
         original = own or {}
         record = _record(member, original)
-    leaves = bool(own and differences)
+    leaves = bool(own and differences) or rejoins
     old_nodes = [node for node in recorded if node is not own]
     if own and leaves:
         old_nodes.insert(0, own)
@@ -195,10 +216,11 @@ def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
         exact=own in recorded,
         renames=renames,
         addresses=_join_addresses(member, record),
-        description=_describe(member, record, differences, own is None),
+        description=_describe(member, record, differences, own is None, rejoins),
         impact=f"its tasks move to other nodes{demoted}" if leaves else "",
-        rank=(not recorded, not member.stranded, record.role == "manager", bool(own and own["leader"])),
-        stranded=member.stranded,
+        rank=(not recorded, not (member.stranded or rejoins), record.role == "manager", bool(own and own["leader"])),
+        stranded=member.stranded or rejoins,
+        copies_state=rejoins and not recorded,
         in_raft=bool(own and own["reachability"]),
     )
 
@@ -221,10 +243,12 @@ def _join_addresses(member: Member, record: Record) -> Addresses:
     return without_interface_names(addresses, member.interfaces)
 
 
-def _describe(member: Member, record: Record, differences: Sequence[AddressDifference], has_left: bool) -> str:
+def _describe(member: Member, record: Record, differences: Sequence[AddressDifference], has_left: bool, rejoins: bool) -> str:
     node = f"{member.host} ({record.role}, {record.availability})"
     if differences:
         return f"{node}: " + ", ".join(f"{change.option} from {change.found} to {change.requested}" for change in differences)
+    if rejoins:
+        return f"{node}: leave the swarm, and join as a new node; the folder {REJOIN_COPY} in Docker's data root keeps the old state"
     if has_left:
         address = resolved(member.requested.advertise_addr or "", member.interfaces)
         return f"{node}: join again at {address} ({CONTINUED})"
@@ -262,10 +286,22 @@ def _with_managers(moves: Sequence[Move], members: Sequence[Member], restarts: S
         if other is None:
             fix = "Add the other managers to the run, or start them"
             return list(moves), [Problem(move.host, "no other live manager is in this run", fix)]
-        address = moved.get(other.host, Addresses()).advertise_addr or other.membership.node_addr
+        address = moved.get(other.host, Addresses()).advertise_addr or _called_address(other, moves)
         result.append(replace(move, manager=other.host, remote_addr=with_port(address, {})))
         moved[move.host] = move.addresses
     return result, []
+
+
+def _called_address(manager: Member, moves: Sequence[Move]) -> str:
+    """Return the address at which a join calls a manager that has not moved: its new one, if it already listens there.
+
+    The route to this address gives the joining node its address for IPsec, also after each later start of Docker.
+    """
+    new = next((move.addresses.advertise_addr for move in moves if move.host == manager.host and move.renames), None)
+    listen = manager.membership.listen_addr
+    if new and listen and host_part(listen) in ALL_INTERFACES:
+        return host_part(new)
+    return manager.membership.node_addr
 
 
 def _quorum_problems(moves: Sequence[Move], nodes: Sequence[Node]) -> list[Problem]:
@@ -328,7 +364,7 @@ def show_moves(plan: Moves) -> dict[str, Any]:
 
 
 def _show_move(move: Move) -> dict[str, Any]:
-    shown = {name: value for name, value in vars(move).items() if name not in ("rank", "renames", "stranded", "in_raft")}
+    shown = {name: value for name, value in vars(move).items() if name not in ("rank", "renames", "stranded", "copies_state", "in_raft")}
     return {
         **shown,
         "role": move.record.role,

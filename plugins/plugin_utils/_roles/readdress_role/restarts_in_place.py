@@ -30,12 +30,16 @@ INTERRUPTION = "Docker restarts there, and its containers with it"
 
 @dataclass(frozen=True)
 class Member:
-    """A host of the inventory: its membership, its interfaces, and its requested addresses."""
+    """A host of the inventory: its membership, its interfaces, and its requested addresses.
+
+    One that `rejoins` must become a new node, also if its addresses stay.
+    """
 
     host: str
     membership: Membership
     interfaces: Interfaces
     requested: Addresses
+    rejoins: bool = False
 
     @property
     def differences(self) -> tuple[AddressDifference, ...]:
@@ -87,7 +91,7 @@ def plan_restarts(members: Sequence[Member], nodes: Sequence[Node], allowed: boo
         live = [member.membership for member in members if member.membership.live_manager]
         managers = [address for _id, address in live[0].managers] if live else []
     ids = {node["id"] for node in nodes}
-    workers = [member for member in members if member.membership.role == "worker"]
+    workers = [member for member in members if member.membership.role == "worker" and not member.rejoins]
     if nodes:
         workers = [worker for worker in workers if worker.membership.node_id in ids]
     elif not restart:

@@ -7,10 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
 from ....module_utils._cluster.membership.addresses import Addresses
+from ....module_utils._cluster.membership.model import UNKNOWN
 from ....module_utils._operations.swarm.node_addresses import key_problem
 from ..._model.node_names import named_nodes
 from ..._model.run import Run
@@ -19,8 +21,9 @@ from ..._results.operations import MAINTENANCE_FOUND, READDRESS_PLAN
 from ..cluster_role.tasks import addresses as addresses_of_site
 from ..maintenance_role.turns import detached
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
+from .ipsec_repairs import plan_ipsec_repairs
 from .moves import Move, Moves, plan_readdress, read_members, show_moves
-from .restarts_in_place import Member, Restart
+from .restarts_in_place import Member, Node, Restart
 
 
 def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
@@ -29,6 +32,21 @@ def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
     given = {name: own.value(f"{role}_{name}") for name in vars(Addresses()) if own.source(f"{role}_{name}")}
     addresses = {**addresses_of_site(run, host), **given}
     return {name: address for name, address in addresses.items() if address}
+
+
+def _as_rejoining(member: Member, nodes: Sequence[Node]) -> Member:
+    """Return the member that `readdress_rejoin` names. If its certificate is damaged, only the managers know its node."""
+    own = member.membership
+    named = [str(node["id"]) for node in nodes if node["hostname"] == member.host]
+    if own.state != "inactive" and not own.node_id and len(named) == 1:
+        own = replace(own, node_id=named[0])
+    return replace(member, membership=own, rejoins=True)
+
+
+def _not_a_node(run: Run, host: str) -> str:
+    if host in run.active:
+        return f"readdress_rejoin: {host} is in no swarm. Run the playbook site, with which it joins."
+    return f"readdress_rejoin: {host} is not a host of this run that answers. Use one of: {', '.join(run.active)}."
 
 
 def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPath]:
@@ -44,7 +62,7 @@ def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPa
         separate = "" if old == found.node_addr else old
         new = host_part(wanted.data_path_addr or separate or wanted.advertise_addr or old)
         sources = run.site[member.host].result(MAINTENANCE_FOUND).get("sources", {})
-        paths.append(DataPath(member.host, old, new, member.interfaces, sources))
+        paths.append(DataPath(member.host, old or new, new, member.interfaces, sources))
     return paths
 
 
@@ -53,21 +71,30 @@ def plan_address_moves(run: Run) -> Json:
     """Return the plan for the role readdress, with the options that its tasks need."""
     info = run.info_of(run.live_manager) if run.live_manager else {}
     hosts = [{**run.info_of(host), "host": host, **requested_addresses(run, host, "readdress")} for host in run.active]
-    members = read_members(hosts)
+    nodes, rejoining = named_nodes(run, info.get("nodes", ())), run.own.value("readdress_rejoin")
+    members = [_as_rejoining(member, nodes) if member.host == rejoining else member for member in read_members(hosts)]
     networks = () if run.own.value("readdress_allow_unencrypted") else info.get("networks", ())
     encrypted = [network["name"] for network in networks if network["encrypted"]]
-    plan = plan_readdress(members, named_nodes(run, info.get("nodes", ())), encrypted, run.own.value("readdress_allow_interruption"))
+    plan = plan_readdress(members, nodes, encrypted, run.own.value("readdress_allow_interruption"))
     shown = show_moves(plan)
+    if rejoining and not any(move.host == rejoining for move in plan.moves) and not plan.problems:
+        shown["problems"].append(_not_a_node(run, rejoining))
     for planned, move in zip(plan.moves, shown["moves"]):
+        move["_copies_state"] = planned.copies_state
+        move["_discards_state"] = planned.leaves and run.info_of(planned.host)["membership"]["state"] == UNKNOWN
         move["force"], move["demotes"] = planned.stranded, planned.in_raft
         move["merge_labels"] = move["joins"] or not move["exact"]
         move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
         move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
         move["old_nodes"] = [{"id": node_id, "state": "absent", "_away": "rejoin"} for node_id in move["old_ids"]]
     never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
-    shown["problems"] += [
-        f"{restart.host}: {never}" for restart in plan.restarts if restart.impact and run.site[restart.host].engine_restart == "never"
-    ]
+    renamed = [restart.host for restart in plan.restarts if restart.addresses.advertise_addr]
+    ipsec = plan_ipsec_repairs(run, [*renamed, *(move.host for move in plan.moves if move.leaves)])
+    restarting = [*(restart.host for restart in plan.restarts if restart.impact), *ipsec["restarts"]]
+    shown["problems"] += [f"{host}: {never}" for host in dict.fromkeys(restarting) if run.site[host].engine_restart == "never"]
+    shown["problems"] += ipsec["problems"]
+    if ipsec["hosts"]:
+        shown["summary"] = [*(shown["summary"] if plan.moves or plan.restarts else ()), *ipsec["summary"]]
     # the module refuses it too, but only after the firewalls have changed
     manager = run.live_manager if any(restart.host == run.live_manager for restart in plan.restarts) else ""
     if manager and info.get("swarm", {}).get("autolock_managers") and not run.site[manager].cluster_unlock_key:
@@ -89,7 +116,7 @@ def plan_address_moves(run: Run) -> Json:
     ]
     # as on a drained node, a container on an overlay network does not start again after a move
     compared = {step["host"]: "drain" for step in shown["restarts"] + shown["moves"]}
-    shown.update(_routes=routes, _split=bool(split), _compared=compared)
+    shown.update(_routes=routes, _split=bool(split), _compared=compared, _ipsec=ipsec["hosts"])
     return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}
 
 
@@ -97,6 +124,7 @@ def plan_address_moves(run: Run) -> Json:
 def readdress_outcome(run: Run) -> Outcome:
     """Name the nodes that were moved."""
     plan = run.result(READDRESS_PLAN)
-    if not plan["changes"]:
+    changed = list(dict.fromkeys([*plan["_compared"], *plan["_ipsec"]]))
+    if not changed:
         return Outcome(["No node was moved."])
-    return Outcome([f"These nodes use the addresses of the inventory: {', '.join(plan['_compared'])}."], (), [VERIFY])
+    return Outcome([f"These nodes use the addresses of the inventory: {', '.join(changed)}."], (), [VERIFY])

@@ -77,3 +77,14 @@ def test_the_password_of_a_volume_stays_on_its_host(run_module: Runner, engine: 
     engine.volumes["share"] = {"Name": "share", "Driver": "local", "Options": options}
     volumes = step(run_module, engine, "read")["storage"]["volumes"]
     assert volumes == {"share": {"Driver": "local", "Options": {"type": "cifs", "o": "addr=", "device": ""}}}
+
+
+def test_only_a_network_that_has_become_silent_is_a_problem(
+    run_module: Runner, engine: FakeEngine, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    silent = ["old"]
+    monkeypatch.setattr(apply_host, "_silent", lambda _engine: list(silent))
+    before = step(run_module, engine, "save")["silent"]
+    assert step(run_module, engine, "overlays", silent=before, seconds=0)["problems"] == []
+    silent.append("back")
+    assert step(run_module, engine, "overlays", silent=before, seconds=0)["problems"] == ["no other node answers on the network back"]

@@ -17,7 +17,7 @@ moves:
     description: 'node4 (worker, active): advertise_addr from 10.97.0.14 to 10.97.1.14'
     impact: its tasks move to other nodes
     manager: node1
-    remote_addr: 10.97.0.11:2377
+    remote_addr: 10.97.1.11:2377
     role: worker
     availability: active
   - host: node1
@@ -36,7 +36,7 @@ moves:
     description: 'node1 (manager, active): advertise_addr from 10.97.0.11 to 10.97.1.11'
     impact: its tasks move to other nodes; meanwhile, it is not a manager
     manager: node2
-    remote_addr: 10.97.0.12:2377
+    remote_addr: 10.97.1.12:2377
     role: manager
     availability: active
   - host: node3

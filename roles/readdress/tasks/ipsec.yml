@@ -1,0 +1,37 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Store the advertised address as the one for IPsec
+  meshwork.swarm._node_state:
+    step: ipsec
+  register: __readdress_stored
+  changed_when: __readdress_stored.acted | default(false)
+  any_errors_fatal: true
+  when: live_manager_info.host._ipsec is defined
+
+- name: List the nodes that still encrypt with another address
+  meshwork.swarm._decide:
+    what: list_ipsec_restarts
+  register: __readdress_ipsec
+  run_once: true
+
+- name: Restart Docker on these nodes
+  ansible.builtin.include_role:
+    name: meshwork.swarm.engine
+    tasks_from: repair
+  vars:
+    engine_repairs: "{{ __readdress_ipsec.restarts }}"
+    engine_allow_interruption: "{{ readdress_allow_interruption }}"
+    engine_wait_timeout: "{{ readdress_wait_timeout }}"
+  when: __readdress_ipsec.restarts | length > 0
+
+- name: Test the overlay networks of all nodes that have changed
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: overlays
+  vars:
+    maintenance_require_traffic: false
+    # the baseline does not count: it can be from the middle of an interrupted move, or have the fault that this run repairs
+    __maintenance_silent_before: "{{ __readdress_ipsec.dead }}"
+  when: inventory_hostname in readdress_plan._compared or inventory_hostname in __readdress_ipsec.restarts
