@@ -12,6 +12,8 @@ BINDS_MESH_PORTS = (29, 8)
 """From this version on, the routing mesh gives up on all ports of a service if one is in use, at any address (moby/moby#53118)."""
 SHARES_MACVLAN_PARENTS = (27,)
 """From this version on, several macvlan networks can have one parent interface (moby/moby#47318)."""
+CHECKS_IPVLAN_FLAG = (23,)
+"""Earlier versions ignore the driver option ipvlan_flag."""
 _MARKS_ONLY_VXLAN = (((25, 0, 19), (26,)), ((29, 8, 2), (10**6,)))
 _VERSION = re.compile(r"(?:^\s*|version )(?:\d+:)?v?(\d+(?:\.\d+){0,2})")
 LAST = 999

@@ -6,17 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from itertools import combinations
 from typing import NamedTuple
 
-from ....module_utils._base.core.engine_changes import SHARES_MACVLAN_PARENTS, EngineVersion
+from ....module_utils._base.core.engine_changes import CHECKS_IPVLAN_FLAG, SHARES_MACVLAN_PARENTS, EngineVersion
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.traits import ON_PARENT
 from ..._inventory.source import located, where
 from ..._model.run import Run
 from ..._model.variables import Variables
-from ..entries import present
+from ..entries import names, present
 from .requested import requested_local
 
 CHOICES: dict[str, dict[str, tuple[str, ...]]] = {
@@ -54,7 +54,9 @@ def judge_parents(run: Run, manager: str) -> tuple[list[str], list[str]]:
     for host in run.active:
         lines = {**_lines(run.site[host], "swarm_host_local_networks", "networks_local"), **_lines(own, "networks_list")}
         version = EngineVersion.parse(run.info_of(host).get("membership", {}).get("engine_version"))
-        for name, text, fails_creation in _of_host(present(requested_local(run.site[host])), of_swarm, version):
+        local = present(requested_local(run.site[host]))
+        existing = names(run.info_of(host).get("local_networks", local))
+        for name, text, fails_creation in _of_host(local, of_swarm, version, existing):
             # a deploy creates no local network
             fatal[located(lines.get(name, ""), f"network {name}: {text}")] = fails_creation and not run.selection
     return [text for text in fatal if fatal[text]], [text for text in fatal if not fatal[text]]
@@ -65,7 +67,7 @@ def _lines(own: Variables, *variables: str) -> dict[str, str]:
     return {entry["name"]: where(own.raw, own.source(name), index) for name, index, entry in entries}
 
 
-def _of_host(local: list[Json], of_swarm: list[Json], version: EngineVersion) -> Iterator[Fault]:
+def _of_host(local: list[Json], of_swarm: list[Json], version: EngineVersion, existing: Collection[str]) -> Iterator[Fault]:
     configs = {entry["name"]: entry for entry in local if entry.get("config_only")}
     networks = []
     for entry in (*local, *of_swarm):
@@ -73,22 +75,29 @@ def _of_host(local: list[Json], of_swarm: list[Json], version: EngineVersion) ->
         if source and entry.get("driver") in ON_PARENT and not entry.get("config_only"):
             options = source.get("driver_opts") or {}
             networks.append(OnParent(entry["name"], entry["driver"], options, entry.get("config_from") or "", entry in local))
-            yield from _of_network(networks[-1])
+            # an older Engine can have created the network with a flag that it ignored
+            yield from _of_network(networks[-1], checks_flag=version >= CHECKS_IPVLAN_FLAG and entry["name"] not in existing)
     for one, other in combinations(networks, 2):
         parent = one.options.get("parent")
+        # the run can upgrade an old Engine first
+        fails = bool(parent) and one.driver == other.driver and (one.is_exclusive(EngineVersion()) or other.is_exclusive(EngineVersion()))
         if one.config_from and one.config_from == other.config_from:
+            config = configs[one.config_from]
+            fails = fails or (bool(config.get("subnets")) and (config.get("ipam_driver") or "default") == "default")
             shared, fix = f"the subnet of {one.config_from}", "Give each its own config-only network."
         elif parent and parent == other.options.get("parent") and (one.is_exclusive(version) or other.is_exclusive(version)):
             shared, fix = f"the parent interface {parent}", "Give each its own interface or VLAN."
         else:
             continue
         text = f"a host cannot run containers on it and on network {one.name}, which also needs {shared}. {fix}"
-        # the run can upgrade an old Engine first
-        always = one.is_exclusive(EngineVersion()) or other.is_exclusive(EngineVersion())
-        yield Fault(other.name, text, bool(parent) and always and one.is_local and other.is_local and one.driver == other.driver)
+        yield Fault(other.name, text, fails and one.is_local and other.is_local)
 
 
-def _of_network(network: OnParent) -> Iterator[Fault]:
+def _of_network(network: OnParent, checks_flag: bool) -> Iterator[Fault]:
+    if network.options.get("parent") == "lo":
+        yield Fault(
+            network.name, "Docker refuses the loopback interface as its parent. Set `parent` to another interface.", network.is_local
+        )
     if not network.is_local and not network.options.get("parent"):
         fix = "Set `config_from` to a config-only network with `parent` in its driver_opts."
         yield Fault(network.name, f"it has no parent interface, so its containers reach only those on their own node. {fix}")
@@ -96,5 +105,4 @@ def _of_network(network: OnParent) -> Iterator[Fault]:
         value = network.options.get(option)
         if value and value not in choices:
             text = f"no container can start on it, because {option} is {value}. Use {', '.join(choices[:-1])} or {choices[-1]}."
-            # Engine 20.10 ignores the flag
-            yield Fault(network.name, text, network.is_local and option != "ipvlan_flag")
+            yield Fault(network.name, text, network.is_local and (checks_flag or option != "ipvlan_flag"))
