@@ -33,6 +33,8 @@ IPV6_HEADER = 20
 """The outer header of IPv6 is this many bytes larger than that of IPv4, for which the driver calculates (moby overlay.go: vxlanEncap)."""
 DEFAULT_ROUTE_PREFIX = 1
 """Routes to /0 are default routes. VPNs replace them with two routes to /1."""
+FREE_SUBNET = "Remove the network of the host (`docker network rm`), or recreate it with another subnet"
+DRAIN_FIRST = "first drain the nodes that reject its tasks (`docker node update --availability drain`)"
 
 
 @dataclass(frozen=True)
@@ -73,6 +75,7 @@ class HostAddresses:
     In `site`, the plan also needs what the run will have created before: the `new_pools` of a swarm that does not exist yet, and the
     `networks` of the inventory, by name with their requested subnets. `ingress_subnet` is the one that was chosen for a new swarm.
     `config_only` has the names of the config-only networks in the inventory of the manager.
+    `bridges` are those of the used subnets that belong to bridge networks.
     `local` has the other machines that the hosts talk to. Chosen subnets avoid them, and requested ones are not refused for them.
     """
 
@@ -82,6 +85,7 @@ class HostAddresses:
     networks: Mapping[str, Sequence[str]] = field(default_factory=dict)
     ingress_subnet: str = ""
     config_only: Sequence[str] = ()
+    bridges: Sequence[str] = ()
     local: LocalAddresses = field(default_factory=LocalAddresses)
 
     @cached_property
@@ -132,6 +136,7 @@ def parse_host_addresses(options: Mapping[str, Any]) -> HostAddresses:
         networks=dict(site.get("networks") or ()),
         ingress_subnet=site.get("ingress_subnet", ""),
         config_only=site.get("config_only", ()),
+        bridges=site.get("bridges", ()),
         local=LocalAddresses(**site.get("local", {})),
     )
 
@@ -176,21 +181,37 @@ def check_host_addresses(
         elif reason:
             warnings.append(f"{where}: large packets will be fragmented or lost: {reason}. Set `mtu: {mtu}`.")
     for item in existing:
-        overlapped = "; ".join(map(str, _overlapped(item, hosts)))
-        if overlapped:
-            own = ", ".join(subnets_of(item))
-            warnings.append(
-                f"network {item.name}: its subnet {own} overlaps addresses of hosts, which its containers cannot reach: {overlapped}. "
-                "Recreate it with another subnet."
-            )
+        warnings += _overlap_warnings(item, hosts)
         reason, mtu = _mtu_fault(item, hosts)
         if reason:
             warnings.append(f"network {item.name}: large packets are fragmented or lost: {reason}. Recreate the network with `mtu: {mtu}`.")
     names = {item.name for item in requested}
     for item in (*new.values(), *existing):
         if item.name in names:
-            warnings += _remote_warnings(item, hosts)
+            warnings += [*_remote_warnings(item, hosts), *_unusable_warnings(item)]
     return problems, warnings
+
+
+def _overlap_warnings(item: Item, hosts: HostAddresses) -> list[str]:
+    """Warn about an existing network whose subnet hosts use. An Engine refuses only the subnets of its own networks."""
+    overlapped = _overlapped(item, hosts)
+    bridges = "; ".join(str(used) for used in overlapped if used.subnet in hosts.bridges)
+    others = "; ".join(str(used) for used in overlapped if used.subnet not in hosts.bridges)
+    own = f"network {item.name}: its subnet {', '.join(subnets_of(item))}"
+    warnings = []
+    if bridges:
+        fix = f"{FREE_SUBNET}. To give {item.name} another subnet instead, {DRAIN_FIRST}"
+        warnings.append(f"{own} overlaps {bridges}, so none of its tasks can run there (Pool overlaps). {fix}.")
+    if others:
+        warnings.append(f"{own} overlaps addresses of hosts, which its containers cannot reach: {others}. Recreate it with another subnet.")
+    return warnings
+
+
+def _unusable_warnings(item: Item) -> list[str]:
+    """Warn about subnets that Docker accepts, although no packet to one of their addresses reaches a container."""
+    reason, fix = "has multicast or loopback addresses, so its containers cannot reach each other", "Use a subnet such as 10.20.1.0/24"
+    unusable = [own for own in map(_network, subnets_of(item)) if own.is_multicast or own.is_loopback]
+    return [f"network {item.name}: its subnet {own} {reason}. {fix}." for own in unusable]
 
 
 def _remote_warnings(item: Item, hosts: HostAddresses) -> list[str]:

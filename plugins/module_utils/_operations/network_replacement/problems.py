@@ -13,7 +13,7 @@ from ..._base.core.plan import Problem
 from ..._base.core.table import differences
 from ..._base.core.values import overlap
 from ..._cluster.nodes.model import held_by_paused
-from ..._networks.definitions.address_plan import HostAddresses, overlap_problem
+from ..._networks.definitions.address_plan import DRAIN_FIRST, HostAddresses, overlap_problem
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
 from ..._networks.definitions.problems import USE_INGRESS_MODULE, vni_problems, windows_problems
 from ..._services.local_data.data_change import Change, publishes_host_port
@@ -62,11 +62,8 @@ def _service_problems(where: str, service: NetworkService, stage: Stage) -> list
     if stage.is_direct and service.lacks_addresses:
         return []
     if not service.settled:
-        return [
-            Problem(
-                where, f"all services on the network must run all their tasks before the replacement. {service}", "Fix this service first"
-            )
-        ]
+        fix = f"Fix this service first. If it fails because of the old network, {DRAIN_FIRST}"
+        return [Problem(where, f"all services on the network must run all their tasks before the replacement. {service}", fix)]
     return []
 
 

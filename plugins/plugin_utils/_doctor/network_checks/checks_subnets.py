@@ -12,7 +12,7 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import Cluster
 from ....module_utils._firewall.ruleset.matches import inside
-from ....module_utils._networks.definitions.address_plan import UsedSubnet, collect_host_addresses
+from ....module_utils._networks.definitions.address_plan import DRAIN_FIRST, FREE_SUBNET, UsedSubnet, collect_host_addresses
 from ..._results.common import LIVE_MANAGER_INFO
 from ..findings.cases import BALANCER, NAMES, NETWORK, PATH, SIZE, TASKS, Case
 from ..findings.model import HINT, Finding, Note, listed
@@ -28,6 +28,9 @@ def check_addresses(cluster: Cluster) -> Iterator[Case]:
         if not is_rejected and all(use.summary for use in uses):
             continue
         impact = "containers on the network do not reach these addresses"
+        fix = RECREATE_INGRESS if network["ingress"] else RECREATE
+        if is_rejected:
+            fix = f"{FREE_SUBNET}. To change {network['name']} instead, {DRAIN_FIRST}. {fix}"
         finding = Finding(
             id="F16" if is_rejected else "F15",
             host=SWARM,
@@ -36,7 +39,7 @@ def check_addresses(cluster: Cluster) -> Iterator[Case]:
             expected="the subnets of overlay networks are free on each host",
             cause="Docker does not compare overlay networks with the addresses and routes of the hosts",
             impact="tasks are rejected on these hosts (Pool overlaps)" if is_rejected else impact,
-            fix=RECREATE_INGRESS if network["ingress"] else RECREATE,
+            fix=fix,
         )
         causes = {TASKS, PATH, SIZE, BALANCER}
         if _hides_nameserver(cluster, network):
