@@ -10,7 +10,8 @@ import re
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.dead_ports import dead_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.traits import traits_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.dead_ports import dead_ports, why_unbound, without_bound
 
 from .test_data_rule import swarm
 
@@ -30,6 +31,15 @@ NETWORKS = [
         ("wire6", "ipvlan", False),
         ("fabric", "acme/net:latest", False),
     )
+]
+NETWORKS = [{**network, "ConfigFrom": {"Network": "on-other-nodes"}} for network in NETWORKS]
+NETWORKS += [
+    {"Id": f"id-{name}", "Name": name, "Driver": "macvlan", "ConfigFrom": {"Network": config}}
+    for name, config in (("island", ""), ("bare", "no-parent"), ("wan", "dual-stack"))
+]
+NETWORKS += [
+    {"Id": "1", "Name": "no-parent", "Driver": "null", "ConfigOnly": True},
+    {"Id": "2", "Name": "dual-stack", "Driver": "null", "ConfigOnly": True, "EnableIPv6": True, "Options": {"parent": "eth1"}},
 ]
 
 
@@ -59,6 +69,11 @@ MESH = {**host(9000), "PublishMode": "ingress"}
         (["nat", "wire6"], [host(80)], [80], "ipvlan network wire6"),
         (["back", "fabric"], [host(80)], [], ""),
         (["lan", "unknown"], [host(80)], [], ""),
+        (["island"], [host(80)], [80], "macvlan network island"),
+        (["island"], [host(80), MESH], [], ""),
+        (["island", "front"], [host(80)], [], ""),
+        (["bare", "nat"], [host(80)], [], ""),
+        (["nat", "wan"], [host(80)], [80], "macvlan network wan"),
     ],
 )
 def test_a_port_in_host_mode_needs_a_bridge_as_its_gateway_and_its_own_target(networks, ports, dead, reason):
@@ -66,6 +81,19 @@ def test_a_port_in_host_mode_needs_a_bridge_as_its_gateway_and_its_own_target(ne
     found = dead_ports(spec, NETWORKS)
     assert [each.port.published for each in found] == dead
     assert all(reason in each.reason for each in found)
+
+
+@pytest.mark.parametrize(("priorities", "is_dead"), [({}, True), ({"nat": 1}, False), ({"lan": -1}, False), ({"front": 9}, True)])
+def test_the_priority_of_a_gateway_comes_before_its_name(priorities, is_dead):
+    known = {network["Name"]: traits_of(network) for network in NETWORKS}
+    assert bool(why_unbound(["front", "lan", "nat"], known, priorities=priorities)) == is_dead
+
+
+@pytest.mark.parametrize(("state", "reported", "dead"), [("running", 80, []), ("running", 81, [80]), ("shutdown", 80, [80])])
+def test_a_port_that_a_task_reports_is_not_dead(state, reported, dead):
+    spec = {"TaskTemplate": {"Networks": [{"Target": "lan"}]}, "EndpointSpec": {"Ports": [host(80)]}}
+    task = {"Status": {"State": state, "PortStatus": {"Ports": [host(reported)]}}}
+    assert [each.port.published for each in without_bound(dead_ports(spec, NETWORKS), [task])] == dead
 
 
 def rows_of_the_guide():
@@ -78,12 +106,15 @@ def rows_of_the_guide():
 @pytest.mark.parametrize(("kinds", "mesh", "host_mode", "standalone"), rows_of_the_guide())
 def test_the_table_of_the_guide_is_what_the_planner_says(swarm, kinds, mesh, host_mode, standalone):
     names = kinds.split(" and ")
-    options = {"overlay": {}, "internal": {"internal": True}, "macvlan": {"driver": "macvlan"}, "ipvlan": {"driver": "ipvlan"}}
+    options = {"overlay": {}, "internal": {"internal": True}}
+    options.update({driver: {"driver": driver, "config_from": "config"} for driver in ("macvlan", "ipvlan")})
+    config = {"name": "config", "config_only": True, "driver_opts": {"parent": "eth0"}}
     entries = [{"name": name, "attachable": True, **options[name]} for name in names if name in options]
     entry = {"image": "app:1", "networks": [{"name": name} for name in names]}
 
     def verdict(module, **more):
         swarm.engine = type(swarm.engine).with_three_nodes()
+        assert swarm.run("networks", scope="local", networks=[config]) == "silent"
         assert swarm.run("networks", networks=entries) == "silent"
         planned = swarm.run_module(module, swarm.engine, {module: [{"name": "web", **entry, **more}]}, check=True)
         return "no" if planned["failed"] or "never answer" in str(swarm.run_module.warnings) else "yes"

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.parents import OnParent
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.parents import OnParent, judge_parents
+from fakes.site import report as host_report
+from fakes.site import run_of
 
 from .validating import assert_messages, project
 
@@ -132,6 +134,8 @@ def test_networks_on_a_parent_interface(drivers, options, second_config, warning
         (("macvlan", "macvlan"), "parent: eth2, macvlan_mode: l2", "because macvlan_mode is l2", ""),
         (("macvlan", "ipvlan"), "parent: eth1", "", "also needs the parent interface eth1"),
         (("macvlan", "macvlan"), "parent: eth1", "", ""),
+        (("macvlan", "macvlan"), "parent: lo", "refuses the loopback interface", ""),
+        (("macvlan", "ipvlan"), "parent: eth2, ipvlan_flag: l2", "", "because ipvlan_flag is l2"),
     ],
 )
 def test_a_local_network_that_docker_does_not_create_is_a_problem(drivers, options, problem, warning):
@@ -142,6 +146,37 @@ def test_a_local_network_that_docker_does_not_create_is_a_problem(drivers, optio
     )
     assert_messages(report.problems, *([("swarm.yml:3", problem)] if problem else []))
     assert_messages(report.warnings, *([("swarm.yml:3", warning)] if warning else []))
+
+
+@pytest.mark.parametrize(("config", "is_refused"), [("subnet: 10.9.0.0/24", True), ("", False)])
+def test_two_local_networks_cannot_share_the_subnet_of_a_config_only_network(config, is_refused):
+    report = project(
+        "swarm_local_networks:",
+        f"  - {{name: one, config_only: true, driver_opts: {{parent: eth1}}, {config}}}",
+        "  - {name: a, driver: macvlan, config_from: one}",
+        "  - {name: b, driver: macvlan, config_from: one}",
+    )
+    assert any("swarm.yml:4" in problem and "also needs the subnet of one" in problem for problem in report.problems) == is_refused
+
+
+@pytest.mark.parametrize(("version", "existing", "is_refused"), [("23.0.0", [], True), ("20.10.24", [], False), ("29.7.2", ["a"], False)])
+def test_an_engine_that_knows_ipvlan_flag_creates_no_network_with_a_wrong_one(version, existing, is_refused):
+    info = {**host_report(1, engine_version=version), "local_networks": [{"name": name} for name in existing]}
+    entry = {"name": "a", "driver": "ipvlan", "driver_opts": {"parent": "eth1", "ipvlan_flag": "l2"}}
+    problems, warnings = judge_parents(run_of({"m1": {"live_manager_info": info, "swarm_local_networks": [entry]}}), "m1")
+    assert (len(problems), len(warnings)) == (is_refused, not is_refused)
+
+
+def test_a_network_without_a_parent_leaves_the_gateway_to_an_overlay_network():
+    service = f"swarm_services: [{{name: web, image: app, networks: [lan, front], publish: [{host(80)}]}}]"
+    networks = "swarm_networks: [{name: lan, driver: macvlan, config_from: one}, {name: front}]"
+    assert not dead(project(service, networks, "swarm_local_networks: [{name: one, config_only: true}]"))
+    assert dead(project(service, networks, "swarm_local_networks: [{name: one, config_only: true, driver_opts: {parent: eth1}}]"))
+
+
+def test_addresses_that_no_host_can_have():
+    report = project("swarm_networks: [{name: group, subnet: 224.7.0.0/24}]")
+    assert_messages(report.warnings, ("swarm.yml:1", "multicast or loopback"))
 
 
 @pytest.mark.parametrize(("version", "is_exclusive"), [("26.1.5", True), ("27.0.1", False), ("", False)])

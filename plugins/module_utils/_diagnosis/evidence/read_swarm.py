@@ -28,7 +28,7 @@ from ..._services.endpoints.stopped import IS_STOPPED, without_stops
 from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
 from ..._services.spec.completion import completed_tasks
-from ..._services.spec.dead_ports import dead_ports
+from ..._services.spec.dead_ports import dead_ports, without_bound
 from ..._services.spec.local_data import ABANDON_LABEL, HOLD_LABEL, label_entries, local_data
 from ..._services.spec.model import named_networks
 from ..._services.spec.names import aliases_of
@@ -53,7 +53,9 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     info = engine.get("/info")["Swarm"]
     cluster: Document = info.get("Cluster") or {}
     services, tasks, nodes = (engine.get(path) or () for path in ("/services", "/tasks", "/nodes"))
-    networks = [network for network in engine.get("/networks") or () if network.get("Scope") == "swarm"]
+    listed = engine.get("/networks") or ()
+    networks = [network for network in listed if network.get("Scope") == "swarm"]
+    configs = [network for network in listed if network.get("ConfigOnly")]
     names = {str(network["Id"]): str(network["Name"]) for network in networks}
     pools = read_default_pools(cluster)
     listing, items = Listing(services, tasks, nodes), list_nodes(engine)
@@ -71,7 +73,8 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     shown_services = _services(engine, services, names, items)
     with_predefined = network_names(engine, networks, [service for service in services if dig(service, ("Endpoint", "Ports"))])
     for shown, service in zip(shown_services, services):
-        dead = dead_ports(named_networks(service, with_predefined)["Spec"], networks)
+        dead = dead_ports(named_networks(service, with_predefined)["Spec"], [*configs, *networks])
+        dead = without_bound(dead, own.get(service["ID"], ()))
         shown["dead_ports"] = [{**port._asdict(), "reason": reason, "fix": fix} for port, reason, fix in dead]
     shown_tasks = [
         {**_task(task, specs[task["ServiceID"]], clock), "completed": task["ID"] in completed}

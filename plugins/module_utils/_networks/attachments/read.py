@@ -16,7 +16,7 @@ from ..._base.engine.client import Engine
 from ..._cluster.membership.read import own_membership
 from ..definitions.model import NODE_LOCAL, read_network, subnets_of
 from ..definitions.read_containers import show_attachments
-from ..definitions.traits import Traits, traits_of, with_planned
+from ..definitions.traits import planned_traits, traits_of, with_planned
 from .plan import NetworkInfo
 
 
@@ -71,7 +71,7 @@ def _info_from_manager(network: Mapping[str, Any], known: Mapping[str, Mapping[s
         addresses=None if known is None else known.get(str(network["name"]), {}),
         id=str(network.get("id") or ""),
         node_local=network.get("driver") in NODE_LOCAL,
-        traits=Traits(str(network.get("driver")), bool(network.get("internal")), bool(network.get("enable_ipv6"))),
+        traits=with_planned({}, planned_traits([network]))[network["name"]],
     )
 
 

@@ -9,13 +9,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from ..._base.core.table import Document, Json
+from ..._base.core.table import Document, Json, dig
 
 
 class Traits(NamedTuple):
     driver: str
     internal: bool = False
     enable_ipv6: bool = False
+    has_parent: bool = True
+    config_from: str = ""
+    ingress: bool = False
 
 
 ON_PARENT = ("macvlan", "ipvlan")
@@ -25,12 +28,27 @@ PREDEFINED_TRAITS = {"bridge": Traits("bridge"), "host": Traits("host"), "none":
 
 def traits_of(network: Document) -> Traits:
     """Return the traits of a network of the Engine. An overlay network has no driver until Docker has allocated it."""
-    return Traits(network.get("Driver") or "overlay", bool(network.get("Internal")), bool(network.get("EnableIPv6")))
+    return Traits(
+        network.get("Driver") or "overlay",
+        bool(network.get("Internal")),
+        bool(network.get("EnableIPv6")),
+        has_parent=bool(dig(network, ("Options", "parent"))),
+        config_from=dig(network, ("ConfigFrom", "Network")) or "",
+        ingress=bool(network.get("Ingress")),
+    )
+
+
+def with_config(network: Traits, known: Mapping[str, Traits]) -> Traits:
+    """Return the traits with those of the config-only network. One that is not `known` counts as one with a parent."""
+    if not network.config_from:
+        return network
+    config = known.get(network.config_from, network._replace(has_parent=True))
+    return network._replace(enable_ipv6=config.enable_ipv6, has_parent=config.has_parent)
 
 
 def with_planned(found: Mapping[str, Traits], planned: Mapping[str, Document]) -> dict[str, Traits]:
     """Return the traits of the networks after an earlier task. `planned` has the options that their entries set, by name."""
-    changed = {name: found.get(name, Traits("overlay"))._replace(**options) for name, options in planned.items()}
+    changed = {name: found.get(name, Traits("overlay", has_parent=False))._replace(**options) for name, options in planned.items()}
     return {**found, **changed}
 
 
@@ -39,6 +57,8 @@ def planned_traits(entries: Iterable[Document]) -> dict[str, Document]:
     planned: dict[str, Document] = {}
     for entry in entries:
         options = {option: entry[option] for option in Traits._fields if entry.get(option) is not None}
+        if dig(entry, ("driver_opts", "parent")):
+            options["has_parent"] = True
         planned[str(entry["name"])] = options
     return planned
 

@@ -281,7 +281,8 @@ def _network_problems(item: Item, found: Containers) -> Iterator[Problem]:
 
 def _dead_ports(item: Item, found: Containers) -> Iterator[str]:
     known = {name: info.traits for name, info in found.networks.networks.items() if info.traits}
-    cause = why_unbound(list(_endpoints(item)), known)
+    priorities = {name: (endpoint or {}).get("GwPriority") or 0 for name, endpoint in _endpoints(item).items()}
+    cause = why_unbound(list(priorities), known, priorities=priorities)
     if cause and item.values["publish"]:
         yield str(Problem(item.where, f"its ports will never answer: {cause.reason}", cause.fix))
 

@@ -90,6 +90,8 @@ class RequestedServices:
     pins: Mapping[str, str] = field(default_factory=dict)
     volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     reach: Reach = field(default_factory=Reach)
+    follows_unknown_tasks: bool = False
+    """Whether this is the check mode of a user's play, in which an earlier task can have created an ingress network."""
     needs_contents: bool = False
     """Whether the secrets and configs are needed although no service names one."""
 

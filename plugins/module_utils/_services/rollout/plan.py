@@ -56,6 +56,7 @@ from .old_objects import remove_old_objects
 from .problems import (
     immutable_options,
     missing_image,
+    missing_ingress,
     missing_objects,
     monitor_warnings,
     names_of_several_services,
@@ -135,6 +136,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
         else:
             _plan_new(draft, item, requested, found)
     _check(draft, present, requested, found)
+    if not assumed:
+        _check_ingress(draft, requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *updates, *draft.creations)
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
@@ -189,6 +192,14 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
+
+
+def _check_ingress(draft: _Draft, requested: RequestedServices, found: Services) -> None:
+    problems = missing_ingress([*draft.updates, *draft.creations], found.items, with_planned(found.traits, requested.planned_traits))
+    if requested.follows_unknown_tasks:
+        draft.warnings += map(str, problems)
+    else:
+        draft.problems += problems
 
 
 def _check_env(draft: _Draft, item: Item, current: Item | None) -> None:

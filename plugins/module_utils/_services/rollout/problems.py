@@ -14,11 +14,13 @@ from ..._base.core.plan import Problem, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Difference, dig
 from ..._base.core.wording import value_text
+from ..._networks.definitions.traits import Traits
 from ..spec.check import conflicts
 from ..spec.model import JOBS, MONITOR, PREDEFINED, SECOND
 from ..spec.names import Aliases, shared_names
 from ..spec.ports import ranges, with_chosen
 from ..spec.references import config_names, secret_names
+from ..spec.suspended_ports import has_suspended_ports, mesh_ports
 from .descriptions import tasks_text
 
 SHOWN_NAMES = 10
@@ -80,6 +82,15 @@ def suspended_ports(item: Item) -> Problem:
     """Refuse the update of a service with suspended ports. An update would publish the ports before their network exists again."""
     reason = "its published ports are off, because a change of the ingress network was interrupted"
     return Problem(item.where, reason, "run the playbook `site` with `--tags ingress` to publish them again")
+
+
+def missing_ingress(steps: Sequence[Step], services: Sequence[Item], networks: Mapping[str, Traits]) -> list[Problem]:
+    """Return a problem for each step that Docker refuses without an ingress network. `site` creates one for suspended ports."""
+    if any(network.ingress for network in networks.values()) or any(has_suspended_ports(item.document["Spec"]) for item in services):
+        return []
+    reason = "it publishes a port in the routing mesh, but the swarm has no ingress network"
+    fix = "set `swarm_ingress`, such as `{subnet: 10.20.0.0/24}`, and run `site` (module ingress_network). Or use `mode: host`"
+    return [Problem(step.item, reason, fix) for step in steps if mesh_ports(step.call.body.get("EndpointSpec"))]
 
 
 def option_conflicts(present: Sequence[Item], after: Mapping[str, Item], before: Mapping[str, Item]) -> list[Problem]:

@@ -92,7 +92,7 @@ class ServiceList(ServiceDocuments):
             encrypted=encrypted,
             ingress=self.network_names.get(self.mesh or "", "ingress"),
             tasks=self.tasks(pinned_ids) if requested else {},
-            traits={str(network["Name"]): traits_of(network) for network in self._usable},
+            traits={str(network["Name"]): traits_of(network) for network in (*self._configs, *self._usable)},
         )
 
     def stale(self, names: Collection[str], announced: dict[str, Sequence[str] | None]) -> dict[str, int]:

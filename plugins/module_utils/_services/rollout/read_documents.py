@@ -27,6 +27,7 @@ class ServiceDocuments:
         networks = engine.get("/networks") if has_swarm else ()
         self.documents: Sequence[Document] = [without_stops(between_runs(service)) for service in services or ()]
         self._usable = [network for network in networks or () if network.get("Scope") == "swarm"]
+        self._configs = [network for network in networks or () if network.get("ConfigOnly")]
         self.network_names = network_names(engine, self._usable, self.documents)
 
     def tasks(self, services: Collection[str]) -> dict[str, list[Document]]:

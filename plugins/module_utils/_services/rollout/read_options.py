@@ -59,6 +59,7 @@ def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str,
         newest={kind: {str(name): str(found) for name, found in (planned.get(f"newest_{kind}") or {}).items()} for kind in kinds},
         planned_encryption=planned.get("_encrypted") or {},
         planned_traits=planned.get("_traits") or {},
+        follows_unknown_tasks=check_mode and client.OPEN_ENGINE not in params,
         needs_contents=any(entry["_earlier_release"] for entry in entries),
     )
 

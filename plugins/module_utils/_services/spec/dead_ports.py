@@ -13,7 +13,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
-from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, networks_of, traits_of
+from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, networks_of, traits_of, with_config
 from .names import Aliases, aliases_of
 from .ports import Port, port_text, read_port
 
@@ -41,6 +41,15 @@ def dead_ports(spec: Document, networks: Iterable[Document]) -> list[DeadPort]:
     targets = [str(network["Target"]) for network in networks_of(spec)]
     used = [names.get(target, target) for target in targets]
     return dead_service_ports(_ports(spec), used, {network["Name"]: traits_of(network) for network in documents})
+
+
+def without_bound(dead: Sequence[DeadPort], tasks: Iterable[Document]) -> list[DeadPort]:
+    """Return those of the ports that no running task reports as bound. A node can have another config-only network than the manager."""
+    running = [task for task in tasks if task["Status"]["State"] == "running"]
+    bound = [read_port(raw) for task in running for raw in dig(task, ("Status", "PortStatus", "Ports")) or ()]
+    return [
+        each for each in dead if not any(each.port == port._replace(published=each.port.published and port.published) for port in bound)
+    ]
 
 
 def dead_port_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
@@ -100,17 +109,24 @@ def dead_service_ports(ports: Sequence[Port], used: Sequence[str], known: Mappin
     return dead
 
 
-def why_unbound(used: Sequence[str], known: Mapping[str, Traits], in_mesh: bool = False) -> Cause | None:
+def why_unbound(
+    used: Sequence[str], known: Mapping[str, Traits], in_mesh: bool = False, priorities: Mapping[str, int] | None = None
+) -> Cause | None:
     """Return why Docker binds no port of the host for a container on these networks. None if it does, or if a network is not known.
 
-    Only a bridge binds ports, and only if it is the gateway of the container. Of the networks with a gateway of their own, the first
-    by name is used, and one with IPv6 before all others. Without one, an overlay network brings docker_gwbridge (moby libnetwork:
-    Endpoint.Less, needDefaultGW).
+    Only a bridge binds ports, and only if it is the gateway of the container. Of the networks with a gateway of their own, that with
+    the highest priority is used, then one with IPv6, then the first by name. Without one, an overlay network brings docker_gwbridge
+    (moby libnetwork: Endpoint.Less, needDefaultGW). Current Engines give a macvlan or ipvlan network without a parent no gateway.
     """
     traits = {**known, **PREDEFINED_TRAITS}
     if not all(name in traits and traits[name].driver in ("overlay", "bridge", *ON_PARENT) for name in used):
         return None
-    external = sorted((name for name in used if not traits[name].internal), key=lambda name: (not traits[name].enable_ipv6, name))
+    traits = {name: with_config(traits[name], known) for name in used}
+    external = [name for name in used if not traits[name].internal]
+    routed = [name for name in external if traits[name].has_parent or traits[name].driver not in ON_PARENT]
+    if routed or in_mesh:
+        external = routed
+    external.sort(key=lambda name: (-(priorities or {}).get(name, 0), not traits[name].enable_ipv6, name))
     if used and not external and not in_mesh:
         reason = f"Docker binds no port of the host for a container that has only internal networks ({list_names(sorted(used))})"
         return Cause(reason, "Add a network that is not internal")

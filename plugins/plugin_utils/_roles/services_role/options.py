@@ -11,14 +11,13 @@ from collections.abc import Sequence
 from ....module_utils._base.core.table import Json
 from ..._compose.plan import planned_networks
 from ..._model.run import Run
-from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
 from ..._results.objects import CONTENTS, IMAGES_REFERENCES
 from ..checks_role.answers import compares, service_checks
 from ..entries import names, present
 from ..exclusive import exclusive_options
 from ..networks_role.addresses import host_addresses
-from ..networks_role.requested import requested_ingress
+from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
 from .ports import listeners_option
 from .release_options import release_options, timeout_option
@@ -56,11 +55,14 @@ def volume_nodes(run: Run, entries: Sequence[Json]) -> Json:
     return {"_volume_nodes": nodes} if nodes and len(run.reports) > 1 else {}
 
 
-def planned_objects(own: Variables) -> Json:
+def planned_objects(run: Run) -> Json:
     """Return the networks, secrets and configs that earlier phases create. In check mode, they do not exist yet."""
+    own = run.own
     networks = own.services_networks if own.source("services_networks") else names(present(own.networks_list))
     contents = {kind: names(present(own.value(f"services_{kind}"))) for kind in USERS}
-    options = planned_networks([*requested_ingress(own), *present(own.networks_list)])
+    ingress = [{**network, "ingress": run.selects("ingress") or None} for network in requested_ingress(own)]
+    configs = [network for network in present(requested_local(own)) if network.get("config_only")]
+    options = planned_networks([*configs, *ingress, *present(own.networks_list)])
     return {"networks": networks or [], **contents, **options}
 
 
@@ -78,7 +80,7 @@ def services_options(run: Run) -> Json | None:
     return {
         **warned,
         "services": own.services_list,
-        "planned": {**planned_objects(own), **newest},
+        "planned": {**planned_objects(run), **newest},
         **_references(run, "services"),
         **_tests(run),
         **release_options(run),
@@ -102,7 +104,7 @@ def stacks_options(run: Run) -> Json | None:
     options.update(listeners_option(run))
     options.update(volume_nodes(run, run.own.stack_services))
     if run.check_mode or run.planning:
-        options["_planned"] = planned_objects(run.own)
+        options["_planned"] = planned_objects(run)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
 
 

@@ -21,6 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.mode
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import RequestedNodes, joining_node, plan_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import NETWORK, Networks, RequestedNetworks
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.traits import Traits
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
@@ -67,7 +68,8 @@ def plan_all(hosts: int, networks: int, services: int) -> SitePlan:
     documents = [replace(node, document=write(NODE, node.values, node.document)) for node in nodes.after]
     network = plan_networks(RequestedNetworks(requested_networks(networks)), Networks())
     requested = requested_services(services, networks)
-    found = Services(networks=frozenset(item.name for item in network.after.items), nodes=tuple(documents))
+    traits = {"ingress": Traits("overlay", ingress=True)}
+    found = Services(networks=frozenset(item.name for item in network.after.items), nodes=tuple(documents), traits=traits)
     created = plan_services(RequestedServices(requested), found)
     newer = tuple(replace(item, values={**item.values, "image": "nginx:1.28"}) for item in requested)
     updated = plan_services(RequestedServices(newer), created.after)
