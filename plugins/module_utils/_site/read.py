@@ -9,13 +9,21 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from .._base.core.context import context_of
 from .._base.core.work import Module
-from .read_plans import deploy_module, plan_entries
+from .read_plans import deploy_module, engine_of, plan_entries
 
 
 def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
     """Return the plan of each entry by its name, as `plan_entries` does, for any module."""
-    return plan_entries(entries, site_module)
+    engine = engine_of(entries)
+    plans = plan_entries(entries, site_module, engine)
+    creation = next((plans[entry["name"]] for entry in entries if context_of(entry["options"]).site.get("is_new_swarm")), None)
+    if creation and creation["steps"] and not creation["problems"]:
+        from .read_new_swarm import NewSwarm, add_later_problems
+
+        add_later_problems(plans, entries, site_module, NewSwarm(engine, creation["results"]["cluster"]))
+    return plans
 
 
 def site_module(name: str) -> Module:

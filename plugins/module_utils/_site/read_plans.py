@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from types import SimpleNamespace
@@ -59,26 +59,34 @@ class PlannedEngine:
         return self._changes[path](answer or ()) if path in self._changes else answer
 
 
-def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module]) -> dict[str, dict[str, Any]]:
+def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module], engine: Any = None) -> dict[str, Any]:
     """Return the plan of each entry, by its name. An entry has a `name`, a `module` and the `options` of the module.
 
     All modules share one connection to the Engine. The services use the nodes, secrets and configs that were planned before them. Raises
     NoLeader while the managers elect a leader.
     With `prune`, the plan also removes the objects of these stacks whose name is not in `keep`. Its entries for them are in `pruned`.
     """
+    return {entry["name"]: plan for entry, plan, _after in plan_each(entries, module_of, engine or engine_of(entries))}
+
+
+def engine_of(entries: Sequence[Mapping[str, Any]]) -> Any:
+    """Return the Engine that the entries name, NoEngine if it does not answer."""
     hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
     try:
-        engine: Any = reading_engine({"docker_host": hosts[0] if hosts else client.SOCKET, "timeout": 60})
+        return reading_engine({"docker_host": hosts[0] if hosts else client.SOCKET, "timeout": 60})
     except (EngineUnreachable, MissingLibrary):
-        engine = NoEngine()
+        return NoEngine()
+
+
+def plan_each(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module], engine: Any) -> Iterator[tuple[Any, Any, Any]]:
+    """Yield each entry with its plan, and with the state after it."""
     stopped = isinstance(engine, NoEngine)
-    plans: dict[str, dict[str, Any]] = {}
     newest: dict[str, dict[str, str]] = {}
     subnets: dict[str, Any] = {}
     for entry in entries:
         name, module, options = str(entry["name"]), str(entry["module"]), dict(entry["options"])
         if module == "attachments" and stopped:
-            plans[name] = _plan_unknown_containers(options["attachments"])
+            yield entry, _plan_unknown_containers(options["attachments"]), None
             continue
         if module == "services":
             options["planned"] = {**(options.get("planned") or {}), **newest}
@@ -87,16 +95,16 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
         if pruned:
             own = [*options[module], *pruned[module]]
             options = {**options, **pruned, module: own}
-        plans[name], after = _plan(module, module_of(module), options, engine)
+        plan, after = _plan(module, module_of(module), options, engine)
         if pruned:
-            plans[name]["pruned"] = pruned[module]
+            plan["pruned"] = pruned[module]
         if module in NEWEST:
-            objects = {content["name"]: content["object"] for content in plans[name]["results"].get(module, ())}
+            objects = {content["name"]: content["object"] for content in plan["results"].get(module, ())}
             newest.setdefault(f"newest_{module}", {}).update(objects)
-        if module in ("networks", "ingress_network") and after and plans[name]["steps"]:
+        if module in ("networks", "ingress_network") and after and plan["steps"]:
             subnets.update(_subnets_after(module, after))
-        engine = _after_plan(engine, name, module, options, plans[name]["steps"], after)
-    return plans
+        engine = _after_plan(engine, name, module, options, plan["steps"], after)
+        yield entry, plan, after
 
 
 def _after_plan(engine: Any, name: str, module: str, options: Mapping[str, Any], steps: Sequence[Mapping[str, Any]], after: Any) -> Any:

@@ -87,6 +87,9 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
     lacks_address = run.hosts.address_problems or (run.hosts.join_problems and run.selects("cluster"))
     if options is None or (lacks_address and phase.name in ("firewall", "cluster")):
         return
+    # a stopped Engine can have a swarm with any objects. Without the phase ingress, the plan does not know that network
+    if phase.name == "cluster" and run.info["membership"]["state"] == "inactive" and run.selects("ingress"):
+        options = {**options, "_site": {"is_new_swarm": True}}
     if phase.name == "stacks":
         stacks = load_stacks(options, run.own.template)
         found.problems += stacks.problems

@@ -6,14 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import LocalAddresses
+from ..._base.core.bridge_subnets import POOLS_SETTING, LocalAddresses
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Difference, differences, merged, write
+from ..._base.core.values import overlap
 from ..._base.core.wording import describe_change
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership.address_checks import READDRESS, address_differences, address_problems, without_interface_names
@@ -121,7 +122,18 @@ def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
         Item("swarm", merged(SWARM, requested.values, defaults)),
         found.interfaces,
     )
-    return Plan(found, after, (*restart, *wait_for_gossip_port(found.gossip_port_free), step), problems)
+    warnings = _shared_pool_warnings(body.get("DefaultAddrPool") or [DEFAULT], found.local)
+    return Plan(found, after, (*restart, *wait_for_gossip_port(found.gossip_port_free), step), problems, warnings)
+
+
+def _shared_pool_warnings(pools: Sequence[str], host: LocalAddresses) -> tuple[str, ...]:
+    """Warn if the swarm and the Engine take subnets from the same range. Neither knows those of the other."""
+    fix = "Set another `default_addr_pool` in swarm_settings (module cluster) now: it cannot change later"
+    effect = "Docker rejects the tasks of an overlay network that gets the subnet of a bridge"
+    shared = {pool: ", ".join(base for base, _size in host.pools if overlap(pool, base)) for pool in pools}
+    return tuple(
+        f"swarm: its pool {pool} overlaps {POOLS_SETTING} of the Engine ({own}). {effect}. {fix}." for pool, own in shared.items() if own
+    )
 
 
 def _force_new_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:

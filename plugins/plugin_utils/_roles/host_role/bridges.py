@@ -24,10 +24,12 @@ from ....module_utils._base.core.bridge_subnets import (
     parse_pools,
 )
 from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.values import overlap
 from ....module_utils._hosts.daemon.default_bridge import SUBNET_KEYS
 from ..._members import hidden_clients
 from ..._model.run import Run
 from ..._model.variables import Variables
+from ..networks_role.requested import overlay_subnets, swarm_networks
 
 ADDRESS = re.compile(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?:/\d{1,2})?(?![\w.])")
 REMOTE = {
@@ -91,6 +93,24 @@ def _host_addresses(run: Run) -> dict[str, str]:
     return dict.fromkeys(_addresses_in([run.hosts.peers, run.hosts.node_addresses]), "a host of the swarm")
 
 
+def _overlay_subnets(run: Run) -> dict[str, str]:
+    """Return the subnets of overlay networks that Docker could give to a bridge of this host. It would then reject their tasks."""
+    pools = [*parse_pools(_quiet(run.own).engine_daemon.get(POOLS_SETTING)), *reported_addresses(run, run.host).pools]
+    subnets = overlay_subnets(swarm_networks(_quiet(run.site[run.hosts.manager or run.host])))
+    return {subnet: f"network {name}" for subnet, name in subnets.items() if any(overlap(subnet, base) for base, _size in pools)}
+
+
+def planned_bridges(run: Run, host: str) -> list[Json]:
+    """Return the bridges to which the run gives a subnet of the inventory before it reads the host again."""
+    own = _quiet(run.site[host])
+    bridges = []
+    if run.selects("engine"):
+        bridges.append({"name": "bridge", "interface": DOCKER0, "subnets": list(_addresses_in(own.engine_daemon, ("bip",)))})
+    if run.selects("host") and own.host_state == "present":
+        bridges.append({"name": GWBRIDGE, "interface": GWBRIDGE, "subnets": requested_subnets(own, "host_gwbridge")})
+    return [bridge for bridge in bridges if bridge["subnets"]]
+
+
 def bridge_option(run: Run) -> Json:
     """Return the fields of LocalAddresses that follow from the inventory."""
     own = _quiet(run.own)
@@ -100,7 +120,7 @@ def bridge_option(run: Run) -> Json:
     }
     networks = _addresses_in([own.value(name) for name in NETWORKS], ("subnet",))
     option: Json = {
-        "needed": {**named_addresses(own), **_host_addresses(run)},
+        "needed": {**named_addresses(own), **_host_addresses(run), **_overlay_subnets(run)},
         "reserved": [*subnets[DOCKER0], *networks],
         "fixed": [bridge for bridge, own_subnets in subnets.items() if own_subnets],
     }

@@ -14,7 +14,9 @@ from ....module_utils._networks.definitions.pools import DEFAULT
 from ....module_utils._operations.swarm.model import DEFAULT_SUBNET_SIZE
 from ..._model.run import Run
 from ..._model.variables import Variables
+from ..._results.common import LIVE_MANAGER_INFO
 from ..entries import names, present
+from ..host_role.bridges import planned_bridges
 from ..preflight_role.hosts import route_mtu
 from .network_needs import plugin_users, remote_addresses
 from .requested import defined_network, is_subnet, requested_ingress, requested_local, swarm_networks
@@ -23,10 +25,18 @@ from .requested import defined_network, is_subnet, requested_ingress, requested_
 def host_addresses(run: Run) -> Json:
     """Return the subnets that networks of the swarm must not overlap, and the MTUs that they must fit."""
     hosts = []
+    bridges: set[str] = set()
     for name, document in zip(run.known_hosts, run.documents(run.known_hosts)):
-        hosts.append({**document, "route_mtu": route_mtu(run.site[name].raw)})
+        report = document[LIVE_MANAGER_INFO.name]
+        if report.get("addresses"):
+            networks = [*report["addresses"]["networks"], *(planned_bridges(run, name) if run.planning else ())]
+            bridges.update(subnet for network in networks for subnet in network["subnets"])
+            report = {**report, "addresses": {**report["addresses"], "networks": networks}}
+        hosts.append({**document, LIVE_MANAGER_INFO.name: report, "route_mtu": route_mtu(run.site[name].raw)})
     addresses = collect_host_addresses(hosts)
     earlier = earlier_phases(run) if run.planning or run.in_site else remote_addresses(run)
+    if bridges:
+        earlier["bridges"] = sorted(bridges)
     return {**addresses, "_site": earlier}
 
 

@@ -81,6 +81,12 @@ def defined_network(network: Json) -> Json:
     return {"subnets": subnets, "driver": network.get("driver", "overlay"), "recreated": network.get("replace", "never") != "never"}
 
 
+def overlay_subnets(networks: Sequence[Json]) -> dict[str, str]:
+    """Return the subnets of the overlay networks among these, each with the name of its network."""
+    overlays = [network for network in networks if (network.get("driver") or "overlay") == "overlay"]
+    return {subnet(own): network["name"] for network in overlays for own in defined_network(network)["subnets"]}
+
+
 def is_subnet(text: str) -> bool:
     """Return whether a text is a valid subnet. The plan of the networks reports the others."""
     try:
