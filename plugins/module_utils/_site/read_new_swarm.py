@@ -10,10 +10,10 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
 from .._base.core.constraint import HOSTNAME, NODE_LABELS, OS, ROLE, Constraint
+from .._base.core.docker_names import VNI_OPTION
 from .._base.core.item import Item
 from .._base.core.table import Document, Json
 from .._base.core.work import Module
-from .._site.__pycache__.read_new_swarm.cpython-311. import VNI_OPTION
 from .._networks.definitions.pools import DefaultPools
 from .._networks.definitions.steps import predicted_network
 from .read_plans import NoEngine, PlannedEngine, plan_each
