@@ -153,7 +153,8 @@ def show_membership(membership: Membership) -> dict[str, Any]:
 
 def read_shown_membership(shown: Mapping[str, Any], clock: float | None = None, certificate: Certificate | None = None) -> Membership:
     """Return the membership from the result of show_membership. This result does not have the IDs of the managers, so they are empty."""
-    texts = {name: str(shown[name]) for name in ("state", "node_id", "node_addr", "cluster_id", "error", "hostname", "engine_version")}
+    names = ("state", "node_id", "node_addr", "cluster_id", "error", "hostname", "engine_version")
+    texts: dict[str, Any] = {name: str(shown[name]) for name in names}
     managers = tuple(("", str(address)) for address in shown["managers"])
     return Membership(
         **texts,
