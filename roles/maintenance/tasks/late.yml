@@ -4,16 +4,27 @@
 ---
 # If a node registers just when its heartbeats expire, the managers can store that it is down after they have stored that it is ready.
 # They keep this state until the node registers again (swarmkit manager/dispatcher/dispatcher.go).
-- name: Restart Docker again if the managers missed the return of the node
+- name: Start Docker, unless it runs or is still starting
   ansible.builtin.systemd_service:
     name: docker
-    state: restarted
+    state: started
+  register: __maintenance_docker
   loop: "{{ __maintenance_nodes | selectattr('node_id', 'in', maintenance_info.down) }}"
   loop_control:
     loop_var: __maintenance_each
     label: "{{ __maintenance_each.host }}"
   run_once: true
   delegate_to: "{{ __maintenance_each.host }}"
+
+- name: Restart Docker again if the managers missed the return of the node
+  ansible.builtin.systemd_service:
+    name: docker
+    state: restarted
+  loop: "{{ __maintenance_docker.results | selectattr('status.ActiveState', 'equalto', 'active') | map(attribute='__maintenance_each.host') }}"
+  loop_control:
+    loop_var: __maintenance_missed
+  run_once: true
+  delegate_to: "{{ __maintenance_missed }}"
 
 - name: Unlock the manager again
   meshwork.swarm.membership:

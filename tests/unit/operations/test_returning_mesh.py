@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import VNI_OPTION
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.plan import DOCKER_OPTIONS
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_mesh, send_traffic
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import apply_host, send_mesh, send_traffic
 
 BRIDGE = {"Name": "docker_gwbridge", "Id": "g1", "Driver": "bridge", "Scope": "local", "Options": DOCKER_OPTIONS}
 REMOTE = {"10.20.0.3": "10.0.0.3"}
@@ -43,6 +43,23 @@ def test_traffic_counts_more_than_a_sandbox(interface, has_sandbox, answers, ver
     expected = {"ingress": True, "ports": [80, 81], "peers": []}
     found = send_mesh.wait_for_mesh(SimpleNamespace(get=get, on_this_host=True), expected, [80], 0)
     assert (len(found.problems), found.lacks_mesh, found.lacks_gwbridge) == verdict
+
+
+@pytest.mark.parametrize(("before", "lacks_mesh"), [("the policy is DROP", False), ("", True)])
+def test_closed_forwarding_counts_only_if_it_is_new(before, lacks_mesh, monkeypatch, tmp_path):
+    engine = SimpleNamespace(get=get, on_this_host=True)
+    monkeypatch.setattr(read, "interface_names", lambda: {"docker_gwbridge"})
+    monkeypatch.setattr(apply_host, "BASELINE_FILE", str(tmp_path / "running"))
+    monkeypatch.setattr(apply_host, "SETTINGS", str(tmp_path / "floating"))
+    monkeypatch.setattr(apply_host, "reading_engine", lambda _params: engine)
+    monkeypatch.setattr(apply_host, "closing_forward_rule", lambda _engine: before)
+    monkeypatch.setattr(send_mesh, "closing_forward_rule", lambda _engine: "the policy is DROP")
+    params = {"node_id": "n1", "availability": "", "services": {}, "ports": [], "host_ports": [], "only_noted_ports": True, "seconds": 0}
+    params |= {"silent": [], "expected": {"ingress": False, "ports": [], "peers": []}}
+    step = apply_host.HostStep(SimpleNamespace(params=params, check_mode=False))
+    step.save()
+    found = step.mesh()
+    assert (found["lacks_mesh"], bool(found["problems"])) == (lacks_mesh, lacks_mesh)
 
 
 @pytest.mark.parametrize(

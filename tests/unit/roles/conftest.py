@@ -43,9 +43,10 @@ LOGGED_BY_MODULE = {
 """The same for single modules."""
 SYSTEMCTL = """#!/bin/sh
 case " $* " in
-*" show "*) printf 'Id=docker.service\\nLoadState=loaded\\nActiveState=active\\n' ;;
+*" show "*) printf 'Id=docker.service\\nLoadState=loaded\\nActiveState={state}\\n' ;;
 *" reset-failed "*) echo "reset-failed docker" >> {log} ;;
 *" restart "*) echo "restart docker" >> {log} ;;
+*" start "*) echo "start docker" >> {log} ;;
 *" reload "*) echo "reload" >> {log} ;;
 esac
 """
@@ -126,5 +127,5 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
     (modules / "_unrepaired.py").write_text(text)
     systemctl = folder / "bin" / "systemctl"
     systemctl.parent.mkdir(exist_ok=True)
-    systemctl.write_text(SYSTEMCTL.format(log=log))
+    systemctl.write_text(SYSTEMCTL.format(log=log, state=answer.get("docker_state", "active")))
     systemctl.chmod(0o755)

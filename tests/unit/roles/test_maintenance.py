@@ -65,6 +65,13 @@ def test_docker_restarts_again_if_the_managers_miss_the_return_of_the_node(play:
     assert "waiting for the node: node a is down" in text(output)
 
 
+@pytest.mark.parametrize(("state", "commands"), [("activating", []), ("inactive", ["start docker"])])
+def test_a_slow_start_of_docker_is_not_interrupted(play: Play, state: str, commands: list[str]) -> None:
+    answer = {"nodes": NODES, "problems": ["node a is down"], "down": ["a"], "docker_state": state}
+    done, output = play([role("maintenance", "finish")], answer, **VARIABLES)
+    assert done == ["swarm ready", *commands, "swarm ready"], output
+
+
 def test_the_role_drain_drains_the_only_manager_with_one_warning(play: Play) -> None:
     variables = {"drain_host": "one", "drain_node_id": "m", "drain_manager": "one", "drain_availability": "active"}
     done, output = play([role("drain", name) for name in ("main", "give_back", "forget")], {"nodes": [MANAGER]}, **variables)

@@ -37,7 +37,7 @@ from ..._networks.definitions.model import TASK_LABEL
 from ..._services.spec.read_listeners import read_listeners, with_containers
 from .baseline import HostBaseline, read_service_baselines, show_service_baselines
 from .read_storage import read_storage
-from .send_mesh import Mesh, wait_for_mesh
+from .send_mesh import Mesh, closing_forward_rule, wait_for_mesh
 from .send_traffic import SILENT, answering, has_peers, silent_networks
 from .standalone import container_baseline, is_stopped, missing_containers, returns
 
@@ -99,6 +99,7 @@ class HostStep:
                 engine = reading_engine(params)
                 ports = answering(engine, self._served_ports())
                 baseline = replace(baseline, containers=_container_baselines(engine), ports=ports, peers=has_peers(engine))
+                baseline = replace(baseline, closed=bool(closing_forward_rule(engine)))
                 if params["silent"] is None:
                     result["silent"] = _silent(engine)
             files[BASELINE_FILE] = write_json("note", asdict(baseline))
@@ -139,7 +140,7 @@ class HostStep:
         ports = params["expected"]["ports"]
         if params["only_noted_ports"]:
             ports = [port for port in ports if port in baseline.ports]
-        found = wait_for_mesh(reading_engine(params), params["expected"], ports, params["seconds"])
+        found = wait_for_mesh(reading_engine(params), params["expected"], ports, params["seconds"], baseline.closed)
         return {**asdict(found), "waits": waits}
 
     def overlays(self) -> Mapping[str, Any]:

@@ -64,6 +64,8 @@ class HostBaseline:
     """The published TCP ports that answered on this node."""
     peers: bool = False
     """Whether its gossip reached another node."""
+    closed: bool = False
+    """Whether its own rules already denied all connections to the published ports."""
 
     @classmethod
     def read(cls, document: Document) -> HostBaseline:
@@ -74,6 +76,7 @@ class HostBaseline:
             containers=document.get("containers", ()),
             ports=document.get("ports", ()),
             peers=document.get("peers", False),
+            closed=document.get("closed", False),
         )
 
 

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._base.core.waiting import despite_elections, look_until
+from ..._base.core.waiting import despite_elections, look_until, pause_for
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import reading_engine
 from ..._cluster.nodes.model import node_name, reachable, ready
@@ -38,6 +39,7 @@ from .send_traffic import working
 from .workload import Service
 
 Params = Mapping[str, Any]
+STEADY_SECONDS = 10.0
 
 
 def read_impact(module: Any) -> Mapping[str, Any]:
@@ -49,11 +51,24 @@ def read_impact(module: Any) -> Mapping[str, Any]:
     batches = params["batches"]
     ids = [node for batch in batches for node in batch]
     problems = _refusals(engine, nodes, services, dict.fromkeys(ids, params["away"]), params)
-    remaining = {"remaining": show_service_baselines(remaining_baselines(nodes, services, ids))} if params["away"] == REMOVAL else {}
+    remaining = {}
+    if params["away"] == REMOVAL:
+        remaining["remaining"] = show_service_baselines(remaining_baselines(nodes, _steady(engine, services), ids))
     lines = downtimes(nodes, services, batches, params["away"], params["undrained"])
     if params["away"] == RESTART:
         lines += [job.line for job in read_running_jobs(engine, _outage(services, ids))]
     return {"downtimes": lines, "problems": problems, **remaining}
+
+
+def _steady(engine: Engine, services: Sequence[Service]) -> list[Service]:
+    """Return the services without the tasks that fail right after their start. These would not count after the operation either."""
+    clock = time.time() if engine.on_this_host else None
+    seconds = max((progress(service.document, service.tasks, {}, clock=clock).monitor_left for service in services), default=0)
+    if not seconds:
+        return list(services)
+    pause_for(min(seconds, STEADY_SECONDS))
+    running = {task["ID"] for service in list_services(engine) for task in service.tasks}
+    return [replace(service, tasks=tuple(task for task in service.tasks if task["ID"] in running)) for service in services]
 
 
 def _outage(services: Sequence[Service], nodes: Collection[str]) -> Outage:
@@ -90,7 +105,7 @@ def _baseline(params: Params) -> Mapping[str, Any]:
         nodes, services = list_nodes(engine), list_services(engine, params["storage"])
     result: dict[str, Any] = {
         "nodes": [show_node(node) for node in nodes],
-        "services": show_service_baselines(service_baselines(nodes, services, away)),
+        "services": show_service_baselines(service_baselines(nodes, _steady(engine, services), away)),
         "published": published_ports(services),
         "host_ports": published_ports(services, "host"),
     }

@@ -20,7 +20,7 @@ def container_baseline(document: Document, overlays: Sequence[str]) -> dict[str,
     return {
         "name": str(document["Name"]).lstrip("/"),
         "policy": str((document["HostConfig"].get("RestartPolicy") or {}).get("Name") or "no"),
-        "healthy": _health(document) in ("healthy", "starting"),
+        "healthy": _health(document) == "healthy",
         "overlays": sorted(set(overlays) & set((document.get("NetworkSettings") or {}).get("Networks") or {})),
     }
 

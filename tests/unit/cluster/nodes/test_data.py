@@ -233,6 +233,7 @@ def container(status: str = "running", health: str = "healthy", policy: str = "u
         (container(), container(health="starting"), "active", "is not healthy (starting)", "waits"),
         (container(), container("exited"), "pause", "is exited (exit code 128)", "waits"),
         (container(health="unhealthy"), container(health="unhealthy"), "active", "", "waits until it runs again"),
+        (container(health="starting"), container(health="unhealthy"), "active", "", "waits until it runs again"),
         (container(), container("exited"), "drain", "", "stays stopped, because a drained node cannot attach it to the network front"),
         (container(policy="no"), container("exited"), "active", "", "does not start it again, because its restart policy is no"),
     ],
