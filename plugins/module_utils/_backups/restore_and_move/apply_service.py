@@ -25,7 +25,7 @@ from ..._operations.maintenance.workload import Service, read_services
 from ..._services.rollout.convergence import progress
 from ..._services.spec.tasks import error_of, has_failed, last_created
 from ..restic.records import read_record
-from .model import Switch
+from .model import MOVE, Switch
 from .service import NO_NODE, global_steps, label_steps, return_steps, saved_replicas, start_steps, stop_steps
 
 STOPPED = "stopped"
@@ -66,6 +66,7 @@ class ServiceWork(ManagerWork[Swarm]):
         self._switch = read_record(Switch, module.params["switch"])
         self._member = self._switch.target if self._state == ON_NEW_DATA else self._switch.source
         self._has_waited = False
+        self._is_starting = False
         self._was_stopped = False
         self._earlier_tasks: set[str] | None = None
         self._failed_tasks: dict[str, Document] = {}
@@ -139,6 +140,7 @@ class ServiceWork(ManagerWork[Swarm]):
         for task in swarm.tasks:
             if has_failed(task) and task["ID"] not in (self._earlier_tasks or ()):
                 self._failed_tasks[task["ID"]] = task
+        self._is_starting = not self._failed_tasks and any(task["Status"]["State"] == "starting" for task in service.waiting)
         if wanted and len(self._failed_tasks) >= MAX_FAILURES * wanted:
             error = error_of(last_created(self._failed_tasks.values()), names)
             raise NotReady(f"Service {service.name} does not start: {error}.")
@@ -157,7 +159,9 @@ class ServiceWork(ManagerWork[Swarm]):
         return {"whereabouts": whereabouts(self._switch)} if self._state == ON_OLD_DATA else {}
 
     def apply_results(self) -> Document:
-        return {"has_waited": self._has_waited}
+        # a database can need long for its recovery, and old data on which it did not run is no way back
+        has_way_back = self._switch.cause.was_running or self._switch.cause.purpose == MOVE
+        return {"has_waited": self._has_waited, "is_recovering": self._is_starting and not has_way_back}
 
 
 def whereabouts(switch: Switch) -> str:

@@ -20,6 +20,7 @@ from .switch_steps import Operation, Step, StepFailed, Steps, show, with_cleanup
 from .switching import compare, find_service, give_up, switch_data, wait_for_jobs
 
 KEEP_ANYWAY = "To keep the new data although a check fails, repeat the run with -e swarm_compare=false."
+STILL_STARTING = "The service is still starting on the new data. Wait for it: another restore would restart it."
 
 
 def next_step(operation: Operation, results: Sequence[Json]) -> Step | None:
@@ -232,8 +233,13 @@ def _replace(restore: _Restore, plan: Json) -> Steps:
     if switch:
         # the step "finish" confirms them
         switch = {**switch, "unconfirmed": [*restore.found["passed"], *restore.found["unconfirmed"]]}
-        replaced = yield from switch_data(operation, switch)
-        lines += replaced["lines"]
+        try:
+            lines += (yield from switch_data(operation, switch))["lines"]
+        except StepFailed as failure:
+            if not failure.result.get("is_recovering"):
+                raise
+            finished = yield restore.step("Keep the new data, since the service is still starting", "finish", plan=plan)
+            raise _failed_on_new_data(operation, StepFailed(str(failure), STILL_STARTING), finished) from None
     is_loaded = not plan["loads_into_service"]
     try:
         if not is_loaded:

@@ -95,7 +95,7 @@ def _end_interrupted(operation: Operation, switch: Json, action: str) -> Steps:
             # an error before the wait, such as the lock of another run, says nothing about the data
             if not failure.result.get("has_waited"):
                 raise
-            action = REVERT
+            action = action if failure.result.get("is_recovering") else REVERT
     failing = [name for name in switch["unconfirmed"] if name not in operation.passed]
     # site sends no checks between its steps
     if action == COMPARE and failing and not operation.restore.keeps_data:
@@ -117,7 +117,7 @@ def _end_interrupted(operation: Operation, switch: Json, action: str) -> Steps:
 
 
 def switch_data(operation: Operation, switch: Json, copy: Steps | None = None) -> Steps:
-    """Stop the service, run the steps that `copy` its data, and start it on the new data. Any failure leads back to the old data."""
+    """Stop the service, run the steps that `copy` its data, and start it on the new data. A failure leads back to the old data."""
     try:
         if switch["stops"]:
             yield operation.service("Stop the service", "stopped", switch)
@@ -130,6 +130,8 @@ def switch_data(operation: Operation, switch: Json, copy: Steps | None = None) -
         replaced = yield operation.data("Put the new data in place", "replace", switch)
         yield operation.service("Start the service on the new data", "new", switch)
     except StepFailed as failure:
+        if failure.result.get("is_recovering"):
+            raise
         return (yield from give_up(operation, switch, failure))
     return replaced
 

@@ -7,7 +7,8 @@
 from __future__ import annotations
 
 import pytest
-from fakes.data_swarm import DataSwarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.move import is_running
+from fakes.data_swarm import DataSwarm, contents
 from fakes.sweep import Served
 
 
@@ -68,3 +69,39 @@ def test_a_move_and_a_drill_do_not_answer_for_the_data_of_the_service(swarm):
 
     swarm.succeeds("drill")
     swarm.succeeds("move_volume", move_volume_node="node3")
+
+
+def with_slow_recovery(swarm, monkeypatch, was_running):
+    """The service does not leave the state `starting` on the next snapshot."""
+    swarm.add_backup("db", "recovers", time=2000)
+    get = swarm.engine.get
+
+    def get_tasks(path, query=None):
+        found = get(path, query)
+        is_down = "recovers" in contents(swarm.volume()) or not was_running
+        if path != "/tasks" or not is_down:
+            return found
+        return [{**task, "Status": {**task["Status"], "State": "starting"}} if is_running(task) else task for task in found]
+
+    monkeypatch.setattr(swarm.engine, "get", get_tasks)
+
+
+@pytest.mark.parametrize(("was_running", "data"), [(False, "recovers"), (True, "live log")])
+def test_a_slow_start_returns_only_to_data_on_which_the_service_ran(swarm, monkeypatch, was_running, data):
+    with_slow_recovery(swarm, monkeypatch, was_running)
+
+    swarm.fails("restore_volume", "Timed out", swarm_wait_timeout=5)
+
+    assert contents(swarm.volume()) == data
+    assert swarm.shows("still starting on the new data") != was_running
+    assert not swarm.read().leftovers
+
+
+def test_the_end_of_an_interrupted_restore_does_not_stop_a_recovery(swarm, monkeypatch):
+    with_slow_recovery(swarm, monkeypatch, was_running=False)
+    swarm.kill("new", "restore_volume", swarm_wait_timeout=5)
+    swarm.runner("services", swarm.engine, {"services": [{"name": "db", "replicas": 1}], "wait": False})
+
+    swarm.play("move_volume", move_volume_node="node2", swarm_wait_timeout=5)
+
+    assert contents(swarm.volume()) == "recovers", swarm.output
