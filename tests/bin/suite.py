@@ -92,6 +92,7 @@ ON_ONE_CLUSTER = (
 ON_THEIR_OWN_LABS = (
     ("test_container_scenario.py",),
     ("test_stock_hosts.py",),
+    ("test_lives.py",),
     ("test_changes.py",),
     ("test_drawn.py",),
     ("test_guard.py",),

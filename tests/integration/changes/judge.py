@@ -113,6 +113,10 @@ class Judge:
         return sorted(of_tasks), [each["Addr"].split("/")[0] for each in virtual if each["NetworkID"] == network]
 
     def _ask(self, source: str, command: str, expected: Expected) -> list[str]:
+        wrong = self._wrong_answers(source, command, expected)
+        return [f"from {source}, {question}: {answer}, instead of {expected[question]}" for question, answer in wrong.items()]
+
+    def _wrong_answers(self, source: str, command: str, expected: Expected) -> Expected:
         wrong = dict.fromkeys(expected, "")
         for _attempt in range(ATTEMPTS):
             if not wrong:
@@ -124,7 +128,7 @@ class Judge:
                 output = self._machines.shell(source, command, stdin=questions)
             answers = zip(wrong, json.loads(output), strict=True)
             wrong = {question: answer for question, answer in answers if answer != expected[question]}
-        return [f"from {source}, {question}: {answer}, instead of {expected[question]}" for question, answer in wrong.items()]
+        return wrong
 
     def _cleartext(self, capture: Capture) -> Iterator[str]:
         networks = (*self._now["swarm_networks"], {"name": "ingress", **self._now["swarm_ingress"]})
