@@ -7,17 +7,27 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Any
 
+from .._base.core.commands import Command
+from .._base.core.context import context_of
 from .._base.core.plan import Step
 from .._base.kernel import netlink
+from .._base.system.host import Host
 from .._hosts.daemon.apply import DaemonWork
 from .._hosts.daemon.firewall_backend import DROP_IN, IPTABLES, RULES_FILE, TABLE, BackendFacts, selects_nftables
 from .._hosts.daemon.model import merge
 from .._hosts.daemon.plan import Daemon
+from .._hosts.daemon.role import Needs, Role
+from .._hosts.daemon.series import may_be_mended
 
 
 class DaemonAndRules(DaemonWork):
     """Reads the rules only on a host whose Docker is to use nftables."""
+
+    def __init__(self, module: Any, host: Host | None = None) -> None:
+        super().__init__(module, host)
+        self._of_inventory = Needs(**(context_of(module.params).role or {}).get("_nftables", {}))
 
     def _read_daemon(self) -> Daemon:
         found, host = super()._read_daemon(), self._host
@@ -28,15 +38,18 @@ class DaemonAndRules(DaemonWork):
         has_table = any(chain["table"] == TABLE for chain in netlink.nftables_chains())
         facts = BackendFacts(drop_in=host.read(DROP_IN), rules=host.read(RULES_FILE), has_table=has_table)
         if uses_nftables:
-            from .read_forwarding import read_forwarding, read_same_ports, try_balancer
+            from .read_forwarding import lacks_dsr, read_forwarding, read_same_ports, try_balancer
 
-            facts = read_forwarding(host, settings, facts)
+            role, needs = self._role or Role(), self._of_inventory
+            facts = read_forwarding(host, settings, facts, needs.ipv6)
             # the packages of Docker can bring nft
             if (self.requested.swarm or found.member) and (found.installed or host.has("nft")):
-                facts = replace(facts, nft_error=try_balancer(host))
+                facts = replace(facts, nft_error=try_balancer(host), lacks_dsr=lacks_dsr(host, needs.dsr))
             is_changed = not selects_nftables(found.settings or {}, found.arguments)
-            if is_changed and found.member and not (self._role and self._role.allow_incompatible):
-                facts = replace(facts, same_ports=read_same_ports(host))
+            if is_changed and found.member and not (role.allow_incompatible or role.allow_equal_ports):
+                ports = [port for port in read_same_ports(host) if port not in needs.elsewhere]
+                installed = host.output(Command(("dockerd", "--version"))) if ports else ""
+                facts = replace(facts, same_ports=ports, may_be_mended=may_be_mended(installed, role.version))
         return replace(found, backend=facts)
 
     def apply(self, step: Step) -> None:

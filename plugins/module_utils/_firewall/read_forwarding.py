@@ -47,6 +47,7 @@ BALANCER = f"""table ip balancer {{
 add element ip balancer ports {{ tcp . {PORT} . 0-65535 : {TASK} }}
 """
 """A published port, as Docker looks it up in the routing mesh. The code that nft 1.0.6 makes of it does not work on Linux 7.3."""
+EGRESS = "table netdev balancer { chain egress { type filter hook egress device lo priority 0; }; }\n"
 _SAME_PORT = re.compile(r"Target: (\d+), Publish: \1")
 _POLICY = re.compile(r"^[^#\n]*(:|(-P|--policy)\s+)FORWARD\s+DROP", re.MULTILINE)
 
@@ -71,15 +72,23 @@ def try_balancer(host: Host) -> str:
     return ""
 
 
-def read_forwarding(host: Host, settings: Settings, stored: BackendFacts) -> BackendFacts:
-    """Add the rules and the bridges of the host. Raises SwarmError."""
-    networks = _bridge_networks(host)
+def lacks_dsr(host: Host, is_requested: bool) -> bool:
+    """Return whether a network has the option dsr, and nft or the kernel refuses its hook. Docker then uses NAT. Raises SwarmError."""
+    if not (is_requested or any("dsr" in (network.get("Options") or {}) for network in _networks(host, "overlay"))):
+        return False
+    nft = next(filter(host.exists, LOCAL_NFT), "nft")
+    return host.run(Command((nft, "--check", "-f", "-"), EGRESS)).status != 0
+
+
+def read_forwarding(host: Host, settings: Settings, stored: BackendFacts, needs_ipv6: bool = False) -> BackendFacts:
+    """Add the rules and the bridges of the host. With `needs_ipv6`, a later task creates such a bridge. Raises SwarmError."""
+    networks = _networks(host, "bridge")
     bridges = {GWBRIDGE, *map(_bridge, networks)}
     if not networks:
         bridges.add(str(settings.get("bridge") or "docker0"))
     has_ipv6 = settings.get("ipv6") or any(network.get("EnableIPv6") for network in networks) or SWITCHES[6][0] in (stored.drop_in or "")
     families = {}
-    for family in (4, 6) if has_ipv6 else (4,):
+    for family in (4, 6) if has_ipv6 or (needs_ipv6 and host.exists(SWITCHES[6][0])) else (4,):
         rules = read_all_rules(host, family)
         # once the table has replaced its policy, and Docker has left iptables, only another program sets one
         is_replaced = stored.filters(family) and not forwards_in_iptables(rules)
@@ -121,12 +130,12 @@ def _is_policy_stored(host: Host, family: int) -> bool:
     return False
 
 
-def _bridge_networks(host: Host) -> list[Document]:
+def _networks(host: Host, driver: str) -> list[Document]:
     # a connection to its socket would start a stopped Engine
     if not docker_pid(host):
         return []
     with local_engine() as engine:
-        return list(engine.get("/networks", {"filters": {"driver": ["bridge"]}}) or ())
+        return list(engine.get("/networks", {"filters": {"driver": [driver]}}) or ())
 
 
 def _bridge(network: Document) -> str:

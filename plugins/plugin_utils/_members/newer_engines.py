@@ -13,9 +13,9 @@ from ...module_utils._base.core.plan import Problem
 from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.wording import list_names
 from ...module_utils._hosts.daemon.local_registries import RegistryTrust
-from ...module_utils._hosts.daemon.series import STRICT_REGISTRIES, docker_name, series
+from ...module_utils._hosts.daemon.series import STRICT_REGISTRIES, docker_name, may_be_mended, series
 from ...module_utils._services.endpoints.engines import BLOCKS_OWN_NODE, NEEDS_FREE_PORT, Versions, includes
-from ...module_utils._services.endpoints.taken_ports import CLOSES_ALL, OTHER_TARGET, REJECTS_SAME_PORT
+from ...module_utils._services.endpoints.taken_ports import CLOSES_ALL, IF_MENDED, OTHER_TARGET, REJECTS_SAME_PORT
 from ...module_utils._services.spec.listeners import Listeners
 
 ACCEPT = "To continue anyway, set engine_allow_incompatible: true."
@@ -29,6 +29,8 @@ class NextEngine:
     old: str
     new: str
     trust: RegistryTrust = field(default_factory=RegistryTrust)
+    elsewhere: Collection[str] = ()
+    """The equal ports whose tasks cannot run on it."""
 
     def enters(self, versions: Versions) -> bool:
         """Return whether only the new Engine has one of these versions."""
@@ -42,12 +44,15 @@ def judge_engines(
     ports = {port for port, mode in swarm.get("_published", {}).items() if mode == "ingress"}
     ports.update(new_ports)
     harms = list(_taken_ports(engines, sorted(ports), swarm))
-    joining = [engine for engine in engines if engine.host.nftables and not engine.old]
-    if joining and swarm.get("_same_ports"):
-        harms.append(
-            Problem(_names(joining), f"its tasks would not serve {list_names(swarm['_same_ports'])}. {REJECTS_SAME_PORT}", OTHER_TARGET)
-        )
-    doubts = list(_own_node(engines)) if ports else []
+    stops, doubts = [], list(_own_node(engines)) if ports else []
+    for engine in engines:
+        rejected = [port for port in swarm.get("_same_ports", ()) if port not in engine.elsewhere]
+        if rejected and engine.host.nftables and not engine.old:
+            problem = Problem(engine.host.name, f"its tasks would not serve {list_names(rejected)}. {REJECTS_SAME_PORT}", OTHER_TARGET)
+            if engine.host.refuses and not may_be_mended(engine.new):
+                stops.append(f"{problem} {IF_MENDED}.")
+            else:
+                doubts.append(problem)
     for registry in swarm.get("_local_registries", ()):
         strict = [engine for engine in engines if series(engine.new) >= STRICT_REGISTRIES and not engine.trust.allows(registry)]
         if any(_pulls_today(engine, registry, ports) for engine in strict):
@@ -56,7 +61,7 @@ def judge_engines(
             doubts.append(_needs_tls(strict, registry))
     if is_accepted:
         return [], [str(problem) for problem in (*harms, *doubts)]
-    return [f"{problem} {ACCEPT}" for problem in harms], [str(problem) for problem in doubts]
+    return [*stops, *(f"{problem} {ACCEPT}" for problem in harms)], [str(problem) for problem in doubts]
 
 
 def _names(engines: Sequence[NextEngine]) -> str:

@@ -23,5 +23,6 @@ engine_swarm: true
 engine_restart: drained
 engine_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 engine_allow_incompatible: false
+engine_allow_equal_ports: false
 engine_rebalance: true
 engine_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

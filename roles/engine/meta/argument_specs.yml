@@ -128,6 +128,10 @@ argument_specs:
           or pulls from a local registry.
         type: bool
         default: false
+      engine_allow_equal_ports:
+        description: Allow ports such as C(80:80) with Docker's firewall backend nftables.
+        type: bool
+        default: false
       engine_rebalance:
         description: After a rolling restart, spread the tasks evenly again with the role C(rebalance).
         type: bool

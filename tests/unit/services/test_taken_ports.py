@@ -108,7 +108,7 @@ def test_a_new_port_that_equals_its_target_is_named_for_a_host_with_nftables() -
     problems, warnings = beside(host, "29.10.0")
     assert not problems and "25/tcp, 587/tcp, 993/tcp will not reach tasks on m1" in warnings
     problems, warnings = beside(replace(host, refuses=True), "29.10.0")
-    assert "will not reach tasks on m1" in problems and "engine_allow_incompatible" in problems and not warnings
+    assert "will not reach tasks on m1" in problems and "engine_allow_equal_ports" in problems and not warnings
     assert beside(replace(host, refuses=True), "29.10.0", exists=True) == ("", "")
     assert beside(replace(host, name="w1", node_id="w1"), "29.10.0") == ("", ""), "no task runs there"
     assert beside(replace(host, nftables=False), "29.10.0") == ("", "")

@@ -66,6 +66,8 @@ class BackendFacts:
     nft_error: str = ""
     same_ports: Sequence[str] = ()
     """The ports of the routing mesh that equal their target port, each with its service."""
+    may_be_mended: bool = False
+    lacks_dsr: bool = False
 
     def filters(self, family: int) -> bool:
         """Return whether the stored table replaces the policy for a family."""
@@ -91,10 +93,9 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
     if facts.nft_error:
         reason = f"{SETTING} is nftables, but Docker could not balance connections to services on this host: {facts.nft_error}"
         yield Problem(path, reason, f"install a current version of nftables (1.1.3 works), {KEEP}")
-    if facts.same_ports:
-        reason = f"with {SETTING}: nftables, tasks reject each port of the routing mesh that equals its target port"
-        fix = f"first deploy other ports or `mode: host`, {KEEP}. If your Engine lacks this fault, set engine_allow_incompatible: true"
-        yield Problem(path, f"{reason}: {', '.join(facts.same_ports)}", fix)
+    if facts.same_ports and not facts.may_be_mended:
+        fix = f"first deploy other ports or `mode: host`, {KEEP}. If your Engine lacks this fault, set engine_allow_equal_ports: true"
+        yield Problem(path, _rejected_ports(facts), fix)
     for family, found in facts.families.items():
         if found.closing:
             reason = f"with {SETTING}: nftables, Docker cannot accept the packets of containers in other tables, and {found.closing}"
@@ -106,7 +107,14 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
 
 
 def backend_warnings(path: str, facts: BackendFacts, settings: Settings) -> Iterator[str]:
-    """Yield the rules of others that lose their effect without harm to the swarm."""
+    """Yield what can stop working, or does so without harm to the swarm."""
+    if facts.same_ports and facts.may_be_mended:
+        yield f"{path}: up to Engine 29.10.1, {_rejected_ports(facts)}. Test these ports after the restart."
+    if facts.lacks_dsr:
+        yield (
+            f"{path}: with {SETTING}: nftables, networks with the option dsr use NAT on this host, which hides the addresses of clients. "
+            f"Use Linux 5.16 or newer for the hook egress, {KEEP}."
+        )
     for family, found in facts.families.items():
         if found.user_rule and not found.user_rules_decide:
             yield f"{path}: {_unused_rules(family, found)}."
@@ -115,6 +123,12 @@ def backend_warnings(path: str, facts: BackendFacts, settings: Settings) -> Iter
                 f"{path}: table inet {TABLE} forwards only the packets of Docker, so it overrules `{found.accepting}`. "
                 f"With {NO_DROP}: true, the host forwards all packets that your own rules do not deny."
             )
+
+
+def _rejected_ports(facts: BackendFacts) -> str:
+    return (
+        f"with {SETTING}: nftables, tasks reject each port of the routing mesh that equals its target port: {', '.join(facts.same_ports)}"
+    )
 
 
 def _unused_rules(family: int, found: Forwarding) -> str:
@@ -153,6 +167,11 @@ def prepare_steps(facts: BackendFacts, settings: Settings, is_new: bool) -> list
         if not facts.families[family].drops:
             description = f"restore the policy DROP of the chain FORWARD of {IPTABLES[family]}, and accept the packets of Docker's bridges"
             steps.append(_step("update", IPTABLES[family], description, Command(("sh", "-c", script))))
+    for family, found in facts.families.items():
+        # otherwise, Docker restarts
+        if not (found.is_on or is_new):
+            switches = [Command(("sh", "-c", f"echo 1 >{switch}")) for switch in SWITCHES[family]]
+            steps.append(_step("update", f"IPv{family}", f"turn forwarding on for IPv{family}", *switches))
     for family in filtered:
         if facts.families[family].is_dockers_policy:
             description = f"remove Docker's policy DROP from the chain FORWARD of {IPTABLES[family]}, which that table replaces"

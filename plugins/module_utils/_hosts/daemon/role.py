@@ -34,6 +34,7 @@ class Role:
     wait_for: tuple[str, ...] = ("mounts", "interfaces")
     registry_cas: Mapping[str, Any] = field(default_factory=dict)
     allow_incompatible: bool = False
+    allow_equal_ports: bool = False
     installed: bool = False
     up_to_date: bool = False
 
@@ -45,6 +46,15 @@ class SwarmEngines:
     versions: Sequence[str] = ()
     from_docker: bool = False
     encrypted: bool = False
+
+
+@dataclass(frozen=True)
+class Needs:
+    """The key `_nftables`: the equal ports whose tasks run `elsewhere`, and whether the inventory has networks with `ipv6` or `dsr`."""
+
+    elsewhere: Sequence[str] = ()
+    ipv6: bool = False
+    dsr: bool = False
 
 
 VARIABLES = tuple(role_field.name for role_field in fields(Role))[:-2]

@@ -15,6 +15,13 @@ Series = tuple[int, ...]
 NEWEST_TESTED = (29, 7)
 STRICT_REGISTRIES = (29, 10)
 """With insecure-registries, a registry at a loopback address needs TLS unless it is listed (moby/moby#53868)."""
+LAST_REJECTING_EQUAL_PORTS = (29, 10, 1)
+"""The newest known Engine. With its firewall backend nftables, a task accepts only a port that DNAT has changed (moby/moby#53125)."""
+
+
+def may_be_mended(*versions: str | None) -> bool:
+    """Return whether one of these Engines is too new to know if it rejects equal ports."""
+    return any(EngineVersion.parse(version) > LAST_REJECTING_EQUAL_PORTS for version in versions)
 
 
 def series(version: str) -> Series:

@@ -27,7 +27,7 @@ OTHER_PORT = "Publish another port"
 CLOSES_ALL = "From Engine 29.8 on, the routing mesh then opens no port of the service on that node"
 REJECTS_SAME_PORT = "With Docker's firewall backend nftables, tasks reject each port of the routing mesh that equals its target port"
 OTHER_TARGET = "Use two different ports, `mode: host`, or firewall-backend: iptables"
-IF_MENDED = "If your Engine lacks this fault, set engine_allow_incompatible: true"
+IF_MENDED = "If your Engine lacks this fault, set engine_allow_equal_ports: true"
 
 
 def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]], deploys: bool = True) -> Plan[Any]:
@@ -63,11 +63,9 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
                 problems += _cuts_off(entry.where, port, endangered)
                 warnings += _other_programs(entry.where, port, [host for host in affected if host not in endangered])
         rejecting = [host for host in hosts() if host.nftables and (not nodes or host.node_id in nodes)]
-        for rejected in _same_ports(entry.where, [port for port in ports if port not in existing], rejecting):
-            if rejecting[0].refuses:
-                problems.append(rejected)
-            else:
-                warnings.append(str(rejected))
+        new = [port for port in ports if port not in existing]
+        problems += _same_ports(entry.where, new, [host for host in rejecting if host.refuses])
+        warnings += map(str, _same_ports(entry.where, new, [host for host in rejecting if not host.refuses]))
         if deploys:
             warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
     all_problems = (*plan.problems, *problems)

@@ -53,12 +53,13 @@ def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
 def read_published(engine: Engine) -> Json:
     """Return the mode of each published port, as in {"80/tcp": "ingress"}, and the fixed ports by service. It needs a live manager.
 
-    `_local_registries` are those at a loopback address from which the services have their images. `_same_ports` equal their target.
+    `_local_registries` are those at a loopback address from which the services have their images. `_same_ports` equal their target,
+    and each has the constraints of its service.
     """
     published = {}
     by_service: dict[str, list[Json]] = {}
     registries = set()
-    same_ports = []
+    same_ports = {}
     states = set()
     for service in engine.get("/services") or ():
         states.add(dig(service, ("UpdateStatus", "State")))
@@ -66,7 +67,8 @@ def read_published(engine: Engine) -> Json:
         for port in dig(service, ("Endpoint", "Ports")) or ():
             published[f"{port.get('PublishedPort')}/{port.get('Protocol') or 'tcp'}"] = port.get("PublishMode") or "ingress"
             if port.get("PublishMode") != "host" and port.get("PublishedPort") == port.get("TargetPort"):
-                same_ports.append(f"{port.get('PublishedPort')} of service {service['Spec']['Name']}")
+                constraints = dig(service, ("Spec", "TaskTemplate", "Placement", "Constraints")) or []
+                same_ports[f"{port.get('PublishedPort')} of service {service['Spec']['Name']}"] = constraints
         for port in dig(service, ("Spec", "EndpointSpec", "Ports")) or ():
             if port.get("PublishedPort"):
                 fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp"}

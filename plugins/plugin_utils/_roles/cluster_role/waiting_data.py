@@ -8,12 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ....module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, ROLE, Constraint
-from ....module_utils._base.core.item import Item
+from ....module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, ROLE
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import labels
-from ....module_utils._cluster.nodes.model import read_node
-from ....module_utils._services.spec.placement import meets
+from ..._members.placement import may_run
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import CLUSTER_MACHINE
@@ -91,10 +89,4 @@ def _warning(host: str, service: str, lacking: Sequence[str]) -> str:
 
 
 def _suits(service: Json, node: Json) -> bool:
-    constraints = [constraint for constraint in service["constraints"] if Constraint.parse(constraint).key in KNOWN_KEYS]
-    return all(meets(constraint, _as_item(node)) for constraint in constraints)
-
-
-def _as_item(node: Json) -> Item:
-    spec = {"Role": node["role"], "Labels": node["labels"]}
-    return read_node({"ID": "", "Version": {"Index": 0}, "Spec": spec, "Description": {"Hostname": node["hostname"]}})
+    return may_run(service["constraints"], node, KNOWN_KEYS)

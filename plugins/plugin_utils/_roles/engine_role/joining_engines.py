@@ -19,6 +19,7 @@ from ..._model.run import Run
 from ..._results.common import ENGINE_MANAGERS, SITE_HOST_PLAN
 from ..._results.hosts import ENGINE_CONFIG
 from ..services_role.ports import listeners_of, new_ports
+from .nftables_needs import ports_elsewhere
 
 
 def _node_versions(manager: Mapping[str, Any]) -> dict[str, str]:
@@ -72,7 +73,9 @@ def newer_engine_messages(run: Run, state: str) -> tuple[list[str], list[str]]:
             continue
         old = membership.get("engine_version", "") if state == "active" else ""
         trust = RegistryTrust(**_engine_results(run, host).get("_trust", {}))
-        engines.append(NextEngine(listeners_of(run, host), old, version_at_join(run, host), trust))
+        listeners = listeners_of(run, host)
+        elsewhere = ports_elsewhere(run, host) if listeners.nftables else ()
+        engines.append(NextEngine(listeners, old, version_at_join(run, host), trust, elsewhere))
     manager = run.hosts.manager or run.host
     swarm = run.info_of(manager)
     # the plan of the services knows only the current versions

@@ -16,6 +16,7 @@ from ..._results.hosts import ENGINE_CONFIG
 from ..host_role.bridges import bridge_option
 from ..maintenance_role.turns import Operation, plan_turns
 from .joining_engines import after_engine, swarm_engines
+from .nftables_needs import nftables_needs
 from .restarts import incompatible_versions
 from .start_order import start_needs
 
@@ -52,6 +53,8 @@ def configure_engine(run: Run) -> Json:
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)
         role["_swarm"] = swarm_engines(run)
+    if run.own.engine_daemon.get("firewall-backend") == "nftables":
+        role["_nftables"] = nftables_needs(run)
     return options
 
 

@@ -13,6 +13,7 @@ from typing import Any
 
 from ....module_utils._base.core.docker_names import PORT_HOLDERS
 from ....module_utils._base.core.table import Json, Unfit
+from ....module_utils._hosts.daemon.series import may_be_mended
 from ....module_utils._services.spec.listeners import Listeners
 from ....module_utils._services.spec.ports import Port, parse_ports
 from ..._model.run import Run
@@ -120,7 +121,9 @@ def listeners_of(run: Run, name: str) -> Listeners:
     if backend:
         host = replace(host, nftables=backend == "nftables")
     if host.nftables:
-        host = replace(host, refuses=not run.own.value("engine_allow_incompatible"))
+        own = run.site[name]
+        is_allowed = run.own.value("engine_allow_incompatible") or own.value("engine_allow_equal_ports")
+        host = replace(host, refuses=not (is_allowed or may_be_mended(membership.get("engine_version"), own.value("engine_version"))))
     changes_containers = (run.planning or run.in_site) and not run.selection and run.selects("containers")
     if host.containers and changes_containers and name in run.active:
         return _after_containers(host, run.site[name].containers_list)

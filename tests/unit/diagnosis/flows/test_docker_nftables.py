@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_namespaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_forwarding
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_daemon, read_forwarding
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import (
     apply_guard_forwarding,
     apply_guard_overlay_table,
@@ -73,26 +73,30 @@ class Files:
     """Plans and applies the settings of a node. Its files are in memory, and its rules in the kernel."""
 
     def __init__(self):
-        self.files, self.settings = {}, {}
+        self.files, self.settings, self.needs_ipv6 = {}, {}, False
 
     def plan(self, settings, restart=False):
         has_table = any(chain["table"] == firewall_backend.TABLE for chain in netlink.nftables_chains())
         stored = BackendFacts(drop_in=self.files.get(DROP_IN), rules=self.files.get(RULES_FILE), has_table=has_table)
-        facts = read_forwarding.read_forwarding(Host(), settings, stored)
+        facts = read_forwarding.read_forwarding(Host(), settings, stored, self.needs_ipv6)
         found = Daemon(self.settings, running=True, member=True, version=(29, 10), backend=facts)
         return plan_daemon(RequestedDaemon("daemon.json", settings, restart=restart), found)
 
     def apply(self, settings):
         plan = self.plan(settings, restart=True)
         assert not plan.problems
-        for action in (action for step in plan.steps for action in getattr(step.call, "actions", ())):
+        for step in plan.steps:
+            self.apply_step(step)
+        self.settings = settings
+
+    def apply_step(self, step):
+        for action in getattr(step.call, "actions", ()):
             if not isinstance(action, Command):
                 self.files[action.path] = action.text if isinstance(action, WriteFile) else None
             elif RULES_FILE in action.argv:
                 shell("nft -f -", self.files[RULES_FILE])
             elif action.argv[0] != "systemctl":
                 Host().output(action)
-        self.settings = settings
 
     def boot(self, forwards=0):
         """Begin without rules and without forwarding, and run what docker.service runs before Docker."""
@@ -193,6 +197,52 @@ def test_the_plan_names_the_rules_in_docker_user(files):
     shell(f"iptables -I DOCKER-USER -s {STRANGER} -j DROP")
     (problem,) = files.plan(NFTABLES).problems
     assert f"DOCKER-USER -s {STRANGER}/32 -j DROP" in problem.reason
+
+
+def test_a_requested_bridge_with_ipv6_gets_the_filter_and_then_forwarding_without_a_restart(node, files):
+    files.apply(NFTABLES)
+    restart_with_nftables(node)
+    files.needs_ipv6 = True
+    steps = files.plan(NFTABLES).steps
+    assert [step.item for step in steps] == [RULES_FILE, DROP_IN, "IPv6"]
+    for step in steps:
+        files.apply_step(step)
+    assert Host().output(Command(("sysctl", "-n", "net.ipv6.conf.all.forwarding", "net.ipv6.conf.default.forwarding"))) == "1\n1\n"
+    assert "nfproto ipv6 counter" in Host().output(Command(("nft", "list", "table", "inet", firewall_backend.TABLE)))
+    assert files.plan(NFTABLES).steps == ()
+
+
+@pytest.mark.parametrize(("hook", "options", "warns"), [("egress", {"dsr": ""}, False), ("none", {"dsr": ""}, True), ("none", {}, False)])
+def test_a_network_with_dsr_gets_a_warning_without_the_hook_egress(node, monkeypatch, hook, options, warns):
+    monkeypatch.setattr(read_forwarding, "EGRESS", read_forwarding.EGRESS.replace("hook egress", f"hook {hook}"))
+    monkeypatch.setattr(read_forwarding, "_networks", lambda *_arguments: [{"Options": options}])
+    facts = BackendFacts(lacks_dsr=read_forwarding.lacks_dsr(Host(), is_requested=False))
+    plan = plan_daemon(RequestedDaemon("daemon.json", NFTABLES), Daemon({}, running=True, member=True, version=(29, 10), backend=facts))
+    assert (plan.problems, "option dsr use NAT" in str(plan.warnings)) == ((), warns)
+
+
+@pytest.mark.parametrize(
+    ("version", "role", "stops", "warns"),
+    [
+        ("29.10.1", None, True, False),
+        ("29.10.2", None, False, True),
+        ("29.10.1", {"version": "29.11"}, False, True),
+        ("29.10.1", {"_nftables": {"elsewhere": ["80 of service web"]}}, False, False),
+        ("29.10.1", {"_nftables": {"elsewhere": ["80 of service other"]}}, True, False),
+        ("29.10.1", {"allow_equal_ports": True}, False, False),
+        ("29.10.1", {"allow_incompatible": True}, False, False),
+    ],
+)
+def test_equal_ports_stop_a_change_only_where_they_are_known_to_fail(monkeypatch, version, role, stops, warns):
+    monkeypatch.setattr(apply_daemon.DaemonWork, "_read_daemon", lambda _work: Daemon({}, running=True, member=True, version=(29, 10)))
+    answers = {"read_same_ports": ["80 of service web"], "try_balancer": "", "lacks_dsr": False, "read_forwarding": BackendFacts()}
+    for name, answer in answers.items():
+        monkeypatch.setattr(read_forwarding, name, lambda *_arguments, answer=answer: answer)
+    host = SimpleNamespace(read=lambda _path: None, has=bool, output=lambda _command: f"Docker version {version}, build 1")
+    params = {"path": "daemon.json", "settings": NFTABLES, "swarm": True, "packages": [], "libraries": False, "restart": False}
+    work = apply_daemon.DaemonAndRules(SimpleNamespace(params={**params, "_role": role}, check_mode=True), host)
+    plan = plan_daemon(work.requested, work._read_daemon())
+    assert ("service web" in str(plan.problems), "service web" in str(plan.warnings)) == (stops, warns)
 
 
 def test_a_worker_knows_the_ports_that_equal_their_target(monkeypatch):

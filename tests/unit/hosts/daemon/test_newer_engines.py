@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.newer_engines import NextEngine, judge_engines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.joining_engines import engine_messages
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.restarts import planned_restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import plan_engine_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine, plan_engine_restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import listeners_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.upgrade_role.tasks import plan_batches
 from fakes.site import report, run_of
@@ -175,10 +175,11 @@ def test_a_host_with_nftables_does_not_join_a_swarm_whose_ports_it_would_reject(
     ports = [(80, 80, "ingress"), (81, 80, "ingress"), (90, 90, "host")]
     endpoint = {"Ports": [{"PublishedPort": port, "TargetPort": target, "PublishMode": mode} for port, target, mode in ports]}
     swarm = read_published(SimpleNamespace(get=lambda _path: [{"Spec": {"Name": "web"}, "Endpoint": endpoint}]))
-    joining = NextEngine(Listeners("w1", "w1", nftables=True), "", "29.10.0")
+    joining = NextEngine(Listeners("w1", "w1", nftables=True, refuses=True), "", "29.10.0")
     (problem,), _warnings = judge_engines([joining], swarm, False)
     assert problem.startswith("w1: its tasks would not serve 80 of service web. ")
-    problems, (warning,) = judge_engines([joining], swarm, True)
+    assert problem.endswith("set engine_allow_equal_ports: true.")
+    problems, (warning,) = judge_engines([replace(joining, host=replace(joining.host, refuses=False))], swarm, True)
     assert not problems and problem.startswith(warning)
     assert judge_engines([replace(joining, old="29.10.0"), replace(joining, host=Listeners("w2", "w2"))], swarm, False) == ([], [])
 
@@ -194,3 +195,66 @@ def test_only_the_plan_expects_the_backend_of_the_inventory(way, backend, expect
 def test_a_role_refuses_a_rejected_port_unless_it_is_allowed(allowed):
     run = swarm_run("site", "29.10.0", engine_daemon={"firewall-backend": "nftables"}, engine_allow_incompatible=allowed)
     assert listeners_of(run, "w1").refuses is not allowed
+
+
+def with_equal_ports(way, constraints, new="29.10.1", **variables):
+    """The run in which w1 has nftables, or gets it, beside a service with these constraints."""
+    run = swarm_run(way, new, engine_daemon={"firewall-backend": "nftables"}, **variables)
+    run.info_of("m1")["_same_ports"] = {"80 of service proxy": constraints}
+    run.info_of("w1")["_listeners"]["nftables"] = True
+    run.info_of("w1")["membership"]["hostname"] = "w1"
+    return run
+
+
+PLACEMENTS = [
+    ([], True),
+    (["node.role==manager"], False),
+    (["node.role == worker", "node.hostname != w1"], False),
+    (["node.id==n1"], False),
+    (["node.labels.edge==true"], True),
+    (["node.labels.zone==a"], False),
+    (["node.platform.arch==x86_64", "engine.labels.disk==ssd"], True),
+]
+
+
+@pytest.mark.parametrize(("constraints", "runs_there"), PLACEMENTS)
+def test_equal_ports_concern_only_a_host_that_can_run_their_tasks(constraints, runs_there):
+    problems, warnings = engine_messages(with_equal_ports("join", constraints, swarm_labels={"edge": True}))
+    assert ("80 of service proxy" in str(problems), "80 of service proxy" in str(warnings)) == (runs_there, False)
+    needs = configure_engine(with_equal_ports("site", constraints, swarm_labels={"edge": True}))["_role"]["_nftables"]
+    assert needs["elsewhere"] == ([] if runs_there else ["80 of service proxy"])
+
+
+@pytest.mark.parametrize(
+    "options", [{"new": "29.10.2"}, {"new": "30.0.0"}, {"engine_allow_equal_ports": True}, {"engine_allow_incompatible": True}]
+)
+def test_equal_ports_only_warn_for_an_unknown_engine_or_with_a_switch(options):
+    problems, warnings = engine_messages(with_equal_ports("join", [], **options))
+    assert not problems and "80 of service proxy" in str(warnings)
+
+
+def test_the_switch_for_equal_ports_allows_nothing_else():
+    problems, _warnings = judged("join", "29.10.0", loopback=["53/udp"], engine_allow_equal_ports=True)
+    assert "53/udp" in str(problems)
+
+
+@pytest.mark.parametrize("options", [{"old": "29.11.0"}, {"engine_version": "29.11"}, {"engine_allow_equal_ports": True}])
+def test_a_deploy_of_equal_ports_only_warns_for_an_unknown_engine_or_with_the_switch(options):
+    assert not listeners_of(with_equal_ports("site", [], **options), "w1").refuses
+
+
+@pytest.mark.parametrize(
+    ("variables", "need"),
+    [
+        ({"swarm_local_networks": [{"name": "own", "enable_ipv6": True}]}, "ipv6"),
+        ({"swarm_host_local_networks": [{"name": "own", "enable_ipv6": True}]}, "ipv6"),
+        ({"swarm_networks": [{"name": "own", "driver": "bridge", "enable_ipv6": True}]}, "ipv6"),
+        ({"swarm_local_networks": [{"name": "own", "enable_ipv6": True, "state": "absent"}]}, None),
+        ({"swarm_local_networks": [{"name": "own", "driver": "macvlan", "enable_ipv6": True}]}, None),
+        ({"swarm_networks": [{"name": "own", "enable_ipv6": True, "driver_opts": {"dsr": ""}}]}, "dsr"),
+        ({"swarm_local_networks": "a mistake", "swarm_networks": "{{ undefined_name }}"}, None),
+    ],
+)
+def test_a_host_with_nftables_learns_what_the_requested_networks_need(variables, need):
+    needs = configure_engine(with_equal_ports("site", [], **variables))["_role"]["_nftables"]
+    assert [name for name, value in needs.items() if value] == ([need] if need else [])
