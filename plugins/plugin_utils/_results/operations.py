@@ -151,6 +151,7 @@ class AddressMoves(Registered, total=False):
     held_nodes: list[Json]
     other_services: list[Json]
     _compared: Json
+    _early: list[str]
     _ipsec: list[str]
     _routes: Json
     _split: bool

@@ -103,7 +103,7 @@
       when: readdress_plan.restarts | length > 0 and __live_manager_hosts.hosts.floating | default({}) | length > 0
 
 - name: Correct the addresses for IPsec, and test the overlay networks
-  ansible.builtin.include_tasks: ipsec.yml
+  ansible.builtin.include_tasks: finish.yml
   when:
     - readdress_plan.changes or readdress_plan._ipsec | length > 0
     - not ansible_check_mode

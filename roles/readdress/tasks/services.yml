@@ -8,7 +8,7 @@
     tasks_from: compare
   vars:
     __maintenance_compared: "{{ readdress_plan._compared }}"
-    # ipsec.yml tests them
+    # finish.yml tests them
     __maintenance_tests_overlays: false
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
   # a manager that was locked could not record it

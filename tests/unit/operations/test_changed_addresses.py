@@ -146,3 +146,12 @@ def test_docker_does_not_restart_against_the_inventory() -> None:
     (problem,) = plan_address_moves(swarm("m1 w2", {"w2": moved(2)}, engine_restart="never"))["problems"]
     assert "`-e engine_restart=direct`" in problem
     assert work(swarm("m1 w2", {"w2": moved(2)}, engine_restart="direct")) == ["restart w2"]
+
+
+def test_of_two_workers_that_swap_their_addresses_the_first_restarts_again() -> None:
+    run = swarm("m1 w2 w3", {"w2": {"has": ["10.0.0.3"]}, "w3": {"has": ["10.0.0.2"]}})
+    assert work(run) == ["restart w2", "restart w3"]
+    plan = plan_address_moves(run)
+    assert plan["_early"] == ["w2"]
+    assert "w2: Docker restarts there again at the end, since w3 still advertises its address." in plan["summary"]
+    assert plan_address_moves(swarm("m1 w2 w3", {"w2": moved(2), "w3": moved(3)}))["_early"] == []

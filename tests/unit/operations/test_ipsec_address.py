@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role import ipsec_addresses
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states, list_node_repairs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.ipsec_repairs import list_ipsec_restarts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.last_restarts import list_last_restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves
 
 from .test_changed_addresses import NO_LEADER, PENDING, swarm, work
@@ -119,14 +119,14 @@ def test_site_names_the_node_and_readdress_restarts_it_in_place():
         "Run the playbook readdress."
     ]
     assert work(run) == [] and plan_address_moves(run)["_ipsec"] == ["m2"]
-    assert list(list_ipsec_restarts(run)["restarts"]) == ["m2"]
+    assert list(list_last_restarts(run)["restarts"]) == ["m2"]
 
 
 @pytest.mark.parametrize(("now", "variables"), [(OLD, {}), ("", ENCRYPTED)])
 def test_docker_does_not_restart_while_no_encrypted_network_suffers(now, variables):
     run = with_wrong("m1 w2", "m1", now=now, **variables)
     assert work(run) == [] and plan_address_moves(run)["_ipsec"] == ["m1"]
-    assert list_ipsec_restarts(run)["restarts"] == {}
+    assert list_last_restarts(run)["restarts"] == {}
 
 
 def test_the_only_manager_restarts_only_with_consent():

@@ -21,7 +21,7 @@ from ..._results.operations import MAINTENANCE_FOUND, READDRESS_PLAN
 from ..cluster_role.tasks import addresses as addresses_of_site
 from ..maintenance_role.turns import detached
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
-from .ipsec_repairs import plan_ipsec_repairs
+from .last_restarts import early_hosts, plan_ipsec_repairs
 from .moves import Move, Moves, plan_readdress, read_members, show_moves
 from .restarts_in_place import Member, Node, Restart
 
@@ -66,6 +66,17 @@ def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPa
     return paths
 
 
+def _add_task_options(run: Run, planned: Move, move: Json) -> None:
+    """Add to a shown move what the tasks of move.yml pass to their modules."""
+    move["_copies_state"] = planned.copies_state
+    move["_discards_state"] = planned.leaves and run.info_of(planned.host)["membership"]["state"] == UNKNOWN
+    move["force"], move["demotes"] = planned.stranded, planned.in_raft
+    move["merge_labels"] = move["joins"] or not move["exact"]
+    move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
+    move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
+    move["old_nodes"] = [{"id": node_id, "state": "absent", "_away": "rejoin"} for node_id in move["old_ids"]]
+
+
 @decision()
 def plan_address_moves(run: Run) -> Json:
     """Return the plan for the role readdress, with the options that its tasks need."""
@@ -80,13 +91,7 @@ def plan_address_moves(run: Run) -> Json:
     if rejoining and not any(move.host == rejoining for move in plan.moves) and not plan.problems:
         shown["problems"].append(_not_a_node(run, rejoining))
     for planned, move in zip(plan.moves, shown["moves"]):
-        move["_copies_state"] = planned.copies_state
-        move["_discards_state"] = planned.leaves and run.info_of(planned.host)["membership"]["state"] == UNKNOWN
-        move["force"], move["demotes"] = planned.stranded, planned.in_raft
-        move["merge_labels"] = move["joins"] or not move["exact"]
-        move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
-        move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
-        move["old_nodes"] = [{"id": node_id, "state": "absent", "_away": "rejoin"} for node_id in move["old_ids"]]
+        _add_task_options(run, planned, move)
     never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
     renamed = [restart.host for restart in plan.restarts if restart.addresses.advertise_addr]
     ipsec = plan_ipsec_repairs(run, [*renamed, *(move.host for move in plan.moves if move.leaves)])
@@ -95,6 +100,9 @@ def plan_address_moves(run: Run) -> Json:
     shown["problems"] += ipsec["problems"]
     if ipsec["hosts"]:
         shown["summary"] = [*(shown["summary"] if plan.moves or plan.restarts else ()), *ipsec["summary"]]
+    early = early_hosts(members, [*plan.restarts, *plan.moves])
+    for host, other in early.items():
+        shown["summary"].append(f"{host}: Docker restarts there again at the end, since {other} still advertises its address.")
     # the module refuses it too, but only after the firewalls have changed
     manager = run.live_manager if any(restart.host == run.live_manager for restart in plan.restarts) else ""
     if manager and info.get("swarm", {}).get("autolock_managers") and not run.site[manager].cluster_unlock_key:
@@ -116,7 +124,7 @@ def plan_address_moves(run: Run) -> Json:
     ]
     # as on a drained node, a container on an overlay network does not start again after a move
     compared = {step["host"]: "drain" for step in shown["restarts"] + shown["moves"]}
-    shown.update(_routes=routes, _split=bool(split), _compared=compared, _ipsec=ipsec["hosts"])
+    shown.update(_routes=routes, _split=bool(split), _compared=compared, _ipsec=ipsec["hosts"], _early=list(early))
     return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}
 
 

@@ -10,10 +10,10 @@
   any_errors_fatal: true
   when: live_manager_info.host._ipsec is defined
 
-- name: List the nodes that still encrypt with another address
+- name: List the nodes on which Docker must still restart
   meshwork.swarm._decide:
-    what: list_ipsec_restarts
-  register: __readdress_ipsec
+    what: list_last_restarts
+  register: __readdress_last
   run_once: true
 
 - name: Restart Docker on these nodes
@@ -21,10 +21,11 @@
     name: meshwork.swarm.engine
     tasks_from: repair
   vars:
-    engine_repairs: "{{ __readdress_ipsec.restarts }}"
-    engine_allow_interruption: "{{ readdress_allow_interruption }}"
+    engine_repairs: "{{ __readdress_last.restarts }}"
+    # the plan has accepted the first restart of these nodes
+    engine_allow_interruption: "{{ readdress_allow_interruption | bool or readdress_plan._early | length > 0 }}"
     engine_wait_timeout: "{{ readdress_wait_timeout }}"
-  when: __readdress_ipsec.restarts | length > 0
+  when: __readdress_last.restarts | length > 0
 
 - name: Test the overlay networks of all nodes that have changed
   ansible.builtin.include_role:
@@ -33,5 +34,5 @@
   vars:
     maintenance_require_traffic: false
     # the baseline does not count: it can be from the middle of an interrupted move, or have the fault that this run repairs
-    __maintenance_silent_before: "{{ __readdress_ipsec.dead }}"
-  when: inventory_hostname in readdress_plan._compared or inventory_hostname in __readdress_ipsec.restarts
+    __maintenance_silent_before: "{{ __readdress_last.dead }}"
+  when: inventory_hostname in readdress_plan._compared or inventory_hostname in __readdress_last.restarts
