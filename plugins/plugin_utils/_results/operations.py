@@ -215,10 +215,8 @@ class Removal(Registered, total=False):
     remove: list[Json]
     successors: list[str]
     _kept_addresses: list[str]
-    _stays: str
-    """The state of the node, if no host of the run leaves the swarm for it, or has left."""
-    _awaited: list[str]
-    """The IDs of the ready nodes that nothing in the run can remove."""
+    _stays: str  # the state of the node, unless its host leaves the swarm in this run, or has left
+    _awaited: list[str]  # the IDs of the ready nodes that must go down before the run can remove them
 
 
 REMOVAL_PLAN = Result("removal_plan", Removal)

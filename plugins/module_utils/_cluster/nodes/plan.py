@@ -339,11 +339,8 @@ def _majority_lost(changes: Sequence[_Change], found: Nodes) -> list[Problem]:
                 reason, fix = "it is the last manager", "promote another node first"
                 if count:
                     reason = f"its demotion would lose the majority: {arithmetic(count, alive)}"
-                    fix = _regain_majority([node for node in managers if not reachable(node)])
+                    lost = {f"removal_node={node.id}": node_name(node) for node in managers if not reachable(node)}
+                    removal = f"Remove a manager that is gone for good with the playbook remove_node ({' or '.join(lost)})"
+                    fix = f"start {', '.join(lost.values())}, or promote another node first. {removal}"
                 return [Problem(f"node {node_name(change.node)}", reason, fix)]
     return []
-
-
-def _regain_majority(lost: Sequence[Item]) -> str:
-    names, values = ", ".join(map(node_name, lost)), " or ".join(f"removal_node={node.id}" for node in lost)
-    return f"start {names}, or promote another node first. Remove a manager that is gone for good with the playbook remove_node ({values})"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -95,19 +95,20 @@ def strays(hosts: Sequence[Mapping[str, Any]]) -> Strays:
     read = [host for host in hosts if _membership(host).get("node_id") in nodes and _membership(host).get("node_addr")]
     known = [host_part(value) for host in hosts for value in _inventory_addresses(host)]
     known += [address for node in nodes.values() for address in (node["address"], own_address(node))]
-    known += [address for host in read for address in _own_addresses(host)]
+    for host in read:
+        known += [_membership(host).get(name) or "" for name in ("node_addr", "data_path_addr")]
+        known += [address for addresses in (host["live_manager_info"].get("interfaces") or {}).values() for address in addresses]
     unknown = _heard(hosts).difference(_sources(known))
     if not nodes:
         return Strays(doubtful=sorted(unknown))
     read_ids = {_membership(host)["node_id"] for host in read}
     up = [node for node in nodes.values() if node.get("state") != "down"]
     unread = [node for node in up if node["id"] not in read_ids]
-    overlays = _overlays(hosts)
-    gossip = {address for each in overlays for address in each.get("peers") or () if address not in each.get("_only_data_path", ())}
+    gossip = {address for each in _overlays(hosts) for address in set(each.get("peers") or ()) - set(each.get("_only_data_path", ()))}
     # behind NAT, several nodes are listed with one address
     users = Counter(map(own_address, up))
     unplaced = [node for node in unread if own_address(node) not in gossip or users[own_address(node)] > 1]
-    data_paths = {address for each in overlays for address in each.get("_only_data_path", ())} - gossip
+    data_paths = {address for each in _overlays(hosts) for address in each.get("_only_data_path", ())} - gossip
     candidates = {address: unread if address in data_paths else unplaced for address in unknown}
     doubtful = {address for address in unknown if candidates[address]}
     owners = {node["hostname"] for address in doubtful for node in candidates[address]}
@@ -126,12 +127,6 @@ def _heard(hosts: Sequence[Mapping[str, Any]]) -> set[str]:
     """Return the addresses in the gossip, and in each host's list of managers."""
     managers = {host_part(address) for host in hosts for address in _membership(host).get("managers") or ()}
     return set(_sources([*managers.union(*(overlay.get("peers") or () for overlay in _overlays(hosts)))]))
-
-
-def _own_addresses(host: Mapping[str, Any]) -> Iterator[str]:
-    yield from (_membership(host).get(name) or "" for name in ("node_addr", "data_path_addr"))
-    for addresses in (host["live_manager_info"].get("interfaces") or {}).values():
-        yield from addresses
 
 
 class Uses(NamedTuple):

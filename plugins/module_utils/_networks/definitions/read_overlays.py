@@ -38,8 +38,7 @@ def overlays(engine: Engine) -> dict[str, Any]:
     report["_ingress_subnets"] = list(subnets_of(settings)) if settings else []
     endpoints = read_endpoints(engine, ingress) if ingress else {}
     report["peers"] = sorted(set(_addresses(endpoints)))
-    data_paths = set(report["peers"]).difference(_addresses({"Peers": endpoints.get("Peers")}))
-    if data_paths:
+    if data_paths := set(report["peers"]).difference(_addresses({"Peers": endpoints.get("Peers")})):
         report["_only_data_path"] = sorted(data_paths)
     report["encrypted"] = sorted(str(network["Name"]) for network in networks if read_network(network).values["encrypted"])
     return report

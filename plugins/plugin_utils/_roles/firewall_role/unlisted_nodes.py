@@ -52,9 +52,7 @@ def _unmatched(run: Run) -> tuple[list[Document], list[str]]:
     listed = [dict(node) for node in run.info_of(run.hosts.manager or run.host).get("nodes") or ()]
     own_ids = {name: report["membership"].get("node_id") for name, report in run.reports.items()}
     others = [node for node in without_stale(listed) if node["id"] not in own_ids.values() and node.get("os") != WINDOWS]
-    if not others:
-        return [], []
-    names = node_names(run, listed)
+    names = node_names(run, listed) if others else {}
     unmatched = {node["id"]: node for node in sorted(others, key=lambda node: str(node["hostname"]))}
     unread = []
     for host in (name for name in run.names if not own_ids.get(name)):
@@ -76,9 +74,8 @@ def _warning(node: Document) -> str:
     impact = "The firewalls still allow it."
     if node.get("reachability") == "unreachable":
         impact = "It is down and still has a vote, so the swarm tolerates fewer failures of managers."
-    where = f"{node['hostname']} ({node['role']}, {node['address']})"
     fix = f"Add its host, or run the playbook remove_node with `{_options(node)}`."
-    return f"{where}: this node is in the swarm, but not in the inventory. {impact} {fix}"
+    return f"{node['hostname']} ({node['role']}, {node['address']}): this node is in the swarm, but not in the inventory. {impact} {fix}"
 
 
 def _open_ports(run: Run, node: Document) -> Iterator[str]:
@@ -87,24 +84,18 @@ def _open_ports(run: Run, node: Document) -> Iterator[str]:
     limits = [limit for host in run.active for limit in requested_limits(run.site[host])]
     if not run.site[run.hosts.manager].source("firewall_published"):
         limits += parse_published(report.get("_limits") or ())
-    if not limits:
-        return
     # in a play of the user, the templates of the services can still be undefined
-    services = [] if run.own_play else requested_services(run.site[run.hosts.manager])
+    services = [] if run.own_play or not limits else requested_services(run.site[run.hosts.manager])
     requested = ports_of(services)
     ports = [requested.get(name, port) for name, port in swarm_ports(report).items()]
     subjects = sorted({limit.subject for limit in cut_to(limits, opening_on(run, "", [node], services, ports))})
     if subjects:
         state = "Open after its next start" if is_down(node) else "Still open on this node"
-        reason = "no run can set a limit outside of the inventory"
-        yield f"{node['hostname']}: {reason}. {state}, unless it already had the limit: {list_names(subjects)}."
+        yield f"{node['hostname']}: site cannot set a limit there. {state}, unless it already had the limit: {list_names(subjects)}."
 
 
 def stray_warnings(run: Run) -> Iterator[str]:
     """Yield a warning about the peers that can be removed nodes."""
-    addresses, owners = run.hosts.strays.get("doubtful", ()), run.hosts.strays.get("owners")
-    if owners:
-        yield (
-            f"{list_names(addresses)}: Docker still uses this address, but no node is listed with it. The firewalls allow it, because it "
-            f"can belong to {list_names(owners)}. If it is that of a removed node, run `docker swarm leave --force` on that host."
-        )
+    if owners := run.hosts.strays.get("owners"):
+        reason = f"no node is listed with this address, but Docker uses it. It stays a peer, because it can belong to {list_names(owners)}"
+        yield f"{list_names(run.hosts.strays['doubtful'])}: {reason}. If it is a removed node, run `docker swarm leave --force` there."

@@ -164,8 +164,7 @@ def remove_node_outcome(run: Run) -> Outcome:
     )
     kept = run.result(REMOVAL_PLAN).get("_kept_addresses", ())
     following = [*kept, next_command("Remove its host from the inventory, then update the firewalls", "site"), guard]
-    stays = run.result(REMOVAL_PLAN).get("_stays")
-    if not stays:
+    if not (stays := run.result(REMOVAL_PLAN).get("_stays")):
         return Outcome([done], (), following)
     state = "its host has not left the swarm. It" if stays == "ready" else "its host may not have left the swarm. If its Docker runs, it"
     access = "can reach the ports of the swarm and those limited to peers, and forward published ports, until site updates the firewalls"
