@@ -1,15 +1,20 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Two values for every option of a service, and the objects in the swarm that they need."""
+"""Two values for every option of a service, and the objects in the swarm that they need.
+
+FULL also has a value for every option inside of a list, such as `mounts`. It must differ from the default of this option.
+"""
 
 from __future__ import annotations
 
 import base64
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Table, argument_spec, dig
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
+from fakes.written import nested
 
 from .subjects import IMAGE, Subject
 
@@ -38,17 +43,24 @@ FULL: dict[str, Any] = {
     "stop_signal": "SIGTERM",
     "stop_grace_period": "5s",
     "mounts": [
-        {"target": "/a", "type": "bind", "source": "/srv", "read_only": True, "bind_options": {"propagation": "rslave"}},
+        {
+            "target": "/a",
+            "type": "bind",
+            "source": "/srv",
+            "read_only": True,
+            "bind_options": {"propagation": "rslave", "non_recursive": True},
+        },
         {
             "target": "/b",
             "type": "volume",
             "source": "contract",
-            "volume_options": {"no_copy": True, "labels": {"a": "b"}, "driver": "local", "driver_opts": {"o": "size=1m"}},
+            "volume_options": {"no_copy": True, "labels": {"a": "b"}, "driver": "local", "driver_opts": {"o": "size=1m"}, "subpath": "www"},
         },
         {"target": "/c", "type": "tmpfs", "tmpfs_options": {"size": "1M", "mode": "0700"}},
+        {"target": "/d", "type": "tmpfs", "read_only": True, "tmpfs_options": {"size": "2M", "mode": "0750", "options": ["exec"]}},
     ],
-    "secrets": [{"source": SECRETS[0], "uid": "5", "mode": "0400"}, {"source": SECRETS[1], "target": "token"}],
-    "configs": [{"source": CONFIGS[0], "target": "/etc/site", "gid": "5"}],
+    "secrets": [{"source": SECRETS[0], "uid": "5", "gid": "6", "mode": "0400"}, {"source": SECRETS[1], "target": "token"}],
+    "configs": [{"source": CONFIGS[0], "target": "/etc/site", "uid": "6", "gid": "5", "mode": "0440"}],
     "credential_spec": f"config://{CONFIGS[2]}",
     "healthcheck": {
         "disable": False,
@@ -197,15 +209,38 @@ def flat(options: Mapping[str, Any]) -> dict[str, Any]:
     return found
 
 
-def newest(options: Mapping[str, Any], api: tuple[int, int]) -> dict[str, Any]:
+def newest(options: Mapping[str, Any], api: tuple[int, int], rows: Table = SERVICE) -> dict[str, Any]:
     """The options that an Engine with this API version has, nested."""
-    since = {row.option: row.since for row in SERVICE}
-    found: dict[str, Any] = {}
-    for option, value in flat(options).items():
-        section, dot, inner = option.partition(".")
-        if since[option] <= api:
-            found.update({section: {**found.get(section, {}), inner: value} if dot else value})
+    found = {}
+    for row in rows:
+        value = dig(options, row.option.split("."))
+        if value is None or row.since > api:
+            continue
+        if row.kind.rows:
+            value = [newest(entry, api, row.kind.rows) for entry in value]
+        found[row.option] = value
+    return nested(found)
+
+
+def option_names(spec: Mapping[str, Any]) -> Iterator[str]:
+    """The dotted name of each option in an argument spec, also inside of lists: `mounts.bind_options.propagation`."""
+    for name, option in spec.items():
+        if option.get("options"):
+            yield from (f"{name}.{inner}" for inner in option_names(option["options"]))
+        else:
+            yield name
+
+
+def values_of(options: Mapping[str, Any], name: str) -> list[Any]:
+    """The values of the option with this dotted name. Inside of a list, each entry can have one."""
+    found: list[Any] = [options]
+    for key in name.split("."):
+        entries = [entry for each in found for entry in (each if isinstance(each, list) else [each])]
+        found = [entry[key] for entry in entries if entry.get(key) is not None]
     return found
+
+
+OPTION_NAMES = tuple(option_names(argument_spec(SERVICE)))
 
 
 def equip(swarm: Subject) -> None:

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.mode
 from fakes.module import Runner
 from fakes.written import nested
 
-from .service_values import BEFORE, FULL, JOB, OTHER, equip, flat, newest
+from .service_values import BEFORE, FULL, JOB, OPTION_NAMES, OTHER, equip, flat, newest, values_of
 from .subjects import IMAGE, Real, Subject
 
 Result = Mapping[str, Any]
@@ -69,10 +69,12 @@ class OptionRuns:
         self.options = sorted(option for option in VALUES if SINCE[option] <= api)
         created = self.run({option: self._base(option) for option in self.options}, False)
         assert (created["failed"], created["changed"]) == (False, True), created
-        first = {option: VALUES[option][0] for option in self.options}
+        # an entry of a list can have an option that is newer than the list
+        first = {option: flat(newest(nested({option: VALUES[option][0]}), api))[option] for option in self.options}
+        values = {option: (first[option], VALUES[option][1]) for option in self.options}
         # a value that the new service already has comes second
         changing = steps(self.run_values(first, True))
-        orders = {option: VALUES[option] if service_of(option) in changing else VALUES[option][::-1] for option in self.options}
+        orders = {option: values[option] if service_of(option) in changing else values[option][::-1] for option in self.options}
         self.rounds = [self._round({option: orders[option][number] for option in self.options}) for number in (0, 1)]
 
     def _base(self, option: str) -> dict[str, Any]:
@@ -150,6 +152,16 @@ def test_every_option_has_two_values() -> None:
     assert set(SECOND) == set(FIRST) - {"mode"}, "another test changes the mode"
     assert set(BEFORE) <= set(FIRST)
     assert newest(FULL, (1, 52)) == FULL
+
+
+def test_every_option_inside_of_a_list_has_a_value() -> None:
+    missing = [name for name in OPTION_NAMES if name not in SINCE and not values_of(FULL, name)]
+    assert missing == [], "Add a value for each of these options to FULL in service_values.py."
+
+
+def test_an_older_engine_gets_no_newer_option_inside_of_a_list() -> None:
+    assert values_of(newest(FULL, (1, 45)), "mounts.volume_options.subpath") == ["www"]
+    assert values_of(newest(FULL, (1, 45)), "mounts.tmpfs_options.options") == []
 
 
 def test_mode_changes_only_with_recreate(service: Subject, run_module: Runner) -> None:
