@@ -46,12 +46,6 @@ def last_deploy_of(stack: str, releases: Document, explicit: Sequence[str] = ())
     return {"kept": releases.get("kept", {}).get(stack, {}), "jobs": releases.get("jobs", {}), "set": list(explicit)}
 
 
-def inherits(entry: Document, shell: Mapping[str, str]) -> bool:
-    """Return whether a variable of a stack gets its value from the last deploy."""
-    explicit = (entry.get(LAST_DEPLOY) or {}).get("set", ())
-    return any(name not in explicit and not shell.get(name) for name in entry.get("keep_env") or ())
-
-
 def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, str], load: Load) -> Stack:
     """Load a stack with the variables of its entry, of the `shell` and of its last deploy. Raises SwarmError."""
     last = entry.get(LAST_DEPLOY) or {}

@@ -21,7 +21,6 @@ from ..restic.model import URLS, Settings, ssh_destination
 from ..restic.records import read_record
 from ..restic.retention import PERIODS
 
-FORMAT = "volume-backup"
 PROGRAM = "/usr/local/lib/meshwork-swarm/backup.py"
 PACKAGE = "/usr/local/lib/meshwork-swarm/meshwork_backup"
 UNITS = "/etc/systemd/system"

@@ -24,7 +24,7 @@ FILE = f"swarm/{NODE_CERTIFICATE}"
 BACKDATED = 3600.0
 """A certificate is valid from so many seconds before its creation, since clocks can differ (swarmkit ca/certificates.go, CertBackdate)."""
 
-_SEQUENCE, _SET, _CONTEXT_0, _UTC_TIME = 0x30, 0x31, 0xA0, 0x17
+_SEQUENCE, _CONTEXT_0, _UTC_TIME = 0x30, 0xA0, 0x17
 _COMMON_NAME, _ORGANIZATION, _UNIT = b"\x55\x04\x03", b"\x55\x04\x0a", b"\x55\x04\x0b"
 _VALIDITY, _SUBJECT = 3, 4
 _END = "-----END CERTIFICATE-----"

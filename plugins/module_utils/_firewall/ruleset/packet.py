@@ -10,7 +10,6 @@ from dataclasses import dataclass, replace
 
 INCOMING = ("PREROUTING", "INPUT")
 OUTGOING = ("OUTPUT", "POSTROUTING")
-FORWARDED = ("PREROUTING", "FORWARD", "POSTROUTING")
 NEW, ESTABLISHED, UNTRACKED, INVALID = "NEW", "ESTABLISHED", "UNTRACKED", "INVALID"
 CLIENT_PORT = 47613
 """A port from the range that Linux gives to clients. No rule should name it."""

@@ -32,7 +32,7 @@ from ..._services.spec.schedule import LATE_SECONDS, JobRun, Service, due_time, 
 from ..._services.spec.writes import write_service
 
 SETTINGS = "/etc/meshwork-swarm/jobs"
-WHEN_DUE, NOW = "due", "now"
+NOW = "now"
 POLL_SECONDS = 2.0
 ANSWER_SECONDS = 30
 RECORD_SECONDS = 10

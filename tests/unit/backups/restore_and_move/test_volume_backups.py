@@ -22,7 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.sna
     read_snapshot,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.model import FORMAT, PROGRAM, unit_files
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.model import PROGRAM, unit_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.plan import Timers, plan_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.report import backup_states
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
@@ -93,7 +93,7 @@ def test_the_program_runs_alone_and_knows_its_format(tmp_path):
         Path(f"{tmp_path}{path}").write_text(text)
     done = subprocess.run([sys.executable, "-IS", f"{tmp_path}{PROGRAM}", "make", "nonesuch"], capture_output=True, text=True, check=False)
     assert (done.returncode, "has no settings" in done.stderr) == (1, True)
-    assert VERSIONS[FORMAT] == FORMAT_VERSION
+    assert VERSIONS["volume-backup"] == FORMAT_VERSION
 
 
 def test_the_plan_warns_if_restic_needs_epel():

@@ -12,6 +12,7 @@ from random import Random
 
 HOST, CLIENTS, SERVERS = "10.1.0.1", ("10.1.0.2", "10.1.0.3", "10.1.0.130"), ("10.2.0.2", "10.2.0.3")
 PORTS = (80, 81, 4789)
+FORWARDED = ("PREROUTING", "FORWARD", "POSTROUTING")
 CHAINS = ("a", "b", "c", "d")
 IPSETS = """\
 create few hash:net

@@ -8,8 +8,10 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.ports import IPSEC_MARK
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.iptables import from_iptables
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import FORWARDED, INCOMING, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.walk import translate, walk
+
+from .drawn_rules import FORWARDED
 
 BYTECODE = '"7,32 0 0 4294963252,7 0 0 0,64 0 0 4,116 0 0 8,21 1 0 4099,6 0 0 0,6 0 0 4294967295"'
 SAVED = f"""\

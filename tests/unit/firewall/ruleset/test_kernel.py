@@ -29,10 +29,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.i
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.model import Ruleset
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables import from_nft
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables_parse import read_ruleset
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import FORWARDED, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import OUTGOING, Packet
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.walk import walk
 
-from .drawn_rules import CLIENTS, HOST, IPSETS, PORTS, SERVERS, Draw
+from .drawn_rules import CLIENTS, FORWARDED, HOST, IPSETS, PORTS, SERVERS, Draw
 
 pytestmark = [
     pytest.mark.namespaces,

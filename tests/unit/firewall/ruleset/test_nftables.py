@@ -10,8 +10,10 @@ from pathlib import Path
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables import from_nft, split_listing
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.nftables_parse import read_ruleset
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import FORWARDED, INCOMING, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.walk import translate, walk
+
+from .drawn_rules import FORWARDED
 
 FOLDER = Path(__file__).parent / "nftables"
 RULES = from_nft(read_ruleset((FOLDER / "ruleset.json").read_text()), (FOLDER / "ruleset.txt").read_text())
