@@ -118,6 +118,23 @@ def test_a_join_needs_no_esp_on_a_drained_manager(release: str) -> None:
     assert ended.returncode == 0, ended.output
 
 
+def promote_with_filtered_output(stage: Stage) -> Ended:
+    with stage.hosts(workers=("node2", "node3")) as hosts:
+        # node3 is also the file server, so the manager may reach it on any port
+        for rule in ("-A OUTPUT -o lo", "-A OUTPUT -m conntrack --ctstate ESTABLISHED,RELATED", "-A OUTPUT -d 10.97.0.13"):
+            hosts["node1"].run("iptables-nft", *rule.split(), "-j", "ACCEPT")
+        hosts["node1"].run("iptables-nft", "-P", "OUTPUT", "DROP")
+        stage.prepare("site", {})
+        return stage.play("site", {"nodes_role": "manager", "firewall_role": "manager"})
+
+
+@since_1_9
+def test_nodes_role_promotes_although_the_manager_filters_its_output(release: str) -> None:
+    ended = play_scenario(release, promote_with_filtered_output)
+
+    assert ended.returncode == 0, ended.output
+
+
 def apply_a_saved_plan(stage: Stage, saved_with: str) -> Ended:
     changed, plan = {"engine_daemon": {"max-concurrent-downloads": 6}}, stage.project / "plan.json"
     stage.use(saved_with)
