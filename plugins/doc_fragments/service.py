@@ -67,8 +67,8 @@ options:
           - V(pause) sets O(services[].update_config.failure_action=pause). Docker then pauses the update if a task fails. It cannot pause
             an update that is only slow.
           - V(rollback_all), since version 1.4.0, then also rolls back the other services that the task has updated. It removes those
-            that the task has created, unless the task has updated none or removed one. Jobs are not undone. With C(async), it is the same
-            as V(rollback).
+            that the task has created, unless the task has updated none or removed one. One with a writable volume keeps running. Jobs
+            are not undone. With C(async), it is the same as V(rollback).
           - Jobs support only V(fail) and V(rollback_all), because they have no updates.
         type: str
         choices: [fail, pause, rollback, rollback_all]

@@ -16,8 +16,9 @@ from typing import Any
 
 from ...module_utils._base.core.errors import sentence
 from ...module_utils._base.core.table import Json
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
-from ...module_utils._services.rollout.release import Release
+from ...module_utils._services.rollout.release import Holding, Release
 from .._compose.options import DEPLOY_OPTIONS
 from .._runtime.results import merge_results
 
@@ -86,13 +87,15 @@ def end_failed_release(
     gone = {*release.returned, *release.failed, *reverted.returned, *reverted.removed}
     staying = [name for name in (*release.updated, *release.created, *release.scheduled, *release.resumed) if name not in gone]
     lines += _outcome_lines(release, reverted, staying)
+    lines += _data_lines(release, reverted, {name for group in groups.values() for name in group})
     # the earlier release is no help if it had the same fault
     is_worse = failing is None or bool(failing)
     # nor does it help a service that it did not have
     only_new_fail = bool(release.failed) and set(release.failed) <= set(release.created)
     if is_worse and not only_new_fail and not groups and set(staying).intersection(release.updated):
         lines.append("To return, deploy the earlier release.")
-        if _reach_of_rollback_all(release, stacks, failing).intersection(staying, release.updated):
+        # it creates no removed service again
+        if not release.removed and _reach_of_rollback_all(release, stacks, failing).intersection(staying, release.updated):
             lines[-1] += " `on_failure: rollback_all` does that automatically."
     if len(lines) == 1:
         return result
@@ -113,6 +116,30 @@ def _outcome_lines(release: Release, reverted: Release, staying: Sequence[str]) 
         "These jobs have started, and are not undone": jobs,
     }
     return [f"{heading}: {', '.join(sorted(set(names)))}." for heading, names in outcomes.items() if names]
+
+
+def _data_lines(release: Release, reverted: Release, returning: Collection[str]) -> list[str]:
+    """Say what has become of the new services with data, among those that are `returning`."""
+    lines = []
+    for new in release.new_data:
+        name, data = new["service"], list_names(new["data"])
+        if name in reverted.removed:
+            lines.append(
+                f"Service {name}: the rollback needed its {list_names(_needed_again(new, release, returning))}. Its data stays in {data}, "
+                "and can be an incomplete initialization. Check it before the next deploy, since a program does not repeat its first start."
+            )
+        elif name in returning:
+            lines.append(
+                f"Service {name} is new and is left running, because its first start may still write to {data}. "
+                f"If you do not need it: docker service rm {name}"
+            )
+    return lines
+
+
+def _needed_again(new: Holding, release: Release, returning: Collection[str]) -> list[str]:
+    """Return the ports and mounts that a new service has taken over from those that are `returning`."""
+    needed = {part for old in release.given_up if old["service"] in returning for part in (*old["ports"], *old["data"])}
+    return sorted(needed.intersection([*new["ports"], *new["data"]]))
 
 
 def _reach_of_rollback_all(release: Release, stacks: Sequence[Collection[str]], failing: Collection[str] | None) -> set[str]:
@@ -143,5 +170,7 @@ def _rollback_options(release: Release, stack: str, group: Collection[str]) -> J
     removals = []
     # A first release has nothing to return to, and a new service can be the successor of a removed one.
     if updated and not release.removed:
-        removals = [{"name": name, "state": "absent", "stack": stack} for name in release.created if name in group]
+        # a database that is stopped in its first start later runs with a part of its data, and without an error
+        kept = {new["service"] for new in release.new_data if not _needed_again(new, release, group)}
+        removals = [{"name": name, "state": "absent", "stack": stack} for name in release.created if name in group and name not in kept]
     return {"services": removals, "_roll_back": [name for name in updated if name not in release.returned]}

@@ -184,7 +184,7 @@ class ServicesWork(ManagerWork[Services]):
         checks = self._verification.steps([*released, *self.rolled_back])
         if self._checking and not plan.problems:
             for step in plan.steps:
-                self.release.note(step)
+                self.release.note(step, self._specs.get(step.name))
         self._unrecorded = (*plan.steps, *checks)
         return replace(plan, steps=self._others.without_changed([*steps, *checks]))
 
@@ -293,7 +293,7 @@ class ServicesWork(ManagerWork[Services]):
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
-        self.release.note(step)
+        self.release.note(step, self._specs.get(step.name))
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""

@@ -10,8 +10,11 @@ from dataclasses import dataclass, field, fields
 from typing import TypedDict
 
 from ..._base.core.plan import Step
+from ..._base.core.table import Document, dig
 from ..registries.logins import NewCredentials
+from ..spec.local_data import written_data
 from ..spec.model import is_job
+from ..spec.ports import read_ports
 from ..spec.schedule import schedule_of
 from .old_objects import ContentRemoval
 
@@ -21,6 +24,19 @@ class ReleaseBaseline(TypedDict):
 
     service: str
     before: dict[str, bool]
+
+
+class Holding(TypedDict):
+    """The mounts with `data`, and the published `ports`, of a `service`."""
+
+    service: str
+    data: list[str]
+    ports: list[str]
+
+
+def _holding(spec: Document) -> Holding:
+    ports = [f"port {port.published}/{port.protocol}" for port in read_ports(dig(spec, ("EndpointSpec", "Ports")) or ()) if port.published]
+    return {"service": spec["Name"], "data": [str(data) for data in written_data(spec)], "ports": ports}
 
 
 @dataclass
@@ -49,8 +65,12 @@ class Release:
     overruled: list[str] = field(default_factory=list)
     baselines: list[ReleaseBaseline] = field(default_factory=list)
     """For the comparison in a role, which has no plan to take them from."""
+    new_data: list[Holding] = field(default_factory=list)
+    """The created services that can have written data."""
+    given_up: list[Holding] = field(default_factory=list)
+    """What the updated services no longer have, and need again for a rollback."""
 
-    def note(self, step: Step) -> None:
+    def note(self, step: Step, old_spec: Document | None) -> None:
         """Add the service that a step creates, updates or removes."""
         if not step.name or step.action not in ("create", "update", "remove") or isinstance(step.call, ContentRemoval):
             return
@@ -65,8 +85,18 @@ class Release:
                 self.scheduled.append(step.name)
         elif step.action == "create":
             self.created.append(step.name)
+            if written_data(step.call.body):
+                self.new_data.append(_holding(step.call.body))
         elif not isinstance(step.call, NewCredentials):
             self.updated.append(step.name)
+            if old_spec:
+                self._note_given_up(_holding(old_spec), _holding(step.call.body))
+
+    def _note_given_up(self, old: Holding, new: Holding) -> None:
+        data = [mount for mount in old["data"] if mount not in new["data"]]
+        ports = [port for port in old["ports"] if port not in new["ports"]]
+        if data or ports:
+            self.given_up.append({"service": old["service"], "data": data, "ports": ports})
 
     def add(self, later: Release) -> None:
         """Add the services of a later run of the module."""
