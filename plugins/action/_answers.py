@@ -28,6 +28,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.wording 
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import (
     BLOCKED,
     FAILED,
+    UNSENT,
     Answer,
     Baseline,
     describe,
@@ -41,7 +42,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender, await_answers
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.silent_ports import SilentPort, read_silent_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.silent_ports import (
+    SilentPort,
+    read_silent_ports,
+    silent_lines,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.urls import url_targets, with_owners
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
@@ -179,6 +184,8 @@ class ActionModule(ActionBase):
         request = rules.comparing_request(self._run, baseline, bool(self._task.args.get("removes_nodes")))
         if self._judges_release:
             request = released_ports.with_released_ports(self._run, request)
+        elif self._scope == WHOLE_RUN and baseline.stopped:
+            request = released_ports.with_started_ports(request)
         if self._is_role:
             release = release_of_role(self._run)
             return replace(request, only_services=[*release.updated, *release.created, *release.resumed])
@@ -266,7 +273,8 @@ class ActionModule(ActionBase):
             failing = describe(answer for answer in results if answer.state in (FAILED, BLOCKED))
             return {"found": show_answers(results), "failing": failing}
         tolerated = set(rules.demanding_note(self._run, self._baseline()).answers)
-        warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed))
+        requires_ports = self._judges_release and rules.requires_answer(self._run)
+        warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed, requires_ports))
         return {}
 
     def _judge(self, request: CheckRequest, answers: list[Answer], silent_ports: Sequence[SilentPort], verified: bool) -> Json:
@@ -288,7 +296,7 @@ class ActionModule(ActionBase):
             return self._end_release(released_ports.failure_message(dead), released_ports.broken_services(before, dead))
         if not verified and self._services_to_verify():
             self._ask_services(CheckRequest(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
-        return {SILENT_PORTS: released_ports.silent_lines(silent_ports)}
+        return {SILENT_PORTS: silent_lines(silent_ports)}
 
     def _fail(self, request: CheckRequest, failed: list[Answer], now: CheckResults) -> Json:
         """Return the failure of the task, after the rollback of the services whose checks or ports this release has broken."""
@@ -304,7 +312,7 @@ class ActionModule(ActionBase):
         failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
         failing |= rules.without_answer(worse, now.answers)
         self._note_broken(worse)
-        causes = released_ports.silent_lines(port for port in now.silent_ports if port.cause)
+        causes = silent_lines([port for port in now.silent_ports if port.cause])
         return self._end_release("\n".join([message, *causes]), failing)
 
     def _end_release(self, message: str, failing: Collection[str]) -> Json:
@@ -369,11 +377,15 @@ class ActionModule(ActionBase):
 
         answers = await_aloud(ask, request.before, request.seconds)
         dead = released_ports.failing_ports(request, rounds[-1].all_silent_ports)
+        if request.remote_check:
+            # the manager has waited for the ports that it can reach
+            dead = [port for port in dead if port.state == UNSENT]
         overruled = set(rounds[-1].overruled)
         if dead and request.before and not rules.worse_answers(request.before, answers):
             remaining = released_ports.seconds_to_answer(self._run, request, dead) - request.answer_seconds
             if remaining > 0:
-                Display().display(f"Waiting for up to {remaining:.0f} s: no answer from {list_names([port.name for port in dead])}.")
+                names = list_names([port.name for port in dead])
+                Display().display(f"No answer after {request.answer_seconds:g} s from {names}. Waiting for up to {remaining:.0f} s more.")
                 rounds.append(self._ask_services(replace(request, answer_seconds=remaining)))
                 overruled |= rounds[-1].changed_since(rounds[-2]).intersection(port.service for port in dead)
         released_ports.check_other_clients(request, {*overruled, *rounds[-1].overruled})
@@ -402,7 +414,8 @@ class ActionModule(ActionBase):
             # the service that has failed can be behind any other URL
             checks = {name: check for name, check in checks.items() if check.owner}
         before = Baseline(request.before.answers if request.before else ())
-        return await_answers(Sender(checks), lambda: url_targets(checks, request, now), before, seconds)
+        sender = Sender(checks, is_repeated=partial(request.is_repeated, before))
+        return await_answers(sender, lambda: url_targets(checks, request, now), before, seconds)
 
 
 def _show_logs(results: CheckResults) -> None:

@@ -153,7 +153,7 @@ def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, 
     wrong = judge.faults_by_entry(tmp_path)
     faults += [f"{json.dumps(entry.options)}: {wrong[entry.token]}" for entry in drawn.accepted if entry.token in wrong]
     faults += [f"it works with the docker CLI: {drawn.refused[entry]}" for entry in by_cli if entry.token not in wrong]
-    silent = named(built.output.partition("\nNo answer: ")[2].splitlines(), "does not answer")
+    silent = named(built.output.partition("\nPorts: ")[2].splitlines(), "does not answer")
     faults += [f"the last lines name a port of {token}, which answers" for token in silent - judge.dead_tcp - wrong.keys()]
     print(*drawn.refused.values(), *warnings, "faults:", *faults, sep="\n", flush=True)
 

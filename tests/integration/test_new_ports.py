@@ -49,7 +49,7 @@ def test_the_last_lines_name_the_ports_that_curl_cannot_reach(cluster, ansible):
     container = {"name": "new-single", "image": "meshwork-lab:1", "publish": ["8006:80", "8007:8080"]}
     containers = f"{{{{ {[container]} if inventory_hostname == '{worker}' else [] }}}}"
     output = ansible.playbook("site.yml", *OBJECTS, *variables(*services, swarm_containers=containers)).succeeded().output
-    last_lines = output.rpartition("No answer: ")[2]
+    last_lines = output.rpartition("Ports: ")[2]
     ports = range(8001, 8008)
     dead = [port for port in ports if not answers(cluster, worker, port)]
     assert [port for port in ports if f"port {port}/tcp" in last_lines] == dead == [8002, 8003, 8005, 8006], output
@@ -64,7 +64,7 @@ def test_a_required_port_is_rolled_back_and_a_new_service_fails_until_it_answers
     for _attempt in range(2):
         failed = deploy("8001:80")
         assert failed.returncode and WRONG_TARGET in failed.output, failed.output
-    assert "No answer" not in deploy("8001:8080").succeeded().output
+    assert "does not answer" not in deploy("8001:8080").succeeded().output
     failed = deploy("8001:8080", "8002:80", on_failure="rollback")
     assert failed.returncode and WRONG_TARGET in failed.output and "Rolled back: new-web" in failed.output, failed.output
     assert [port["PublishedPort"] for port in cluster.inspect("service", "new-web")["Endpoint"]["Ports"]] == [8001]

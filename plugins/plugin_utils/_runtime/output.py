@@ -165,7 +165,7 @@ def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Seq
         ("Result", done, None),
         ("Left out", left_out, "yellow"),
         ("Warnings", warnings, "yellow"),
-        ("No answer", take(SILENT_PORTS), "red"),
+        ("Ports", take(SILENT_PORTS), "red"),
         ("Next", [_with_command(text) for text in dict.fromkeys([*take(FOLLOWING), *following])], "cyan"),
     )
     if done:

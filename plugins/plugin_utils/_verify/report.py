@@ -192,7 +192,8 @@ def _encryption_details(results: Sequence[Result]) -> str:
     """Describe the encrypted traffic. Only sent packets count, so that each packet counts once."""
     esp = sum(result["packets"].get("esp_sent", 0) for result in results)
     vxlan = sum(result["packets"].get("vxlan_sent", 0) for result in results)
-    return f"encrypted: {esp} ESP packets, {vxlan} unencrypted" if esp else f"not encrypted: {vxlan} VXLAN packets"
+    plain = "not encrypted, as requested" if all(result["ok"] for result in results) else "not encrypted"
+    return f"encrypted: {esp} ESP packets, {vxlan} unencrypted" if esp else f"{plain}: {vxlan} VXLAN packets"
 
 
 def _containers_details(results: Sequence[Result]) -> str:

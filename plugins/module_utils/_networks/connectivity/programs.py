@@ -20,18 +20,29 @@ SHOWN_SOCKETS = 5
 class Closed(NamedTuple):
     cause: str
     fix: str
+    may_be_starting: bool = False
 
 
-NO_PORT = Closed("the program listens on no port", "It may still be starting. If it stays so, read its log")
+NO_PORT = Closed("the program listens on no port", "It may still be starting, so wait. If it stays so, read its log", True)
 
 
-def why_closed(target: str, sockets: Sockets, mesh_addresses: Collection[str], is_host_mode: bool) -> Closed | None:
-    """Return why no program accepts the connections to a `target` port, such as "80/tcp". None if one does."""
+def why_closed(
+    target: str, sockets: Sockets, mesh_addresses: Collection[str], is_host_mode: bool, is_refused: bool = False
+) -> Closed | None:
+    """Return why no program accepts the connections to a `target` port, such as "80/tcp". None if one does.
+
+    A socket on :: usually accepts IPv4, too. So it is a cause only if each connection with IPv4 `is_refused`.
+    """
     if not sockets:
         return NO_PORT
     if target not in sockets:
         cause = f"the program listens on {list_names(list(sockets), SHOWN_SOCKETS)}, not on {target}"
-        return Closed(cause, "Correct the target port, unless the program is still starting")
+        number = target.partition("/")[0]
+        protocols = [port.partition("/")[2] for port in sockets if port.partition("/")[0] == number]
+        fix = f"Publish the port with /{protocols[0]}" if protocols else "Correct the target port"
+        return Closed(cause, f"{fix}, unless the program is still starting", True)
+    if is_refused and list(sockets[target]) == ["::"]:
+        return Closed(f"the program listens on {target} of ::, and probably accepts only IPv6", "Let it also listen on 0.0.0.0")
     for text in sockets[target]:
         address = ipaddress.ip_address(text)
         address = getattr(address, "ipv4_mapped", None) or address

@@ -57,4 +57,6 @@ def _mesh(services: Sequence[Item]) -> dict[Port, str]:
 
 
 def _named(ports: Iterable[Port]) -> str:
-    return f"port {ranges(port.published for port in ports)}"
+    numbers = {port.published for port in ports}
+    noun = "ports" if len(numbers) > 1 else "port"
+    return f"{noun} {', '.join(ranges(numbers).split())}"

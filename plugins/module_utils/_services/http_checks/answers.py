@@ -48,6 +48,13 @@ class Answer:
     valid_for: float | None = None
     """With HTTPS, the seconds until the certificate of the server expires."""
     lifetime: float = 0.0
+    is_partial: bool = False
+    """Whether only some of several requests have passed. The `detail` is that of a failed one."""
+
+    @property
+    def has_failures(self) -> bool:
+        """Whether a request was sent in vain."""
+        return self.state in (FAILED, BLOCKED) or self.is_partial
 
 
 def port_subject(service: str, port: Document) -> Answer:
@@ -77,7 +84,10 @@ class Baseline:
         """The services of which a port or a check has passed."""
         self._published: set[tuple[int, str]] = set()
         self._targets: set[tuple[int, str]] = set()
+        self._partial: set[str] = set()
         for answer in answers:
+            if answer.is_partial:
+                self._partial.add(answer.service or answer.name)
             if answer.state == PASSED:
                 self.answered.add(answer.service)
             if answer.state == PASSED and answer.published_port:
@@ -111,6 +121,10 @@ class Baseline:
             return PASSED in states
         return earlier.state == PASSED
 
+    def was_partial(self, answer: Answer) -> bool:
+        """Return whether a request could fail before the change, too, because it met a bad task among good ones."""
+        return (answer.service or answer.name) in self._partial
+
     def is_unreachable(self, answer: Answer) -> bool:
         """Return whether the request did not reach this node before, although it reached others. It would only cost another timeout."""
         earlier = self._earlier(answer)
@@ -143,6 +157,8 @@ def describe(answers: Iterable[Answer]) -> list[str]:
     grouped: dict[tuple[str, str, str], set[str]] = {}
     for answer in answers:
         verb = "is not tested" if answer.state in (UNSENT, STOPPED) else "fails"
+        if answer.is_partial:
+            verb = "fails for some connections"
         grouped.setdefault((answer.name, verb, answer.detail), set()).add(answer.node)
     lines = []
     for (name, verb, detail), node_names in sorted(grouped.items()):

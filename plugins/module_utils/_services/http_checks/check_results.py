@@ -13,7 +13,7 @@ from dataclasses import asdict, dataclass, field, replace
 
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
-from .answers import Answer, read_answers
+from .answers import PASSED, Answer, Baseline, read_answers
 from .silent_ports import SilentPort, read_silent_ports
 from .targets import Target
 
@@ -125,6 +125,8 @@ class CheckRequest:
     """How long the other ports of the `released` services get to answer. With 0, they are not asked."""
     requires_answer: bool = False
     """Whether a release with a dead port stays unverified."""
+    only_started: bool = False
+    """Whether the run deploys nothing. Then only the services that had 0 replicas count as `released`."""
 
     @classmethod
     def read(cls, document: Document) -> CheckRequest:
@@ -151,8 +153,16 @@ class CheckRequest:
         """Return the services whose ports are all asked: those that this run has created or changed, or has yet to verify."""
         if self.before is None or not self.answer_seconds:
             return set()
+        if self.only_started:
+            return set(self.before.stopped).difference(now.stopped)
         changed = {name for name, value in now.fingerprints.items() if value != self.before.fingerprints.get(name)}
         return changed.union(self.before.unverified) - self.of_other_runs(now)
+
+    def is_repeated(self, before: Baseline, first: Answer) -> bool:
+        """Return whether the other tasks get a request, too. A baseline must know a bad one, and this is then no reason to fail."""
+        if self.before is None:
+            return self.ports and first.state == PASSED
+        return first.has_failures and before.was_partial(first)
 
     def changed_by_others(self, now: CheckResults) -> set[str]:
         """Return the services that another run has created, changed or removed since the baseline of a deploy."""

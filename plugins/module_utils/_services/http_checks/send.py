@@ -45,21 +45,35 @@ class Sender:
     limited_ports: Collection[int] = ()
     takes_note: bool = False
     """Whether the answers are those before a run, which cannot fail it."""
+    is_repeated: Callable[[Answer], bool] | None = None
+    """Says after which first answers the other tasks behind the address get a request, too."""
 
     def send(self, targets: Sequence[Target]) -> list[Answer]:
         """Return one answer for each target, in their order."""
-        requests = [target for target in targets if target.address]
-        ports = [target for target in requests if not target.answer.is_check]
-        checks = [target for target in requests if target.answer.is_check]
+        answers = {target: [answer] for target, answer in zip(targets, self._send_once(targets))}
+        due = [target for target, (first,) in answers.items() if self.is_repeated and self.is_repeated(first)]
+        # the ports and checks of a service share its load balancer, so each kind could meet only every other task
+        for is_check in (False, True):
+            again = [target for target in due if target.answer.is_check == is_check for _request in range(target.repeats)]
+            for target, answer in zip(again, self._send_once(again)):
+                answers[target].append(answer)
+        return [_best(answers[target]) for target in targets]
+
+    def _send_once(self, targets: Sequence[Target]) -> list[Answer]:
+        if not targets:
+            return []
+        requests = {index: target for index, target in enumerate(targets) if target.address}
+        ports = {index: target for index, target in requests.items() if not target.answer.is_check}
+        checks = {index: target for index, target in requests.items() if target.answer.is_check}
         answers = {}
         with ThreadPoolExecutor(_threads(len(checks))) as pool:
-            checked = self._start_checks(pool, checks)
+            checked = self._start_checks(pool, list(checks.values()))
             seconds = NOTE_SECONDS if self.takes_note else PORT_SECONDS
-            connections = ask_ports([(target.address, target.port) for target in ports], seconds)
-            for target, connection in zip(ports, connections):
-                answers[target] = self._answer(target, *_port_state(connection))
+            connections = ask_ports([(target.address, target.port) for target in ports.values()], seconds)
+            for (index, target), connection in zip(ports.items(), connections):
+                answers[index] = self._answer(target, *_port_state(connection))
             answers.update(zip(checks, map(Future.result, checked)))
-        return [answers.get(target, target.answer) for target in targets]
+        return [answers.get(index, target.answer) for index, target in enumerate(targets)]
 
     def _start_checks(self, pool: ThreadPoolExecutor, targets: Sequence[Target]) -> list[Future[Answer]]:
         slots = threading.Semaphore(CHECKS_AT_ONCE)
@@ -89,6 +103,15 @@ class Sender:
         return replace(target.answer, state=state, detail=detail)
 
 
+def _best(answers: Sequence[Answer]) -> Answer:
+    """Return one answer for the requests to one address. It has passed if one of them has."""
+    passed = [answer for answer in answers if answer.state == PASSED]
+    failed = [answer for answer in answers if answer.state != PASSED]
+    if passed and failed:
+        return replace(passed[0], is_partial=True, detail=failed[0].detail)
+    return answers[0]
+
+
 def _threads(checks: int) -> int:
     """Return how many checks can wait at the same time. Each has two open files, for which this raises the usual limit of 1024."""
     if checks <= CHECKS_AT_ONCE:
@@ -115,12 +138,12 @@ def _port_state(connection: ConnectAnswer) -> tuple[str, str]:
 def await_ports(sender: Sender, find_targets: Callable[[], Sequence[Target]], first: Sequence[Answer], seconds: float) -> list[Answer]:
     """Repeat the requests for the ports that have not answered in the `first` round, for up to `seconds`."""
     answers = list(first)
-    waiting = {answer.name for answer in answers if answer.state in (FAILED, BLOCKED)}
+    waiting = {answer.name for answer in answers if answer.has_failures}
 
     def look() -> set[str]:
         latest = sender.send([target for target in find_targets() if target.answer.name in waiting])
         answers[:] = [*(answer for answer in answers if answer.name not in waiting), *latest]
-        waiting.intersection_update(answer.name for answer in latest if answer.state in (FAILED, BLOCKED))
+        waiting.intersection_update(answer.name for answer in latest if answer.has_failures)
         return waiting
 
     if waiting:

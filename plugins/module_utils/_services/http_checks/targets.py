@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from ..._base.core.table import Document, dig
 from ..._networks.connectivity.untested_ports import tcp_endpoints, tested_ports
@@ -18,6 +18,7 @@ MAX_PORTS = 10
 """For each service."""
 MAX_RELEASED_PORTS = 100
 """For each service that the run has changed."""
+MAX_REPEATS = 20
 DATABASE_PORTS = frozenset({1433, 1521, 3306, 5432, 6379, 9042, 26257, 27017, 33060})
 """A database logs a connection without a login. After max_connect_errors of them, MySQL and MariaDB block the address,
 which all clients of a node share in the routing mesh."""
@@ -59,6 +60,8 @@ class Target:
     port: int = 0
     network: str = ""
     """The ID of the overlay network of the address, if it is that of a task."""
+    repeats: int = field(default=0, compare=False)
+    """How many requests in a row reach each task behind a load balancer. 0 if there is only one."""
 
     @property
     def is_between_nodes(self) -> bool:
@@ -165,6 +168,9 @@ def _checked(swarm: Swarm, service: Document, number: int, subject: Answer) -> l
 def _published(swarm: Swarm, service: Document, port: Document, subject: Answer) -> list[Target]:
     if port.get("PublishMode") == "host":
         return _in_host_mode(swarm, service, port, subject)
+    tasks = len(running_tasks(swarm, service))
+    # the routing mesh of a node takes the tasks in turn
+    repeats = min(tasks, MAX_REPEATS) if tasks > 1 else 0
     targets = []
     for node in swarm.nodes.values():
         answer = _on_node(subject, node, swarm.manager_id)
@@ -174,7 +180,7 @@ def _published(swarm: Swarm, service: Document, port: Document, subject: Answer)
             # before Engine 29.8, the routing mesh does not serve IPv6
             targets.append(_known(answer, UNSENT, "the test of the routing mesh needs Linux and IPv4"))
         else:
-            targets.append(Target(answer, node.address, port.get("PublishedPort") or 0))
+            targets.append(Target(answer, node.address, port.get("PublishedPort") or 0, repeats=repeats))
     return targets
 
 

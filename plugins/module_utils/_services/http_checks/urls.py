@@ -12,6 +12,7 @@ from dataclasses import replace
 from .answers import CONTROLLER, STOPPED, Answer
 from .check_results import CheckRequest, CheckResults
 from .model import Check
+from .rounds import PASSES_AFTER_OUTAGE
 from .targets import Target
 
 
@@ -21,14 +22,16 @@ def url_targets(checks: Mapping[str, Check], request: CheckRequest, now: CheckRe
     targets = []
     for name, check in checks.items():
         answer = Answer(name, node=CONTROLLER)
+        # a proxy can have several servers, and the test after a run can demand so many passes
+        target = Target(answer, check.host, check.port, repeats=PASSES_AFTER_OUTAGE)
         if not check.owner or now.stacks is None:
-            targets.append(Target(answer, check.host, check.port))
+            targets.append(target)
             continue
         owners = check.owners(now.stacks)
         if owners & foreign or (request.only_services is not None and owners.isdisjoint(request.only_services)):
             continue
         if owners.difference(now.stopped):
-            targets.append(Target(answer, check.host, check.port))
+            targets.append(target)
         else:
             detail = f"{check.owner} has 0 replicas" if owners else f"the swarm has no {check.owner}"
             targets.append(Target(replace(answer, state=STOPPED, detail=detail)))

@@ -157,7 +157,7 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs
     if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
         steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
     elif found.fails_check:
-        steps = [logs, "if it only starts slowly, let a health check wait for it, or raise failure_timeout in its entry"]
+        steps = [logs, "if it only starts slowly, wait, and run again. For a longer wait, raise failure_timeout in its entry"]
     elif found.closed:
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
     elif found.exited or found.health:

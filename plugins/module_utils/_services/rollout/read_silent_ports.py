@@ -11,13 +11,15 @@ from dataclasses import replace
 
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
-from ..._networks.connectivity.untested_ports import tested_ports
+from ..._networks.connectivity.untested_ports import LABEL, tested_ports
 from ..http_checks.answers import Answer, port_subject
+from ..http_checks.health import health_check
 from ..http_checks.read import read_swarm
 from ..http_checks.read_causes import read_causes
-from ..http_checks.silent_ports import SilentPort, port_of_task, silent_port
+from ..http_checks.silent_ports import SilentPort, judge_port, port_of_task
 from ..http_checks.targets import MAX_PORTS, Swarm, running_tasks
 from ..spec.dead_ports import dead_ports
+from ..spec.local_data import label_entries, written_data
 
 
 def find_silent_ports(engine: Engine, swarm: Swarm, answers: Sequence[Answer], seconds: float) -> list[SilentPort]:
@@ -27,14 +29,11 @@ def find_silent_ports(engine: Engine, swarm: Swarm, answers: Sequence[Answer], s
     for answer in answers:
         if answer.service in services and not answer.is_check:
             by_port.setdefault(answer.name, []).append(answer)
-    silent = {}
-    for name, own in by_port.items():
-        if port := silent_port(swarm, services[own[0].service], own):
-            silent[name] = port
+    silent = [port for own in by_port.values() for port in judge_port(swarm, services[own[0].service], own)]
     networks = [*engine.get("/networks"), *_predefined_networks(swarm)] if silent else []
     known, local = [], []
-    for name, port in silent.items():
-        ruled = _with_rule(port, by_port[name][0], services[port.service]["Spec"], networks)
+    for port in silent:
+        ruled = _with_spec(port, services[port.service]["Spec"], networks)
         if ruled.container and ruled.node_id == swarm.manager_id:
             local.append(ruled)
         else:
@@ -57,9 +56,11 @@ def _predefined_networks(swarm: Swarm) -> list[Document]:
     return [{"Id": identity, "Name": name, "Driver": name} for identity, name in names.items() if name in ("host", "bridge")]
 
 
-def _with_rule(port: SilentPort, subject: Answer, spec: Document, networks: Sequence[Document]) -> SilentPort:
-    """Return the port with its cause if it can never work."""
+def _with_spec(port: SilentPort, spec: Document, networks: Sequence[Document]) -> SilentPort:
+    """Return the port with what its advice depends on, and with its cause if it can never work."""
+    port = replace(port, untested=",".join(label_entries(spec, LABEL)), data=[str(data) for data in written_data(spec)])
+    port = replace(port, has_health_check=bool(health_check(spec["TaskTemplate"])))
     for dead in dead_ports(spec, networks):
-        if (dead.port.protocol, dead.port.target, dead.port.published or 0) == ("tcp", subject.target_port, subject.published_port):
-            return replace(port, container="", cause=dead.reason, fix=dead.fix)
+        if (dead.port.protocol, dead.port.target, dead.port.published or 0) == ("tcp", port.target_port, port.published_port):
+            return replace(port, container="", cause=dead.reason, fix=dead.fix, may_be_starting=False)
     return port

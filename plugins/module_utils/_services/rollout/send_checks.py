@@ -15,7 +15,7 @@ from ..._base.engine.client import Engine, argument_spec
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
-from ..http_checks.answers import PASSED, Answer, Baseline
+from ..http_checks.answers import FAILED, PASSED, Answer, Baseline
 from ..http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, list_services
 from ..http_checks.model import check_labels, collect_checks, secrets_of
 from ..http_checks.read import read_swarm
@@ -81,7 +81,8 @@ class SwarmChecks:
     def run(self) -> CheckResults:
         """Send the requests, and return their answers."""
         request = self._request
-        sender = SenderWithNames(self._checks.by_name, request.limited_ports, takes_note=request.ports and request.before is None)
+        takes_note = request.ports and request.before is None
+        sender = SenderWithNames(self._checks.by_name, request.limited_ports, takes_note, self._is_repeated)
         answers = await_answers(sender, self._find_targets, self._before, request.seconds)
         is_worse = any(map(self._before.is_worse, answers))
         silent_ports = self._silent_ports(sender, answers, is_worse)
@@ -95,6 +96,12 @@ class SwarmChecks:
         results = replace(list_services(self._services), answers=answers, remote_checks=self._remote_checks, warnings=warnings)
         return replace(results, logs=self._read_logs(), verified=verified, silent_ports=silent_ports, overruled=sorted(self._overruled))
 
+    def _is_repeated(self, first: Answer) -> bool:
+        """Return whether the other tasks get a request, too. A release tests the ports of each of its tasks."""
+        is_released = first.service in self._released and not first.is_check
+        is_telling = first.state == PASSED or (first.state == FAILED and self._before.is_unproved(first))
+        return (is_released and is_telling) or self._request.is_repeated(self._before, first)
+
     def _silent_ports(self, sender: Sender, answers: Sequence[Answer], is_worse: bool) -> list[SilentPort]:
         """Wait for the ports of the release, unless the run fails anyway. Return the silent ones that no other node must explain."""
         asked = [answer for answer in answers if answer.service in self._released and not answer.is_check]
@@ -102,12 +109,15 @@ class SwarmChecks:
             names = {answer.name for answer in asked if self._before.is_worse(answer)}
             asked = [answer for answer in asked if answer.name in names]
         else:
-            asked = self._await_ports(sender, list(filter(self._before.is_unproved, asked)))
+            asked = self._await_ports(sender, [answer for answer in asked if answer.is_partial or self._before.is_unproved(answer)])
         if not asked or self._swarm is None:
             return []
         remote_checks = {remote_check.node_id: remote_check for remote_check in self._remote_checks}
         explained = []
-        for port in find_silent_ports(self._engine, self._swarm, asked, self._request.answer_seconds):
+        answering = {answer.service for answer in (*answers, *asked) if answer.state == PASSED and not answer.is_check}
+        for found in find_silent_ports(self._engine, self._swarm, asked, self._request.answer_seconds):
+            # the label is no fix for a port that works somewhere, or that this run has broken
+            port = replace(found, other_port_answers=found.service in answering and not is_worse and not found.answers_elsewhere)
             if not port.container:
                 explained.append(port)
                 continue

@@ -154,8 +154,13 @@ def demanding_note(run: Run, note: CheckResults) -> CheckResults:
     stacks = defined_stacks(run) if run.selection else {}
     if restored := switch_options(run).get("restored"):
         stacks = {restored: (note.stacks or {}).get(restored, "")}
-    own = {answer.name for answer in with_owners(note.answers, url_checks(run), stacks) if answer.service in stacks}
-    demanded = own - {answer.name for answer in note.answers if answer.state == PASSED}
+    urls = url_checks(run)
+    own = {answer.name for answer in with_owners(note.answers, urls, stacks) if answer.service in stacks}
+    started = {service["name"] for service in defined_services(run) if service.get("replicas")} if run.selection else set()
+    stopped = set(note.stopped) - started
+    # the URL of a stack can need each of its services, such as the clients that are stopped for a restore
+    excused = {name for name, check in urls.items() if check.owners(note.stacks or {}) & stopped}
+    demanded = own - excused - {answer.name for answer in note.answers if answer.state == PASSED}
     return replace(note, answers=[answer for answer in note.answers if answer.name not in demanded])
 
 
@@ -245,14 +250,19 @@ def unsent(remote_check: RemoteCheck, reason: str) -> list[Answer]:
     return [replace(target.answer, state=UNSENT, detail=detail) for target in remote_check.targets]
 
 
-def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None = None) -> list[str]:
-    """Return a warning for what is broken before the run. A deploy does not name the ports of other services."""
-    broken = [answer for answer in answers if answer.state in (FAILED, BLOCKED)]
+def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None = None, requires_ports: bool = False) -> list[str]:
+    """Return a warning for what is broken before the run. A deploy does not name the dead ports of other services."""
+    broken = [answer for answer in answers if answer.has_failures]
     if deployed is not None:
-        broken = [answer for answer in broken if answer.is_check or answer.service in deployed]
+        broken = [answer for answer in broken if answer.is_check or answer.is_partial or answer.service in deployed]
     if not broken:
         return []
-    return [f"Already before this run, {'; '.join(describe(broken))}. This does not stop the run. The playbook doctor finds the cause."]
+    effect = "This does not stop the run."
+    if any(answer.is_partial and answer.is_check for answer in broken):
+        effect = "This can fail an update of that service."
+    if requires_ports and any(not answer.is_check and not answer.is_partial for answer in broken):
+        effect = "If the run deploys that service, swarm_require_answer requires an answer."
+    return [f"Already before this run, {'; '.join(describe(broken))}. {effect} The playbook doctor finds the cause."]
 
 
 def warnings_after(note: CheckResults, answers: Sequence[Answer]) -> list[str]:
@@ -287,7 +297,7 @@ def failure_message(failed: Sequence[Answer], note: CheckResults, seconds: float
     parts = [f"{problem}, also after {seconds:g} s: {'; '.join(describe(failed))}."]
     if not worse:
         parts.append("It already failed before this run, so nothing is rolled back.")
-    parts.append("Run the playbook doctor to find the cause. If a service only starts slowly, raise swarm_compare_timeout.")
+    parts.append("If a service only starts slowly, wait, or raise swarm_compare_timeout. Otherwise, run the playbook doctor.")
     parts.append("For a change that is meant to do this, set swarm_compare=false." if worse else "To accept it, set swarm_compare=false.")
     return " ".join(parts)
 

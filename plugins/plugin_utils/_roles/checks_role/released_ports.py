@@ -13,7 +13,7 @@ from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._services.http_checks.answers import FAILED
 from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults
-from ....module_utils._services.http_checks.silent_ports import ANSWER_SECONDS, SilentPort
+from ....module_utils._services.http_checks.silent_ports import ANSWER_SECONDS, SilentPort, silent_lines
 from ....module_utils._services.rollout.failures import seconds_to_fail
 from ..._model.run import Run
 from .answers import defined_services, requires_answer
@@ -22,6 +22,11 @@ from .answers import defined_services, requires_answer
 def with_released_ports(run: Run, request: CheckRequest) -> CheckRequest:
     """Return the request of the comparison at the end of a release."""
     return replace(request, answer_seconds=ANSWER_SECONDS, requires_answer=requires_answer(run))
+
+
+def with_started_ports(request: CheckRequest) -> CheckRequest:
+    """Return the request of a run that deploys nothing. It names the dead ports of the services that it has started, and never fails."""
+    return replace(request, answer_seconds=ANSWER_SECONDS, only_started=True)
 
 
 def failing_ports(request: CheckRequest, ports: Iterable[SilentPort]) -> list[SilentPort]:
@@ -50,10 +55,11 @@ def broken_services(before: CheckResults, ports: Iterable[SilentPort]) -> set[st
 
 def failure_message(ports: Sequence[SilentPort]) -> str:
     """Return the message of a run that fails because of these ports."""
-    advice = "swarm_require_answer fails the run for this. For a slow program, add a health check, or raise failure_timeout."
-    return "\n".join([*silent_lines(ports), advice])
-
-
-def silent_lines(ports: Iterable[SilentPort]) -> list[str]:
-    """Return one line for each port that is worth one."""
-    return sorted(port.line for port in ports if port.line)
+    advice = ["swarm_require_answer fails the run for this."]
+    starting = [port for port in ports if port.may_be_starting]
+    if starting:
+        advice.append("If a program is still starting, wait, and run again without a change.")
+        advice.append("For a longer wait, raise failure_timeout in the entry of its service or stack.")
+    if any(not port.has_health_check and not port.other_port_answers for port in starting):
+        advice.append("Runs also wait for a health check with a long start_period, but adding one restarts the tasks.")
+    return "\n".join([*silent_lines(ports), " ".join(advice)])

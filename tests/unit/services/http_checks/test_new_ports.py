@@ -40,6 +40,7 @@ class Swarm:
         self.sockets, self.listens_at = ON_8080, 0.0
         self.blocked = set()
         self.module_runs = 0
+        self.judges_release = True
         self.warnings = []
         display = SimpleNamespace(warning=self.warnings.append, display=lambda _line: None, verbosity=0)
         monkeypatch.setattr(_answers, "Display", lambda: display)
@@ -82,7 +83,7 @@ class Swarm:
         action._task = SimpleNamespace(args={}, no_log=False)
         action._play_context = SimpleNamespace(no_log=False)
         action._run_services = lambda options: self.run_module("services", self.engine, options)
-        vars(action).update(_variables={}, _notes={}, _scope="run", _judges_release=True)
+        vars(action).update(_variables={}, _notes={}, _scope="run", _judges_release=self.judges_release)
 
         def step(name, **arguments):
             hosts = {"m1": known, "w1": {"live_manager_info": report(2, "worker"), "swarm_address": "10.0.0.12"}}

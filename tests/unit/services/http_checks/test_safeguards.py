@@ -1,0 +1,198 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The test of ports does no harm to slow or unusual programs, and its advice does none either."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
+
+from .test_new_ports import ON_8080, REQUIRED, Swarm, port
+
+ON_NODE1 = {"constraints": ["node.hostname==node1"]}
+VOLUME = {"type": "volume", "source": "data", "target": "/data"}
+DB = {"name": "db", "image": "db:1", "publish": [port(8911, 8080)], "mounts": [VOLUME], "placement": ON_NODE1}
+HALF = {"name": "half", "publish": [port(8920, 8080)], "replicas": 2}
+ALL = {"on_failure": "rollback_all"}
+LABEL = "meshwork.swarm.untested-ports"
+
+
+@pytest.fixture
+def swarm(run_module, monkeypatch):
+    return Swarm(run_module, monkeypatch)
+
+
+def tasks_of(swarm, name):
+    (service,) = [service for service in swarm.engine.get("/services") if service["Spec"]["Name"] == name]
+    return {task["ID"] for task in swarm.engine.get("/tasks") if task["ServiceID"] == service["ID"]}
+
+
+def test_rollback_all_leaves_a_new_database_in_its_first_start(swarm):
+    swarm.deploy(ALL, **REQUIRED)
+    swarm.listens_at = swarm.run_module.clock.now + 180
+    release = ({**ALL, "image": "web:2"}, {**DB, **ALL}, {**ALL, "name": "worker", "image": "worker:1"})
+    result, _seconds = swarm.deploy(*release, **REQUIRED)
+    assert result["failed"] and sorted(swarm.images()) == ["db:1", "web:1"]
+    assert "Service db is new and is left running, because its first start may still write to volume data." in result["msg"]
+    assert "New, and removed again: worker." in result["msg"]
+
+    first_task = tasks_of(swarm, "db")
+    swarm.listens_at = 0
+    assert swarm.deploy(*release, **REQUIRED)[0] == {SILENT_PORTS: []}
+    assert tasks_of(swarm, "db") == first_task != set()
+
+
+@pytest.mark.parametrize(
+    "options",
+    [{"mounts": [{**VOLUME, "read_only": True}]}, {"labels": {"meshwork.swarm.disposable": "data"}}],
+    ids=["read-only", "disposable"],
+)
+def test_rollback_all_removes_a_new_service_without_data(swarm, options):
+    swarm.deploy(ALL, **REQUIRED)
+    swarm.sockets = {}
+    swarm.deploy({**ALL, "image": "web:2"}, {**DB, **ALL, **options}, **REQUIRED)
+    assert swarm.images() == ["web:1"]
+
+
+def test_a_new_service_that_has_the_port_of_the_earlier_release_is_removed_with_a_note(swarm):
+    swarm.deploy({**ALL, "publish": [port(8911, 8080)]})
+    result, _seconds = swarm.deploy({**ALL, "image": "web:2", "publish": []}, {**DB, **ALL, "publish": [port(8911, 80)]})
+    assert swarm.images() == ["web:1"], result["msg"]
+    assert "needed its port 8911/tcp. Its data stays in volume data, and can be an incomplete initialization." in result["msg"]
+
+
+def test_the_first_advice_for_a_slow_database_is_to_wait(swarm):
+    swarm.sockets = {}
+    message = swarm.deploy(DB, **REQUIRED)[0]["msg"]
+    advice = ["so wait", "volume data can stay incomplete", "run again without a change", "failure_timeout in the entry", "health check"]
+    assert sorted(advice, key=message.index) == advice
+    assert "adding one restarts the tasks" in message and LABEL not in message
+
+
+@pytest.mark.parametrize(
+    ("sockets", "options"),
+    [({"8080/tcp": ["127.0.0.1"]}, {}), ({}, {"healthcheck": {"test": ["CMD", "true"]}})],
+    ids=["loopback", "has one"],
+)
+def test_no_health_check_is_advised_where_it_cannot_help(swarm, sockets, options):
+    swarm.sockets = sockets
+    result, _seconds = swarm.deploy({"publish": [port(8002, 8080)], **options}, **REQUIRED)
+    assert result["failed"] and "health check" not in result["msg"]
+
+
+def test_an_unused_port_gets_the_label_with_its_value(swarm):
+    entry = {"publish": [port(8800, 8080), port(8805, 5005), port(8807, 5007), port(25, 25)], "labels": {LABEL: "25"}}
+    swarm.deploy(entry)
+    result, _seconds = swarm.deploy({**entry, "image": "web:2", "on_failure": "rollback"}, **REQUIRED)
+    assert result["failed"] and swarm.images() == ["web:2"]
+    assert 0 < result["msg"].index("Correct the target port") < result["msg"].index(f'{LABEL}: "25,8805,8807"')
+    (warning,) = [warning for warning in swarm.warnings if "Already before" in warning]
+    assert "does not stop the run" not in warning and "swarm_require_answer" in warning
+    assert swarm.deploy({**entry, "image": "web:2", "labels": {LABEL: "25,8805,8807"}}, **REQUIRED)[0] == {SILENT_PORTS: []}
+
+
+def test_a_program_that_rejects_the_test_gets_the_label(swarm):
+    swarm._connect = lambda *_target: results.ConnectAnswer(results.REFUSED)
+    assert f'{LABEL}: "7000"' in swarm.deploy({"publish": [port(7000, 8080, "host")]}, **REQUIRED)[0]["msg"]
+
+
+@pytest.mark.parametrize("mode", ["ingress", "host"])
+@pytest.mark.parametrize(
+    ("sockets", "text"),
+    [
+        ({"8080/tcp": ["::"]}, "probably accepts only IPv6. Let it also listen on 0.0.0.0."),
+        ({"8080/udp": ["0.0.0.0"]}, "listens on 8080/udp, not on 8080/tcp. Publish the port with /udp"),
+    ],
+)
+def test_another_protocol_is_named(swarm, mode, sockets, text):
+    swarm.sockets = sockets
+    assert text in swarm.deploy({"publish": [port(8306, 8080, mode)]})[0][SILENT_PORTS][0]
+
+
+def test_a_port_without_a_published_number_is_called_a_target_port(swarm):
+    result, _seconds = swarm.deploy({"publish": [{"target_port": 80, "mode": "host"}]})
+    assert result[SILENT_PORTS][0].startswith("target port 80/tcp of service web does not answer")
+
+
+class HalfDead:
+    """The routing mesh of each node takes two tasks in turn, and the second one does not listen."""
+
+    def __init__(self, swarm, monkeypatch, phase):
+        self.is_dead = False
+        self._turns = Counter({"10.0.0.11": phase, "10.0.0.12": phase // 2, "10.0.0.13": phase // 4})
+        swarm._connect = lambda address, _port: results.ConnectAnswer(results.ANSWERED if self._passes(address) else results.REFUSED)
+        monkeypatch.setattr(send, "send_check", lambda _check, address, *_rest: (PASSED, "") if self._passes(address) else (FAILED, "500"))
+        monkeypatch.setattr(read_causes, "read_program_ports", self._sockets)
+
+    def _passes(self, address):
+        self._turns[address] += 1
+        return self._turns[address] % 2 and not self.is_dead
+
+    def _sockets(self, engine, container):
+        (task,) = [task for task in engine.get("/tasks") if task["Status"].get("ContainerStatus", {}).get("ContainerID") == container]
+        return ON_8080 if task["Slot"] == 1 else {"8082/tcp": ["0.0.0.0"]}
+
+
+@pytest.mark.parametrize("phase", [0, 1, 6, 7])
+def test_one_bad_task_is_named_by_its_own_deploy_and_fails_no_other(swarm, monkeypatch, phase):
+    HalfDead(swarm, monkeypatch, phase)
+    (line,) = swarm.deploy(HALF, **REQUIRED)[0][SILENT_PORTS]
+    assert "of service half does not answer in task half.2 on node" in line and "listens on 8082/tcp, not on 8080/tcp" in line
+    for version in range(4):
+        other = swarm.deploy({"image": f"web:{version}"}, swarm_checks=[{"service": "half", "port": 8920}], **REQUIRED)
+        assert other == ({SILENT_PORTS: []}, 0)
+    assert any("of service half fails for some connections" in warning for warning in swarm.warnings)
+
+
+def test_a_run_that_kills_the_last_good_task_still_fails(swarm, monkeypatch):
+    half = HalfDead(swarm, monkeypatch, 0)
+    swarm.deploy(HALF)
+    half._turns.clear()
+    connect = swarm._connect
+
+    def dies_with_web(*target):
+        half.is_dead = len(swarm.images()) > 1
+        return connect(*target)
+
+    swarm._connect = dies_with_web
+    result, _seconds = swarm.deploy({})
+    assert result["failed"] and "worse than before" in result["msg"]
+
+
+@pytest.mark.parametrize(("before", "is_named"), [(0, True), (2, False)])
+def test_scale_from_zero_names_a_dead_port(swarm, before, is_named):
+    swarm.deploy({"publish": [port(8092, 80)], "replicas": before})
+    swarm.judges_release = False
+    result, _seconds = swarm.deploy({"publish": [port(8092, 80)], "replicas": 1}, **REQUIRED)
+    assert not result.get("failed")
+    assert ["listens on 8080/tcp, not on 80/tcp" in line for line in result[SILENT_PORTS]] == [True] * is_named
+
+
+@pytest.mark.parametrize("phase", [0, 1])
+def test_a_url_with_one_bad_server_fails_no_deploy(swarm, monkeypatch, phase):
+    HalfDead(swarm, monkeypatch, phase)
+    for version in range(3):
+        result = swarm.deploy({"image": f"web:{version}"}, swarm_checks=[{"url": "http://10.0.0.11/"}])
+        assert result == ({SILENT_PORTS: []}, 0)
+    assert any("Already before this run" in warning for warning in swarm.warnings)
+
+
+@pytest.mark.parametrize(("replicas", "is_demanded"), [(0, False), (1, True)], ids=["stays stopped", "starts"])
+def test_a_deploy_demands_the_url_of_its_stack_only_with_its_clients(swarm, monkeypatch, replicas, is_demanded):
+    monkeypatch.setattr(send, "send_check", lambda *_request: (FAILED, "status 503"))
+    web, database = {"stack": "shop", "name": "shop_web", "replicas": 0}, {"stack": "shop", "name": "shop_db"}
+    swarm.deploy({**web, "stack": None}, {**database, "stack": None})
+    for service in swarm.engine.managed().services.values():
+        service["Spec"]["Labels"]["com.docker.stack.namespace"] = "shop"
+    checks = [{"url": "http://10.0.0.11/", "stack": "shop"}]
+    result, _seconds = swarm.deploy(
+        {**web, "replicas": replicas}, {**database, "image": "db:2"}, swarm_checks=checks, swarm_compare_timeout=0
+    )
+    assert ("The application does not work" in result.get("msg", ""), bool(result.get("failed"))) == (is_demanded,) * 2, result
