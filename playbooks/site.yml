@@ -40,6 +40,17 @@
             loop_var: site_phase
             label: "{{ site_phase.tasks }}"
       always:
+        # A container that has lost its ports must not outlast the failure of a service.
+        - name: Judge the containers after a failure
+          ansible.builtin.include_role:
+            name: meshwork.swarm.containers
+            tasks_from: ports
+            rolespec_validate: false
+            apply:
+              ignore_errors: true
+              tags: [always]
+          when: inventory_hostname not in ansible_play_hosts and 'containers' in site_plan.roles
+
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
 

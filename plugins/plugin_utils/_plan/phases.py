@@ -106,6 +106,8 @@ PHASES = (
     Phase("stacks", "stacks", "stacks", "stacks", deploy_stacks, manager=True),
     Phase("udp_flows", "ingress", "udp", follows=("services", "stacks"), tags=("services", "stacks")),
     Phase("stack_containers", "containers", "after_stacks", "containers", create_stack_containers),
+    # a previous container can need a network or a volume for its return
+    Phase("container_ports", "containers", "ports", follows=("containers", "stack_containers")),
     Phase("absent_networks", "networks", "absent", "networks", remove_swarm_networks, manager=True),
     Phase("absent_local_networks", "networks", "absent_local", "networks", remove_local_networks),
     Phase("attachments", "attachments", "attachments", "attachments", attach_containers),

@@ -22,3 +22,16 @@ def test_the_hosts_move_their_containers_and_the_run_ends_if_they_do_not(play: P
     assert [module for _host, module in done.changes] == ["networks", "attachments", "attachments", "networks"], done.output
     assert done.of("attachments")["w1"]["_move"] == MOVE and done.of("networks")["m1"]["_container_nodes"] == ["id-m1", "id-w1"]
     assert done.returncode == 2 and "the hosts did not connect these containers: 4f5ac0ffee01" in done.text
+
+
+@pytest.mark.parametrize("stack", [{}, {"failed": True, "msg": "The stack has failed."}], ids=["deployed", "failed"])
+def test_the_ports_of_containers_are_judged_once_after_the_stacks(play: Play, stack: dict) -> None:
+    later = {"_unjudged": ["client"], "_served": ["port 8901/tcp of container client"]}
+    containers = [{"name": name, "image": "nginx:1.27"} for name in ("client", "other")]
+    worker = Node(variables={"swarm_containers": containers}, results={"containers": {"_later": later}})
+    nodes = {"m1": Node("manager", results={"stacks": stack}), "w1": worker}
+    done = play("site", nodes, "--tags", "containers,stacks", swarm_stacks=[{"name": "late", "state": "absent"}])
+    first, _stacks, last = calls = [call for call in done.calls if call.module in ("containers", "stacks")]
+    assert [call.module for call in calls] == ["containers", "stacks", "containers"] and bool(done.returncode) == bool(stack), done.output
+    assert first.options["_defers_ports"] and "_defers_ports" not in last.options
+    assert [entry["name"] for entry in last.options["containers"]] == ["client"] and last.options["_served"] == later["_served"]

@@ -35,6 +35,11 @@ class Context:
     requires_answer: bool = False  # a published port that is dead fails the run
     compares: bool = False  # a new container must serve the ports of the one that it replaces
 
+    # containers
+    defers_ports: bool = False  # a later task judges the ports that do not answer yet
+    unjudged: Sequence[str] = ()  # for that task: these containers
+    served: Sequence[str] = ()  # and the ports that have answered before the run
+
     # services
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host

@@ -13,7 +13,7 @@ from typing import Any
 from ..._base.core.commands import Commands
 from ..._base.core.context import context_of
 from ..._base.core.errors import EngineError, SwarmError
-from ..._base.core.plan import Plan, Step
+from ..._base.core.plan import Plan, Step, Wait
 from ..._base.core.table import check_api, show
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
@@ -21,7 +21,7 @@ from ..._base.system.host import Host
 from ..._networks.attachments.apply import named_error
 from ..._networks.attachments.plan import Attachments
 from ..._networks.attachments.read import NetworkReader
-from ..http_checks.silent_ports import ANSWER_SECONDS
+from ..http_checks.silent_ports import ANSWER_SECONDS, silent_lines
 from ..registries.registry import credentials
 from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.mounts import without_defaults
@@ -45,13 +45,16 @@ class ContainersWork(Reconciliation[Containers]):
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
         self.deadline = float(module.params["wait_timeout"])
         self._containers = ContainerReader(self.engine)
-        self._changes = Changes(self.engine, self._containers, self.deadline, context_of(module.params).compares)
+        self._context = context_of(module.params)
+        self._changes = Changes(self.engine, self._containers, self.deadline, self._context.compares, self._context.served)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
-        self._requires_answer = context_of(module.params).requires_answer
         self._changed: set[str] = set()
 
     def read(self) -> Containers:
-        return replace(self._containers.all(self.requested.items), networks=Attachments({}, *self._networks.read()))
+        found = self._containers.all(self.requested.items)
+        # these are no leftovers of an interrupted run
+        items = {name: item for name, item in found.items.items() if item.id not in self._changes.waiting.values()}
+        return replace(found, items=items, networks=Attachments({}, *self._networks.read()))
 
     def plan(self, found: Containers) -> Plan[Containers]:
         plan = plan_containers(self.requested, found)
@@ -59,7 +62,9 @@ class ContainersWork(Reconciliation[Containers]):
             # a container of an older Engine keeps its sysctls until it is recreated
             if step.action in ("create", "replace"):
                 check_sysctls(step.call.entry, self.engine.api)
-        return plan
+        names = sorted(set(self._context.unjudged).difference(self._changed, [step.name for step in plan.steps]))
+        tests = [Step("wait", f"container {name}", f"test the ports of container {name}", Wait("they answer"), name=name) for name in names]
+        return replace(plan, steps=(*plan.steps, *tests))
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""
@@ -70,7 +75,7 @@ class ContainersWork(Reconciliation[Containers]):
                 Host().do(step.call)
             elif isinstance(step.call, Change):
                 self._changes.apply(step)
-            else:
+            elif not isinstance(step.call, Wait):
                 self.engine.transfer(step.call, self.deadline)
         except EngineError as error:
             raise named_error(step, error) from None
@@ -90,8 +95,16 @@ class ContainersWork(Reconciliation[Containers]):
 
     def final_results(self, found: Containers) -> Mapping[str, Any]:
         changed = [item for name, item in found.items.items() if name in self._changed and is_running(item)]
-        seconds = FAILURE_TIMEOUT if self._requires_answer else ANSWER_SECONDS
-        lines = [port.line for port in find_silent_ports(self.engine, changed, seconds)] if self.engine.on_this_host else []
-        if lines and self._requires_answer:
-            raise SwarmError("\n".join([*lines, "swarm_require_answer fails the run for this. For a slow program, add a health check."]))
+        is_required, is_deferred = self._context.requires_answer, self._context.defers_ports
+        if not is_deferred:
+            self._changes.judge_ports()
+        accepted = [item for item in changed if item.name not in self._changes.waiting and self.engine.on_this_host]
+        seconds = FAILURE_TIMEOUT if is_required and not is_deferred else ANSWER_SECONDS
+        lines = silent_lines(find_silent_ports(self.engine, accepted, seconds))
+        if is_deferred and (lines or self._changes.waiting):
+            later = {"_unjudged": [item.name for item in changed], "_served": sorted(self._changes.served)}
+            return {**self.results(found), "_later": later}
+        if lines and is_required:
+            advice = "swarm_require_answer fails the run for this. The container keeps running. If it is still starting, only wait."
+            raise SwarmError("\n".join([*lines, advice]))
         return {**self.results(found), "_silent_ports": lines} if lines else self.results(found)

@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -19,6 +19,8 @@ from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._networks.attachments.apply import is_temporary, named_error
 from ..._networks.attachments.aside import FAILED, REPLACED, aside
+from ..http_checks.silent_ports import SilentPort
+from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.container import SECOND
 from .model import CONTAINER
 from .plan import Change, is_running, unready
@@ -33,6 +35,10 @@ SEVERAL_ENDPOINTS = (1, 44)
 """Before this API version, a new container can have only one network."""
 
 
+class _StillStarting(NotReady):
+    """The health check of a container has neither passed nor failed."""
+
+
 @dataclass(eq=False)
 class _Trial:
     """A change that can be rolled back. `started` is the ID of its container, which has `existed` before or is new.
@@ -44,6 +50,9 @@ class _Trial:
     previous: Item | None
     started: str = ""
     existed: bool = False
+    involves_displaced: bool = False
+    is_open: bool = False
+    """Whether the container has yet to serve the ports of the previous one. Its program can wait for a later object of the run."""
 
 
 class Changes:
@@ -52,10 +61,10 @@ class Changes:
     They cannot start while another container has their port. So the changes that involve them stay on trial until all have succeeded.
     """
 
-    def __init__(self, engine: Engine, containers: ContainerReader, deadline: float, compares: bool = False) -> None:
+    def __init__(self, engine: Engine, containers: ContainerReader, deadline: float, compares: bool, served: Iterable[str]) -> None:
         self._engine = engine
         self._compares = compares and engine.on_this_host
-        self._served: set[str] = set()
+        self.served = set(served)
         """The ports that answered before their containers were stopped."""
         self._containers = containers
         self._deadline = deadline
@@ -67,15 +76,35 @@ class Changes:
         try:
             self._change(step.action, step.call)
         except SwarmError as error:
+            with suppress(SwarmError):
+                self._accept_serving(0)
             if not self._trials and not self.displaced:
                 raise
             cause = str(named_error(step, error) if isinstance(error, EngineError) else error)
             raise SwarmError(" ".join([sentence(cause), *self._roll_back(step.name)])) from None
 
+    @property
+    def waiting(self) -> dict[str, str]:
+        """The containers whose ports are not judged yet, each with the ID of its previous one."""
+        return {trial.entry.name: trial.previous.id for trial in self._trials if trial.is_open and trial.previous}
+
+    def judge_ports(self) -> None:
+        """Wait for the ports of the `waiting` containers, and restore the previous ones where they stay dead. Raises NotReady."""
+        lost = self._accept_serving(self._deadline)
+        if lost:
+            raise NotReady(" ".join([self._loss(lost), *self._roll_back(self._trials[0].entry.name)]))
+
+    def _accept_serving(self, seconds: float) -> list[SilentPort]:
+        """Accept the `waiting` containers that serve their ports within `seconds`. Return the dead ports of the others."""
+        waiting = [trial for trial in self._trials if trial.is_open]
+        lost = look_until(lambda: {trial: self._lost_ports(trial, 0) for trial in waiting}, lambda seen: not any(seen.values()), seconds)
+        self._accept([trial for trial in waiting if not lost[trial]])
+        return [port for ports in lost.values() for port in ports]
+
     def _change(self, action: str, change: Change) -> None:
         old = change.old
         if old and self._compares and action in ("replace", "stop") and is_running(old):
-            self._served |= served_ports(self._engine, old)
+            self.served |= served_ports(self._engine, old)
         if old and action not in ("start", "wait"):
             self._stop(old)
         if action == "remove":
@@ -95,6 +124,7 @@ class Changes:
                 self._reconnect(container, change.stale)
                 self._start(container.id)
             self._await(container.id, entry)
+            trial.is_open = bool(trial.previous and self._lost_ports(trial, 0))
 
     def _run_new(self, change: Change, entry: Item, old: Item | None) -> None:
         """Create a container. The old one gets another name first, and stays for a rollback."""
@@ -104,23 +134,31 @@ class Changes:
                 other_name = aside(entry.name, REPLACED, old.id)
                 self._post(old.id, "rename", name=other_name)
                 trial.previous = replace(old, name=other_name)
-            self._create(change, trial)
+            try:
+                self._create(change, trial)
+            except _StillStarting:
+                # a return to a container that did not work either would only cut the first start of this one
+                if old and old.name == entry.name and unready(old) and not trial.involves_displaced:
+                    self._accept([trial])
+                raise
+            if entry.state == "present":
+                self._await_ports(trial)
 
     @contextmanager
     def _on_trial(self, change: Change, trial: _Trial) -> Iterator[None]:
         """Keep the previous container until the block has succeeded, and as long as a displaced one can need its rollback."""
-        involves_displaced = change.displaces
+        trial.involves_displaced = change.displaces
         if trial.previous and trial.previous.id in self.displaced:
             del self.displaced[trial.previous.id]
-            involves_displaced = True
-        if involves_displaced or trial.previous:
+            trial.involves_displaced = True
+        if trial.involves_displaced or trial.previous:
             self._trials.append(trial)
 
         yield
 
         if not self.displaced:
-            self._accept(self._trials)
-        elif not involves_displaced:
+            self._accept([other for other in self._trials if not other.is_open])
+        elif not trial.involves_displaced and not trial.is_open:
             self._accept([trial])
 
     def _accept(self, accepted: list[_Trial]) -> None:
@@ -196,7 +234,6 @@ class Changes:
         if entry.state == "present":
             self._start(trial.started)
             self._await(trial.started, entry)
-            self._await_ports(trial.started, entry)
         ignored = differences(CONTAINER, entry.values, self._containers.one(trial.started, entry).values)
         if ignored:
             warnings = answer.get("Warnings") or ()
@@ -228,16 +265,25 @@ class Changes:
         if fault == starting:
             fault = look_until(look, lambda seen: seen != starting, self._deadline)
         if fault == starting:
-            raise NotReady(f"Timed out after {self._deadline:g} s: {fault}.")
+            raise _StillStarting(f"Timed out after {self._deadline:g} s: {fault}.")
         if fault:
             raise NotReady(sentence(fault))
 
-    def _await_ports(self, identity: str, entry: Item) -> None:
-        """Wait until a container serves the ports that it has taken over. Raises NotReady."""
-        lost = lost_ports(self._engine, self._containers.one(identity, entry), self._served, self._deadline) if self._served else []
-        if lost:
-            advice = f"It answered before this run. For a program that needs more than {self._deadline:g} s, raise containers_wait_timeout."
-            raise NotReady(" ".join([*(port.line for port in lost), advice]))
+    def _await_ports(self, trial: _Trial) -> None:
+        """Give a container time to serve the ports that it has taken over, since the next one can need them. Raises NotReady."""
+        new = self._containers.one(trial.started, trial.entry)
+        # a later object could take a port or an address that the previous container needs for its return
+        if trial.previous and not trial.involves_displaced and _keeps_places(trial.previous, new):
+            trial.is_open = bool(self._lost_ports(trial, min(FAILURE_TIMEOUT, self._deadline)))
+        elif lost := self._lost_ports(trial, self._deadline):
+            raise NotReady(self._loss(lost))
+
+    def _lost_ports(self, trial: _Trial, seconds: float) -> list[SilentPort]:
+        return lost_ports(self._engine, self._containers.one(trial.started, trial.entry), self.served, seconds) if self.served else []
+
+    def _loss(self, ports: Iterable[SilentPort]) -> str:
+        advice = f"It answered before this run. For a program that needs more than {self._deadline:g} s, raise containers_wait_timeout."
+        return " ".join([*(port.line for port in ports), advice])
 
     def _start(self, identity: str) -> None:
         """Start a container, with attempts until the deadline. The Engine waits only 20 s for a network, and a busy node needs longer."""
@@ -258,6 +304,13 @@ class Changes:
         # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
         if errors and not look_until(lambda: attempt("restart"), bool, self._deadline):
             raise errors[-1]
+
+
+def _keeps_places(old: Item, new: Item) -> bool:
+    """Return whether a container has all published ports and fixed addresses of its previous one."""
+    ports = [port for port in old.values["publish"] if port.published]
+    fixed = [network for network in old.values["networks"] if network.get("ipv4_address") or network.get("ipv6_address")]
+    return all(any(map(port.collides, new.values["publish"])) for port in ports) and all(each in new.values["networks"] for each in fixed)
 
 
 @contextmanager

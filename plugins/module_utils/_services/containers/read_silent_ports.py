@@ -12,7 +12,7 @@ from dataclasses import replace
 from ..._base.core.item import Item
 from ..._base.core.table import dig
 from ..._base.engine.client import Engine
-from ..._networks.connectivity.untested_ports import untested_reasons
+from ..._networks.connectivity.untested_ports import LABEL, untested_reasons
 from ..http_checks.read_causes import read_causes
 from ..http_checks.silent_ports import SilentPort
 
@@ -22,7 +22,10 @@ UNBOUND_FIX = "Give the container a bridge or an overlay network that is not int
 
 def find_silent_ports(engine: Engine, containers: Sequence[Item], seconds: float) -> list[SilentPort]:
     """Return the ports that are dead after `seconds`. The sockets decide, since docker-proxy accepts each connection of this host."""
-    return _dead(engine, [port for container in containers for port in _tested_ports(engine, container)], seconds)
+    tested = [port for container in containers for port in _tested_ports(engine, container)]
+    dead = _dead(engine, tested, seconds)
+    answering = {port.owner for port in tested if port.name not in {each.name for each in dead}}
+    return [replace(port, other_port_answers=port.owner in answering) for port in dead]
 
 
 def served_ports(engine: Engine, container: Item) -> set[str]:
@@ -49,14 +52,17 @@ def _tested_ports(engine: Engine, container: Item) -> list[SilentPort]:
     # such a program listens on the host itself, or on behalf of another container
     if str(dig(document, ("HostConfig", "NetworkMode"))).partition(":")[0] in ("host", "container"):
         return []
-    untested = untested_reasons(numbers, dig(document, ("Config", "Labels")) or {}, asks_lowest=True)
+    labels = dig(document, ("Config", "Labels")) or {}
+    untested = untested_reasons(numbers, labels, asks_lowest=True)
+    data = [f"volume {mount['Name']}" for mount in document.get("Mounts") or () if mount.get("RW") and mount.get("Name")]
     bound = dig(document, ("NetworkSettings", "Ports"))
     ports = []
     for published, target in numbers:
         if (published, target) in untested:
             continue
-        name = f"port {published or target}/tcp of container {container.name}"
-        port = SilentPort(name, "", target, is_host_mode=True, container=document["Id"])
+        owner = f"container {container.name}"
+        port = SilentPort(f"port {published or target}/tcp of {owner}", "", target, is_host_mode=True, container=document["Id"])
+        port = replace(port, published_port=published, owner=owner, untested=labels.get(LABEL, ""), data=data)
         is_unbound = bound is not None and not bound.get(f"{target}/tcp")
         ports.append(replace(port, cause=UNBOUND, fix=UNBOUND_FIX) if is_unbound else port)
     return ports

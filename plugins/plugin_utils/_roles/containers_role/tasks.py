@@ -6,11 +6,15 @@
 
 from __future__ import annotations
 
+import json
+from urllib.parse import quote
+
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.traits import planned_traits
 from ..._inventory.variables import locate
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._runtime.output import remember, take
 from ..attachments_role.tasks import usable_networks
 from ..earlier_roles import with_planned
 from ..entries import names, present
@@ -34,16 +38,36 @@ def _problems(run: Run) -> list[str]:
     return found + access.container_problems(run, own.containers_list, "containers_list")
 
 
-@module_task(problems=_problems)
+def _keep_unjudged(run: Run, result: Json) -> Json:
+    """Keep the containers whose ports do not answer yet for `judge_container_ports`."""
+    if "_later" in result:
+        remember(_unjudged_of(run), [json.dumps(result.pop("_later"))])
+    return result
+
+
+def _unjudged_of(run: Run) -> str:
+    return f"containers-{quote(run.host, safe='')}"
+
+
+@module_task(problems=_problems, after=_keep_unjudged)
 def create_containers(run: Run) -> Json | None:
     """Return the containers of this host, except for those that wait for a stack."""
     return _options(run, late=False)
 
 
-@module_task()
+@module_task(after=_keep_unjudged)
 def create_stack_containers(run: Run) -> Json | None:
     """Return the containers on a network that a stack creates."""
     return _options(run, late=True)
+
+
+@module_task()
+def judge_container_ports(run: Run) -> Json | None:
+    """Return the containers whose ports did not answer before the services and stacks. Their programs can have waited for these."""
+    kept = [json.loads(text) for text in take(_unjudged_of(run))]
+    later = {field: [name for each in kept for name in each[field]] for field in ("_unjudged", "_served")}
+    entries = [container for container in run.own.containers_list if container["name"] in later["_unjudged"]]
+    return _options_for(run, entries, later, late=True)
 
 
 def _options(run: Run, late: bool) -> Json | None:
@@ -54,11 +78,16 @@ def _options(run: Run, late: bool) -> Json | None:
         if set(networks) & set(run.hosts.of_stacks):
             waiting.append(str(container["name"]))
     entries = [container for container in own.containers_list if (container["name"] in waiting) == late]
+    return _options_for(run, entries, {"_defers_ports": True} if run.in_site and not run.planning else {}, late)
+
+
+def _options_for(run: Run, entries: list[Json], context: Json, late: bool) -> Json | None:
     if not entries:
         return None
+    own = run.own
     manager = run.site[run.hosts.manager or run.host]
     registries = own.containers_registries or manager.containers_registries
-    options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host)}
+    options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host), **context}
     if own.value("swarm_require_answer"):
         options["_requires_answer"] = True
     if own.value("swarm_compare") is not False:
