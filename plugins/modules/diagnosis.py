@@ -126,6 +126,10 @@ findings:
       description: True if a restart of Docker cannot replace the commands of the repair.
       type: bool
       version_added: 1.2.0
+    may_interrupt:
+      description: True if the repair may restart Docker, because a test fails on the host, or because packets are not encrypted.
+      type: bool
+      version_added: 1.11.0
 notes:
   description: What was not checked, and hints. They do not fail the task.
   returned: success

@@ -103,6 +103,11 @@ paths:
     fix:
       description: How to let the packet arrive. Empty if it does.
       type: str
+    hints:
+      description: What M(meshwork.swarm.diagnosis) reports about other connections to the published port, in the form of its notes.
+      type: list
+      elements: dict
+      version_added: 1.11.0
 probe:
   description: The options of M(meshwork.swarm.trace_probe) for each host.
   returned: if O(probe=plan)

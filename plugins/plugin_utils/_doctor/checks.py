@@ -7,10 +7,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from functools import cache
 
 from ...module_utils._base.core.values import host_part
-from ...module_utils._base.system.docker_process import IN_VAIN
 from ...module_utils._diagnosis.evidence.cluster import Cluster, addresses_of
 from ...module_utils._services.http_checks.answers import Answer
 from .data_checks import checks_backups, checks_data, checks_restores
@@ -26,7 +25,6 @@ from .host_checks import (
     checks_routes,
     checks_ways,
 )
-from .mend import reason
 from .network_checks import (
     checks_balancers,
     checks_containers,
@@ -41,6 +39,7 @@ from .network_checks import (
     checks_subnets,
 )
 from .network_checks.losses import losses
+from .next_steps import with_next_steps
 from .service_checks import checks_jobs, checks_tasks
 from .service_checks.checks_applications import check_answers, check_certificates, working_services
 from .service_checks.task_reach import observe_reach
@@ -53,6 +52,7 @@ CAUSES: tuple[Check, ...] = (
     checks_routes.check_host_interfaces,
     checks_nodes.check_members,
     checks_nodes.check_membership,
+    checks_routes.check_translated,
     checks_networks.check_leftovers,
     checks_networks.check_bypass,
     checks_containers.check_shaping,
@@ -113,6 +113,17 @@ CONSEQUENCES: tuple[Check, ...] = (
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
 BETWEEN_CONTAINERS: tuple[Check, ...] = (checks_paths.check_pings,)
+PROBES: tuple[Check, ...] = (
+    *BETWEEN_HOSTS,
+    *BETWEEN_CONTAINERS,
+    checks_published.check_requests,
+    checks_balancers.check_dns,
+    checks_modes.check_old_virtual_ips,
+    checks_nameservers.check_nameservers,
+    checks_nodes.check_nodes,
+    checks_tasks.check_tasks,
+)
+"""The checks of what was tried and has failed: packets, queries, heartbeats and tasks. The others draw conclusions from a state."""
 
 
 def observe_tasks(cluster: Cluster, answers: Sequence[Answer]) -> list[Group]:
@@ -123,19 +134,24 @@ def observe_tasks(cluster: Cluster, answers: Sequence[Answer]) -> list[Group]:
 def find_causes(cluster: Cluster, answers: Sequence[Answer] = (), undeployed: Mapping[str, str] | None = None) -> tuple[Case, ...]:
     """Return the findings with what they can explain. `undeployed` has the missing owner of each check of a URL."""
 
+    @cache
+    def cases_of(check: Check) -> list[Case]:
+        return [case for case in check(cluster) if not (case.closes_mesh and case.finding.host in cluster.answering)]
+
     def run(checks: tuple[Check, ...]) -> list[Case]:
-        return [case for check in checks for case in check(cluster)]
+        return [case for check in checks for case in cases_of(check)]
 
     causes, states, underlay, overlay = run(CAUSES), run(STATES), run(BETWEEN_HOSTS), run(BETWEEN_CONTAINERS)
     folded = fold(causes + underlay) + fold(causes + states + overlay)
     unexplained = [case for case in folded if not case.finding.id]
     lost = losses(cluster, unexplained)
     observed = observe_tasks(cluster, answers)
-    symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers, undeployed or {})]
+    symptoms = [*cases_of(checks_published.check_requests), *check_answers(cluster, answers, undeployed or {})]
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
     cases = fold_dependents(cases, lambda case: _lost_managers(cluster, case))
     cases.extend(check_certificates(answers))
-    named = [_without_second_restart(cluster, case) for case in cases if case.finding.id]
+    failing = {host for case in run(PROBES) for host in case.suspects.union(*case.all_scopes)}
+    named = with_next_steps(cluster, [case for case in cases if case.finding.id], failing)
     troubled = {service for case in named for service in case.services}
     return tuple(with_observations(case, observed, troubled) for case in named)
 
@@ -153,14 +169,3 @@ def _lost_managers(cluster: Cluster, case: Case) -> set[str]:
         if not addresses.isdisjoint((host.address, host.evidence.get("address"), *own)):
             managers.add(host.name)
     return managers
-
-
-def _without_second_restart(cluster: Cluster, case: Case) -> Case:
-    """Take the restart of Docker out of a finding that the last one has not repaired."""
-    finding = case.finding
-    host = cluster.by_name.get(finding.host)
-    if not (host and finding.repair) or reason(vars(finding)) not in host.evidence.get("unrepaired", ()):
-        return case
-    if finding.repair.restarts_docker:
-        return replace(case, finding=replace(finding, repair=None, fix=IN_VAIN, commands=()))
-    return replace(case, finding=replace(finding, outside_docker=True))

@@ -11,10 +11,10 @@ from dataclasses import replace
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from ...module_utils._diagnosis.evidence.errors import pattern_of
+from ...module_utils._diagnosis.evidence.errors import pattern_of, shortened
 from .findings.cases import CHECK, NODE, TASKS, Case
 from .findings.differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
-from .findings.model import ADDRESS, IMAGE, LIMIT, NAME, Finding, duration
+from .findings.model import ADDRESS, IMAGE, LIMIT, NAME, UNKNOWN, Finding, duration
 from .findings.relevance import Relevance
 
 FIRST_LINES, ALL_LINES = 10, 40
@@ -85,8 +85,11 @@ def _with_evidence(cluster: Cluster, case: Case, affected: set[str]) -> Finding:
     if runtime:
         evidence = _mixed((case.finding.evidence, errors, differing), (1, 1, 1))
     else:
+        is_unknown = case.finding.cause.startswith(UNKNOWN)
+        drops = [line for host, _others in compared if is_unknown for line in _drops(host, healthy)]
+        related.update(drops)
         # where packets are lost, most errors of the Engine are only its timeouts
-        evidence = _mixed((case.finding.evidence, differing, errors), (2, 2, 1))
+        evidence = _mixed((drops, case.finding.evidence, differing, errors), (2, 2, 2, 1))
     return replace(case.finding, evidence=evidence, background=frozenset(evidence) - related)
 
 
@@ -96,6 +99,14 @@ def _mixed(sources: Sequence[Sequence[str]], shares: Sequence[int]) -> tuple[str
     turns = sorted(places, key=lambda turn: (turn[0] / shares[turn[1]], turn[1]))
     ordered = (sorted(part, key=lambda turn: turn[::-1]) for part in (turns[:FIRST_LINES], turns[FIRST_LINES:ALL_LINES]))
     return tuple(sources[number][place] for part in ordered for place, number in part)
+
+
+def _drops(host: HostState, healthy: Sequence[HostState]) -> Iterator[str]:
+    """Yield the rules that have dropped packets during the tests. One that does so on all working nodes, too, says nothing."""
+    own, *others = (node.evidence["details"].get("drops") or {} for node in (host, *healthy))
+    for rule in sorted(own, key=lambda rule: -own[rule]):
+        if not others or not all(rule in other for other in others):
+            yield f"{host.name}: during the tests, the counter of `{shortened(rule)}` rose by {own[rule]}"
 
 
 def _journal(host: HostState) -> Sequence[Document]:

@@ -6,11 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+import shlex
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._networks.connectivity.model import NODES, TASKS
 from .._results.diagnosis import MEND_PROBE, MEND_REPAIRED
-from .findings.repairs import REMOVE
+from .findings.model import run_playbook
+from .findings.repairs import REMOVE, RESTART_FIX
 
 Finding = Mapping[str, Any]
 Result = Mapping[str, Any]
@@ -19,6 +22,7 @@ RECREATED = frozenset(["F21", "F47", "F49", "F54", "F61", "F71", "F72", "F73", "
 
 Kernel parameters are not among them: dockerd would write the same value as the command.
 """
+MEND = run_playbook("mend")[0].line
 
 
 def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
@@ -40,25 +44,62 @@ def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
             summary.append(f"{name(finding)}: run {len(commands)} command{'' if len(commands) == 1 else 's'}")
         else:
             restarts.setdefault(host, reason(finding))
-            summary.append(f"{name(finding)}: restart Docker, if the other repairs do not help")
+            summary.append(f"{name(finding)}: restart Docker, if the other repairs do not help, and a test fails on this node")
     remaining = [f"{name(finding)}: {finding['fix']}" for finding in findings]
     removed = [words[-1] for own in repairs.values() for entry in own for words in entry["commands"] if tuple(words[:-1]) == REMOVE]
     return {"repairs": repairs, "restarts": restarts, "summary": summary, "remaining": remaining, "removed": removed}
 
 
-def mend_state(findings: Sequence[Finding], hosts: Iterable[Mapping[str, Any]] = ()) -> dict[str, Any]:
+def mend_state(findings: Sequence[Finding], hosts: Mapping[str, Mapping[str, Any]] | None = None) -> dict[str, Any]:
     """Return the findings, with the test `results` and the `failures` of repairs from the variables of the hosts.
 
-    `remaining` is what to fix, and `reasons` has the findings of each host in short.
+    `remaining` is what to fix, and `reasons` has the findings of each host in short. `restarts` are those that a failed test justifies.
     """
-    registered = [(MEND_PROBE.of(host), MEND_REPAIRED.of(host)) for host in hosts]
-    results = [result for probe, _repaired in registered for result in probe.get("results") or ()]
-    failures = [text for _probe, repaired in registered for text in repaired.get("failures") or ()]
-    remaining = plan_repairs(findings)["remaining"] or [*dict.fromkeys(result["detail"] for result in results if not result["ok"])]
+    tested = {host: MEND_PROBE.of(variables).get("results") or () for host, variables in (hosts or {}).items()}
+    repaired = [MEND_REPAIRED.of(variables) for variables in (hosts or {}).values()]
+    results = [result for own in tested.values() for result in own]
+    failures = [text for result in repaired for text in result.get("failures") or ()]
+    tried = {step["item"] for result in repaired for step in result.get("steps") or ()}
+    remaining = [f"{name(finding)}: {_fix_after(finding, tried)}" for finding in findings]
+    remaining = remaining or [*dict.fromkeys(result["detail"] for result in results if not result["ok"])]
+    failing = _failing_hosts(tested)
+    restarts = _restarts([finding for finding in findings if finding.get("may_interrupt") or finding["host"] in failing])
     reasons: dict[str, list[str]] = {}
     for finding in findings:
         reasons.setdefault(finding["host"], []).append(reason(finding))
-    return {"findings": findings, "results": results, "failures": failures, "remaining": remaining, "reasons": reasons}
+    state = {"findings": findings, "results": results, "failures": failures}
+    return {**state, "remaining": remaining, "reasons": reasons, "restarts": restarts}
+
+
+def _failing_hosts(tested: Mapping[str, Sequence[Result]]) -> set[str]:
+    """Return the hosts at either end of traffic that fails. The results have hostnames, and not the names of the inventory."""
+    traffic = (result for own in tested.values() for result in own if result["test"] not in (NODES, TASKS))
+    ends = {end for result in traffic if not result["ok"] for end in (result["from"], result["to"])}
+    return {host for host, own in tested.items() if any(result["from"] in ends for result in own)}
+
+
+def _fix_after(finding: Finding, tried: Collection[str]) -> str:
+    """Return the fix for the end of a run, which is neither this run nor a repair that it has `tried`."""
+    if not finding["repair"]:
+        return str(finding["fix"])
+    lines = [command["line"] for command in finding.get("commands", ())]
+    if any(line.startswith(MEND) for line in lines):
+        return f"this run does not restart Docker for it. {RESTART_FIX}"
+    # after a restart in vain, the fix is already the next step
+    has_next_step = finding.get("outside_docker") and set(lines).isdisjoint(map(shlex.join, finding["repair"]["commands"]))
+    if name(finding) in tried and not has_next_step:
+        return f"its repair did not help. The cause: {finding['cause']}. Run the playbook doctor with `-v`, which lists all evidence"
+    return str(finding["fix"])
+
+
+def needs_restart(finding: Finding) -> bool:
+    """Return whether a restart of Docker is the repair, or follows commands that have not helped."""
+    repair = finding["repair"]
+    return bool(repair) and (not repair["commands"] or (finding["id"] in RECREATED and not finding.get("outside_docker")))
+
+
+def _restarts(findings: Sequence[Finding]) -> dict[str, str]:
+    return {finding["host"]: reason(finding) for finding in reversed(findings) if needs_restart(finding)}
 
 
 def name(finding: Finding) -> str:
@@ -95,12 +136,7 @@ def check_repairs(
             summary.append(f"{entry['name']}: {'repaired' if helped else f'the repair did not help{reverted}'}")
             if not helped and reverted:
                 undo.setdefault(host, []).insert(0, {"name": f"revert {entry['name']}", "commands": entry["undo"], "undo": []})
-    restarts = {
-        finding["host"]: reason(finding)
-        for finding in reversed(after["findings"])
-        if finding["repair"] and (not finding["repair"]["commands"] or (finding["id"] in RECREATED and not finding.get("outside_docker")))
-    }
-    return {"undo": undo, "restarts": restarts, "summary": summary}
+    return {"undo": undo, "restarts": _restarts(after["findings"]), "summary": summary}
 
 
 def passed(results: Iterable[Result]) -> set[str]:

@@ -22,7 +22,7 @@ def collect_findings(run: Run) -> Json:
 @decision(in_any_play=True)
 def combine_mend_results(run: Run) -> Json:
     """Return the state with the tests and the repairs of all hosts."""
-    hosts = [run.site[name].raw for name in run.variable("ansible_play_hosts")]
+    hosts = {name: run.site[name].raw for name in run.variable("ansible_play_hosts")}
     return {"state": mend_state(run.result(DOCTOR_DIAGNOSIS)["findings"], hosts)}
 
 

@@ -23,6 +23,7 @@ from .findings.observations import hints
 from .host_checks.checks_flows import flow_hints
 from .host_checks.checks_gwbridge import bridge_hints
 from .host_checks.checks_nameservers import nameserver_hints
+from .host_checks.checks_routes import nat_hints
 from .host_checks.checks_updates import update_hints
 from .host_checks.failed_units import unit_notes
 from .network_checks.checks_encryption import ipsec_hints
@@ -63,7 +64,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
     )
     notes = [note for source in sources for note in source(cluster)]
     observations = hints(observe_tasks(cluster, answers), cases)
-    return (*untested_checks(answers), *notes, *observations)
+    return (*untested_checks(answers), *notes, *nat_hints(cluster, cases), *observations)
 
 
 def _nodes(cluster: Cluster) -> Iterator[Note]:

@@ -40,17 +40,22 @@ def render(
         shown = finding.evidence if details else related[:FIRST_LINES]
         printed.update(shown)
         lines += [("", ""), (_title(finding), "red"), *((line, "") for line in _finding(finding, shown, details))]
-    if notes:
-        lines.append(("", ""))
-    for note in notes:
-        label = "not checked" if note.kind == NOT_CHECKED else "hint"
-        lines += [(line, "purple") for line in wrapped(f"{note.host}: {note.subject}: {note.text}", WIDTH, f"{label:<13}")]
-        lines += [(f"{'':<13}{text}", "") for text in _script(note.commands)]
+    lines += note_lines(notes)
     result = summary(findings, evidence, notes, answers)
     if not causes:
         return [*lines, ("", ""), (result, "purple" if any(note.is_failure for note in notes) else "green")]
     first = [f"Fix first: {_title(causes[0])}", *fix_lines(causes[0])]
     return [*lines, ("", ""), (result, "red"), *((line, "") for line in first)]
+
+
+def note_lines(notes: Sequence[Note]) -> list[Line]:
+    """Return the notes, after an empty line."""
+    lines: list[Line] = [("", "")] if notes else []
+    for note in notes:
+        label = "not checked" if note.kind == NOT_CHECKED else "hint"
+        lines += [(line, "purple") for line in wrapped(f"{note.host}: {note.subject}: {note.text}", WIDTH, f"{label:<13}")]
+        lines += [(f"{'':<13}{text}", "") for text in _script(note.commands)]
+    return lines
 
 
 def summary(

@@ -46,18 +46,26 @@ def wrong_addresses(host: ReportedHost, cluster: Cluster) -> Iterator[HostProble
 def _gone(host: ReportedHost, cluster: Cluster) -> HostProblem:
     reason = f"this node advertises {host.membership.node_addr}, but its host no longer has this address{_seen(host, cluster)}"
     again = "Add the address to the host again, or start its interface. If the host has a new address"
+    after = ""
+    owner = cluster.owner_of(host.membership.node_addr)
+    if owner:
+        reason = f"this node advertises {host.membership.node_addr}, which is an address of {owner.name}{_seen(host, cluster)}"
+        again = "If the host has an address of its own"
+    if owner and owner.membership.node_addr == host.membership.node_addr:
+        after = f". Then restart Docker on {owner.name}, which the other nodes drop from their gossip for a node with its address"
     if host.membership.role == "manager" and not cluster.live_manager and not cluster.is_only_manager(host):
         return HostProblem(GONE, host.name, reason, f"{again}, and too few managers have their old one for a majority: {RECOVER_FIRST}")
-    return HostProblem(GONE, host.name, reason, f"{again}, set it in the inventory, and run the playbook readdress")
+    return HostProblem(GONE, host.name, reason, f"{again}, set it in the inventory, and run the playbook readdress{after}")
 
 
 def _other_address(host: ReportedHost, cluster: Cluster) -> Iterator[HostProblem]:
     address = host.membership.node_addr
-    others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host]
+    others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host and other.address_here is not False]
     if host.interface in ON_EVERY_HOST or others:
         cause = f"{', '.join(others)} advertises it, too" if others else f"every host has its own {host.interface}"
         reason = f"this node advertises {address}, but other nodes cannot reach it there, because {cause}{_seen(host, cluster)}"
-        fix = f"Correct its swarm_address ({host.requested.advertise_addr}), then run the playbook readdress"
+        requested = f" ({host.requested.advertise_addr})" if host.requested.advertise_addr else ""
+        fix = f"Correct its swarm_address{requested}, then run the playbook readdress"
         yield HostProblem(UNREACHABLE, host.name, reason, fix + _few_managers(host))
         return
     differences = address_differences(host.requested, host.membership, host.interfaces)

@@ -40,6 +40,8 @@ class ReportedHost:
     requested: Addresses = field(default_factory=Addresses)
     manager: bool = False
     is_restoring: bool = False
+    addresses: frozenset[str] = frozenset()
+    """Those on its interfaces, if they were gathered."""
 
     @property
     def member(self) -> bool:
@@ -94,6 +96,11 @@ class Cluster:
         """Return the addresses of the managers as the live manager has them; empty without one."""
         return tuple(address for _id, address in self.live_manager.membership.managers) if self.live_manager else ()
 
+    def owner_of(self, address: str) -> ReportedHost | None:
+        """Return the host that has an address on an interface."""
+        advertising = [host for host in self.advertisers.get(address, ()) if host.address_here]
+        return next(iter(advertising or [host for host in self.hosts if address in host.addresses]), None)
+
     def is_only_manager(self, host: ReportedHost) -> bool:
         """Return whether a host is a manager, and neither it nor the other hosts show another one."""
         if host.membership.role != "manager" or len(host.membership.managers) > 1:
@@ -143,4 +150,5 @@ def read_host(document: Mapping[str, Any]) -> ReportedHost:
         requested=read_addresses(document),
         manager=bool(document["manager"]),
         is_restoring=bool(facts.get("_is_restoring")),
+        addresses=frozenset((info.get("addresses") or {}).get("addresses") or ()),
     )

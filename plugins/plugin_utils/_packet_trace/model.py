@@ -14,12 +14,12 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._diagnosis.evidence.cluster import HostState
 from ...module_utils._diagnosis.evidence.namespaces import is_hidden
 from .._doctor.findings.cases import Case
-from .._doctor.findings.model import Finding
+from .._doctor.findings.model import Finding, Note
 from .._doctor.findings.repairs import RESTART_FIX
 from .._doctor.network_checks.checks_overlay import HIDDEN, HIDDEN_FIX
 
 Value = TypeVar("Value")
-DEFAULT_FIX = "Run the playbook doctor"
+DEFAULT_FIX, CONNECTION = "Run the playbook doctor", "connection"
 
 
 @dataclass(frozen=True)
@@ -73,6 +73,10 @@ class Path:
     cause: Finding | None = None
     unchecked: str = ""
     """Why no host can send the `request`."""
+    entrance: tuple[str, str] | None = None
+    """The host and the published port through which it leads."""
+    doubts: tuple[Note, ...] = ()
+    """What the doctor reports about this port, although no hop shows it."""
 
     @property
     def arrives(self) -> bool:
@@ -93,7 +97,8 @@ class Path:
         """Return the path as JSON."""
         hops = [hop.shown() for hop in self.hops]
         finding = self.cause.shown() if self.cause else None
-        return {"from": self.source, "to": self.to, "arrives": self.arrives, "hops": hops, "finding": finding, "fix": self.fix}
+        advice = {"finding": finding, "fix": self.fix, "hints": [note.shown() for note in self.doubts]}
+        return {"from": self.source, "to": self.to, "arrives": self.arrives, "hops": hops, **advice}
 
     def explained(self, cases: Iterable[Case]) -> Path:
         """Return the path with the first finding that explains where it ends."""
@@ -104,7 +109,10 @@ class Path:
             # the hop knows its rule or route, and another one on this host is not its cause
             cases = [case for case in cases if not case.proven and case.finding.id != end.finding.id and case.explains(end)]
         own = end.finding if end.finding.id else None
-        return replace(self, cause=next((case.finding for case in cases if _explains(case, end)), own))
+        return replace(self, cause=next((case.finding for case in cases if _explains(case, end) or self._is_tested_by(case)), own))
+
+    def _is_tested_by(self, case: Case) -> bool:
+        return self.hops[-1].lookup == CONNECTION and self.entrance in case.ports
 
 
 def follow(steps: Steps[Value]) -> tuple[tuple[Hop, ...], Value | None]:

@@ -12,10 +12,10 @@ from dataclasses import replace
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
 from .._doctor.findings.cases import REQUEST, TASKS
-from .._doctor.network_checks.checks_published import Failure, failed_ports
+from .._doctor.network_checks.checks_published import Failure, check_dead_ports, failed_ports
 from .container import arrive
 from .inside import task_at, to_task
-from .model import Hop, Path, ProbeConnections, Steps, ends, follow
+from .model import CONNECTION, Hop, Path, ProbeConnections, Steps, ends, follow
 from .names import Destination, Source, containers
 from .overlay import listed
 from .ports import enter, is_excluded, leave_container, mesh, reach_host
@@ -31,6 +31,11 @@ def paths_outside(cluster: Cluster, source: Source, to: Destination) -> Iterator
         yield Path(source.label, to.label, (_unpublished(cluster, source, to),))
         return
     name = f"{port['published']}/{port['protocol']}"
+    unbound = next((case for case in check_dead_ports(cluster) if ("", name) in case.ports), None)
+    if unbound:
+        seen = f"the tasks of {port['service']} run without a bound port {name}: {unbound.finding.cause}"
+        yield Path(source.label, to.label, (Hop("swarm", "port", seen, unbound),))
+        return
     with_task = {container.host.name for container in containers(cluster) if name in container.document["ports"]}
     if port["mode"] == "host" and not with_task and len(to.hosts) != 1:
         service = port["service"]
@@ -46,7 +51,7 @@ def paths_outside(cluster: Cluster, source: Source, to: Destination) -> Iterator
             unchecked = ""
             if not source.host and len(cluster.active) > 1 and not _stand_in(cluster, host, port):
                 unchecked = f"swarm_published closes port {name} for the other nodes. Test it from a client"
-            paths = [replace(path, unchecked=unchecked) for path in _paths_through(cluster, source, host, port)]
+            paths = [replace(path, unchecked=unchecked, entrance=(host.name, name)) for path in _paths_through(cluster, source, host, port)]
             yield from _as_tested(paths, source, dead.get(host.name))
 
 
@@ -58,7 +63,7 @@ def _as_tested(paths: list[Path], source: Source, failure: Failure | None) -> li
     if failure.outside and (not source.host or source.host is failure.host):
         return paths
     seen = f"all {failure.sent} test connections to port {failure.name} failed ({listed(sorted(failure.outcomes))})"
-    end = ends(failure.host.name, "connection", seen, REQUEST)
+    end = ends(failure.host.name, CONNECTION, seen, REQUEST)
     return [replace(path, hops=(*path.hops, end)) for path in paths]
 
 

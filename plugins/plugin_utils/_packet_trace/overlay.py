@@ -54,6 +54,9 @@ def balance(host: HostState, name: str, service: Document, to: str, mark: int | 
         seen = f"mark {mark} has no {'service' if backends is None else 'backend'} in {namespace}"
         yield ends(host.name, "IPVS", seen, BALANCER, RESTART_FIX, network=name)
     yield Hop(host.name, "IPVS", f"mark {mark} has {'the backends' if len(active) > 1 else 'one backend'}: {listed(active)}")
+    if state.get("translated"):
+        earlier = "".join(f", unless the earlier rule `{rule}` applies" for rule in state.get("before_snat") or ())
+        yield Hop(host.name, "SNAT", f"{namespace} makes itself the source, so that it gets the reply{earlier}")
     return active
 
 
@@ -152,7 +155,8 @@ def _tunnel(cluster: Cluster, host: HostState, other: HostState, name: str) -> S
     if found and found["error"]:
         yield ends(host.name, "route", f"no route to {other.vtep}: {found['error']}", PATH, other=other.name, network=name)
     if found:
-        yield Hop(host.name, "route", f"{other.vtep} through {host.interface}, from {found['source']}, MTU {found['mtu']}")
+        interface = (found.get("route") or {}).get("interface") or host.interface
+        yield Hop(host.name, "route", f"{other.vtep} through {interface}, from {found['source']}, MTU {found['mtu']}")
     vxlan = f"{cluster.data_path_port}/udp"
     ports = ("esp", f"{vxlan} after decryption") if encrypted else (vxlan,)
     for here, peer, direction in ((host, other, "out"), (other, host, "in")):

@@ -27,6 +27,7 @@ from .names import Container
 from .overlay import balance, listed
 
 FORWARDING = ("net/ipv4/ip_forward", f"net/ipv4/conf/{GWBRIDGE}/forwarding")
+BEHIND_GATEWAY = (flows.POSSIBLE, "")
 LIMIT_FIX = "Add the client to the sources of this port in swarm_published. `peers` stands for all nodes"
 
 
@@ -91,7 +92,10 @@ def _at_address(host: HostState, name: str, address: str) -> Passage | None:
     """Return the passage of a client to one address of a host. Raises SwarmError if the host has not followed one."""
     own = [passage for passage in host.passages if (passage.flow.named_port, passage.flow.destination) == (name, address)]
     expected = [passage for passage in own if passage.flow.kind in (flows.LISTED, flows.OUTSIDE) or faults(host, passage)]
-    traced = [passage for passage in own if passage.flow.kind == flows.TRACED]
+    # besides one in the subnet of a second interface, there are the clients behind its gateway
+    traced = [
+        passage for passage in own if passage.flow.kind == flows.TRACED or (passage.flow.kind, passage.flow.sources) == BEHIND_GATEWAY
+    ]
     if not (expected or traced) and address not in (host.address, host.vtep) and host.passages_to(name, flows.OUTSIDE, flows.LISTED):
         raise SwarmError(f"to: {host.name} has not followed port {name} at {address}. Use another address, or its name.")
     return min(expected or traced, key=lambda passage: not passage.end, default=None)

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from .._doctor.findings.model import by_place
+from .._doctor.findings.model import UNKNOWN, by_place
+from .._doctor.report import note_lines
 from .._runtime.text_table import Line, text_table, wrapped
 from .model import Hop, Path
 from .overlay import listed
@@ -47,6 +48,7 @@ def render(paths: Sequence[Path], answers: Answers = (), details: bool = False, 
     for answer in answers:
         color = "red" if answer["errors"] else "green"
         lines.append((describe(answer), color))
+    lines += note_lines(list(dict.fromkeys(note for path in paths for note in path.doubts)))
     return [*lines, ("", ""), *_conclusion(paths, answers)]
 
 
@@ -64,7 +66,8 @@ def _other_paths(paths: Sequence[Path]) -> list[Line]:
         return []
     lines: list[Line] = [("", "")]
     for path in paths[:OTHERS]:
-        outcome = "arrives" if path.arrives else f"ends {_end(path)}"
+        outcome = "passes each hop" if path.doubts else "arrives"
+        outcome = outcome if path.arrives else f"ends {_end(path)}"
         lines.append((f"{path.source} -> {path.to}: {outcome}", ""))
     if len(paths) > OTHERS:
         lines.append((f"{len(paths) - OTHERS} more paths (-v shows them)", ""))
@@ -81,6 +84,8 @@ def summary(paths: Sequence[Path], answers: Answers = ()) -> str:
     failed = [path for path in paths if not path.arrives]
     if not failed and any(answer["errors"] for answer in answers):
         return "Connections fail, although the state of all hops is correct. Compare the numbers of packets of the hops."
+    if not failed and any(path.doubts for path in paths):
+        return "No hop stops this packet, but other connections to this port fail. See the hints above."
     if not failed:
         return "The packet arrives" + (f" on all {len(paths)} paths." if len(paths) > 1 else ".")
     ended = listed(dict.fromkeys(_end(path) for path in failed))
@@ -96,6 +101,8 @@ def _conclusion(paths: Sequence[Path], answers: Answers) -> Iterator[Line]:
         yield line, "green" if not failed and not any(answer["errors"] for answer in answers) else "red"
     for problem in list(failed.values())[:FAILED]:
         sentences = [f"{problem.advice.replace('on this node', f'on {problem.host}')}."] if problem.advice else []
+        if problem.cause and not problem.cause.startswith(UNKNOWN):
+            yield from ((line, "") for line in wrapped(f"{problem.cause}.", WIDTH, "Cause: "))
         label = "Fix: "
         for place, commands in by_place(problem.steps):
             yield from ((line, "") for line in wrapped(" ".join([*sentences, f"Run on {place}:"]), WIDTH, label))

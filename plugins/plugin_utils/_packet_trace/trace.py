@@ -6,16 +6,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
 from .._doctor.checks import find_causes
-from .._doctor.findings.cases import TASKS
+from .._doctor.findings.cases import TASKS, Case
+from .._doctor.findings.model import HINT, Note
+from .._doctor.findings.restarts import restarts_last
+from .._doctor.host_checks.checks_flows import flow_hints
 from .inside import paths_inside
 from .model import Hop, Path, ends
-from .names import Destination, Source, find_destination, find_sources
+from .names import CLIENT, Destination, Source, find_destination, find_sources
 from .outside import paths_outside
 
 
@@ -27,8 +31,26 @@ def trace(evidence: Mapping[str, Mapping[str, Any]], source: str, to: str) -> tu
     cluster = read_cluster(evidence)
     destination = find_destination(cluster, to)
     paths = [path for sender in find_sources(cluster, source) for path in _paths(cluster, sender, destination)]
-    cases = find_causes(cluster) if not all(path.arrives for path in paths) else ()
-    return tuple(path.explained(cases) for path in paths)
+    if all(path.arrives and not path.entrance for path in paths):
+        return tuple(paths)
+    cases = [replace(case, finding=restarts_last(cluster, [case.finding])[0]) for case in find_causes(cluster)]
+    return tuple(_with_diagnosis([path.explained(cases) for path in paths], cases, list(flow_hints(cluster)), source == CLIENT))
+
+
+def _with_diagnosis(paths: Sequence[Path], cases: Sequence[Case], hints: Sequence[Note], of_client: bool) -> Iterator[Path]:
+    """Add the findings and hints of the doctor for the published port of each path, unless a hop shows them."""
+    shown = {(path.entrance, path.cause) for path in paths}
+    for path in paths:
+        ports = {path.entrance, ("", path.entrance[1])} if path.entrance and path.arrives else set()
+        against = [case.finding for case in cases if ports & case.ports and (path.entrance, case.finding) not in shown]
+        doubts = tuple(hint for hint in hints if ports & hint.ports)
+        if against and of_client:
+            end = ends(against[0].host, "doctor", against[0].seen)
+            yield replace(path, hops=(*path.hops, end), cause=against[0], doubts=doubts)
+        else:
+            # a finding about clients need not apply to another source
+            notes = (Note(HINT, each.host, each.subject, f"{each.seen} ({each.id}). {each.whole_fix}") for each in against)
+            yield replace(path, doubts=(*doubts, *notes))
 
 
 def _paths(cluster: Cluster, source: Source, to: Destination) -> Iterable[Path]:

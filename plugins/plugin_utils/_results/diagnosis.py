@@ -92,8 +92,9 @@ PREFLIGHT_JOB = Result("preflight_job", HostFacts)
 
 
 class Repaired(Registered, total=False):
-    """The repairs that have failed on a host."""
+    """The repairs that have run on a host, and those that have failed."""
 
+    steps: list[Json]
     failures: list[str]
 
 

@@ -16,7 +16,7 @@
   meshwork.swarm._show:
     error: >-
       {{ maintenance_host }}: this node is ready, but {{ __maintenance_silent | join(', and ') }}. Its tasks would fail, so it does not return to service.
-      Run the playbook doctor, and correct the cause. The playbook mend then restarts Docker, and returns the node.
+      Run the playbook doctor, and follow its advice. When the node works, the playbook site returns it to service.
       If its settings have changed, you can instead set the earlier values in engine_daemon (null removes one), and run the playbook site.
   run_once: true
   when:

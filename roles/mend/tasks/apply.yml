@@ -24,9 +24,13 @@
   ansible.builtin.include_tasks: repair.yml
   when: mend_plan.repairs | length > 0 and not ansible_check_mode
 
-- name: Restart Docker where nothing else helps
+- name: Test the nodes on which no test of the doctor fails
+  ansible.builtin.include_tasks: test.yml
+  when: mend_plan.restarts | length > mend_state.restarts | length and mend_state.results | length == 0 and not ansible_check_mode
+
+- name: Restart Docker where a test fails, and nothing else helps
   ansible.builtin.include_tasks: restart.yml
-  when: mend_plan.restarts | length > 0 and mend_restart != 'never' and not ansible_check_mode
+  when: mend_state.restarts | length > 0 and mend_restart != 'never' and not ansible_check_mode
 
 - name: Check that no problem remains
   meshwork.swarm._show:

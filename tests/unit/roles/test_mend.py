@@ -28,9 +28,9 @@ def stable_tasks(tmp_path: Path) -> None:
     (modules / "_wait_for_tasks.py").write_text('#!/usr/bin/python\n# WANT_JSON\nprint("{}")\n')
 
 
-def answers(identity: str) -> dict[str, Any]:
+def answers(identity: str, may_interrupt: bool = True) -> dict[str, Any]:
     """Each diagnosis has the same finding, so the repair does not help."""
-    finding = {"id": identity, "host": "one", "subject": "eth9", "fix": "Set eth9 up", "repair": REPAIR}
+    finding = {"id": identity, "host": "one", "subject": "eth9", "fix": "Set eth9 up", "repair": REPAIR, "may_interrupt": may_interrupt}
     return {
         "findings": [finding],
         "confirmed": True,
@@ -71,6 +71,24 @@ def test_docker_restarts_only_if_it_can_help_and_is_allowed(play: Play, tmp_path
         for identity, method in (("F105", "direct"), ("F105", "never"), ("F63", "direct"))
     }
     assert restarts == {("F105", "direct"): True, ("F105", "never"): False, ("F63", "direct"): False}
+    assert (tmp_path / "unrepaired").read_text().splitlines() == ["mend", *['mend faults=["F105: eth9"]'] * 2]
+
+
+def test_docker_does_not_restart_if_no_test_fails_on_its_node(play: Play) -> None:
+    answer = answers("F21", may_interrupt=False)
+    answer["findings"][0]["repair"] = {"commands": [], "undo": []}
+    options = {"cluster_managers_group": "swarm", "mend_allow_interruption": True, "mend_restart": "direct"}
+    done, output = play(MEND, answer, **options)
+    assert "restart the Engine" not in output
+    assert any(line.startswith("probe") for line in done), output
+    lost = {"test": "vip", "subject": "web", "from": "one", "to": "", "ok": False, "skipped": False, "detail": "no answer"}
+    assert "restart the Engine" in play(MEND, {**answer, "results": [lost]}, **options)[1]
+
+
+def test_a_restart_counts_as_tried_also_if_the_node_does_not_return(play: Play, tmp_path: Path) -> None:
+    options = {"cluster_managers_group": "swarm", "mend_allow_interruption": True, "mend_restart": "direct"}
+    output = play(MEND, {**answers("F105"), "lacks_mesh": True, "problems": ["the node is down"]}, **options)[1]
+    assert "failed=1" in output
     assert (tmp_path / "unrepaired").read_text().splitlines() == ["mend", 'mend faults=["F105: eth9"]']
 
 

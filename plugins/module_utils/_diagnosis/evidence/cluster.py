@@ -147,6 +147,17 @@ class HostState:
         return next((name for name, link in self.links.items() if self.vtep in addresses_of(link)), "")
 
     @cached_property
+    def gwbridge(self) -> str:
+        """Return the interface of docker_gwbridge. A network that was created by hand can have another one than its name."""
+        bridges = (self.evidence.get("addresses") or {}).get("networks") or ()
+        return next((str(bridge["interface"]) for bridge in bridges if bridge["name"] == GWBRIDGE), GWBRIDGE)
+
+    @property
+    def lacks_address(self) -> bool:
+        """Return whether no interface has the address that this node advertises."""
+        return (self.evidence.get("host") or {}).get("address_here") is False
+
+    @cached_property
     def created(self) -> dict[str, float]:
         """Return when each container was created, by its name, in common time."""
         return {container["name"]: container["created"] - self.skew for container in self.evidence.get("containers") or ()}
@@ -171,8 +182,21 @@ class Cluster:
 
     @cached_property
     def by_address(self) -> dict[str, HostState]:
-        """Return the hosts by their addresses for gossip and for container traffic."""
-        return {address: host for host in self.hosts for address in (host.vtep, host.address) if address}
+        """Return the hosts by their addresses for gossip and for container traffic. Of two that claim one, it is the one that has it."""
+        owners_last = sorted(self.hosts, key=lambda host: not host.lacks_address)
+        return {address: host for host in owners_last for address in (host.vtep, host.address) if address}
+
+    @cached_property
+    def answering(self) -> dict[str, set[str]]:
+        """Return the ports of the routing mesh, such as 8080/tcp, that have answered all connections of another node, by host."""
+        mesh = {port["published"] for service in self.services for port in service["ports"] if port["mode"] == "ingress"}
+        found: dict[str, set[str]] = {}
+        for host in self.active:
+            for request in host.evidence.get("requests") or ():
+                target = self.by_address.get(request["address"], host)
+                if target is not host and request["port"] in mesh and not request["failed"]:
+                    found.setdefault(target.name, set()).add(f"{request['port']}/tcp")
+        return found
 
     @cached_property
     def by_name(self) -> dict[str, HostState]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import time
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
@@ -34,7 +35,7 @@ from ..._networks.definitions.read_allocation import read_reason
 from ..._networks.definitions.read_host_addresses import host_addresses
 from ..._operations.job_timers.read_timers import running_schedules
 from ..._operations.swarm.read import read_cluster
-from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
+from .cluster import DEFAULT_ROUTE, HostState, addresses_of
 from .namespaces import CONTAINER, overlay_of
 from .read_activity import Watch
 from .read_apparmor import read_stacked
@@ -44,9 +45,10 @@ from .read_disks import DATA_ROOT, read_disks
 from .read_engine import Answers, read_containers, read_engine, read_networks
 from .read_firewall import HostRules, Swarm, judge_firewall, published_ports, read_host_rules, read_installed
 from .read_flows import read_flows
-from .read_host import read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
+from .read_host import read_journal, read_kernel, read_rejoin, read_rules, read_settings, read_units, reverse_path_drops, uptime
 from .read_mounts import FileSystems
 from .read_namespaces import kinds_of, read_denied, read_namespaces
+from .read_network_state import read_drops
 from .read_own_rules import read_own_rules
 from .read_swarm import read_swarm
 from .read_tasks import read_ended, read_troubled, read_volumes
@@ -69,6 +71,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     clock, began, dropped = time.time(), time.monotonic(), reverse_path_drops()
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
+    drops = read_drops(host) if context_of(params).details else Counter()
     mounted, systems = read_links(namespace_names()), FileSystems()
     watch = Watch(context_of(params).watch, evidence["unread"])
     try:
@@ -91,6 +94,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["stacked_labels"] = read_stacked(evidence["containers"])
     evidence["listening"] = [*listening()]
     evidence["unrepaired"] = read_unrepaired(host).get(OF_MEND, [])
+    evidence["rejoin"] = read_rejoin(host, evidence)
     evidence["floating"] = read_floating(host)
     rules = read_host_rules(host, host.has("iptables-save"), netlink.nftables_chains())._replace(installed=read_installed(host))
     evidence.update(_from_kernel(host, evidence, rules, kinds_of(mounted, evidence["networks"]), params["peers"]))
@@ -99,7 +103,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     if context_of(params).details:
         from .read_details import read_details
 
-        evidence["details"] = read_details(host, evidence)
+        evidence["details"] = {**read_details(host, evidence), "drops": dict(read_drops(host) - drops)}
     evidence["allocation_errors"] = _allocation_errors(evidence["swarm"] or {})
     evidence["udp_flows"] = _udp_flows(evidence)
     evidence["activities"] = [asdict(activity) for activity in watch.finish(context_of(params).repeat)]
@@ -219,7 +223,8 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
     overlays = [namespaces.get(overlay_of(network, namespaces)) for network in networks]
     vxlans = [link for state in overlays if state for link in state["links"].values() if link["kind"] == "vxlan"]
     ports = [link["port"] for link in vxlans]
-    gateway = next((address for address in addresses_of(links.get(GWBRIDGE, {})) if ":" not in address), "")
+    bridge = HostState("", evidence, 0.0).gwbridge
+    gateway = next((address for address in addresses_of(links.get(bridge, {})) if ":" not in address), "")
     # of several subnets, Docker sets up each one with its rules only for its first endpoint
     vnis = {vni for network in encrypted for vni in {link["vni"] for link in vxlans}.intersection(network["vnis"]) or network["vnis"]}
     return Swarm(
@@ -231,6 +236,7 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
         published=published_ports(networks, evidence["containers"]),
         encrypted=vnis,
         gateway=gateway,
+        bridge=bridge,
         gossip=(node, _interface_with(node, links)),
         all_addresses=[address for link in links.values() for address in addresses_of(link)],
     )

@@ -9,9 +9,11 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command
+from ..._base.core.docker_names import STATE_FILE
 from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
 from ..._cluster.membership.read_files import data_root
@@ -21,12 +23,14 @@ from .last_start import Entry, adds_command, last_error, load_error
 
 JOURNAL = ("journalctl", "--quiet", "--no-pager", "--boot", "--output=json", "--all", "--lines=2000")
 DOCKER = "docker.service"
+MANAGERS_FILE = "state.json"
 
 
 def read_failure(host: Host, unit: str) -> dict[str, Any]:
     """Return the last `error` of a unit.
 
     For Docker, `zone_commands` take its bridges out of other zones of firewalld, and `network_store` is the file of its local networks.
+    `damaged` are files of the swarm.
     """
     found: dict[str, Any] = {"error": ""}
     # the log drivers journald and syslog write the output of containers in the name of Docker's unit
@@ -38,7 +42,20 @@ def read_failure(host: Host, unit: str) -> dict[str, Any]:
             found["zone_commands"] = read_zones(host).commands()
         with suppress(SwarmError):
             found["network_store"] = f"{data_root(host)}/{STORE}"
+            found["damaged"] = _damaged(data_root(host))
     return found
+
+
+def _damaged(root: str) -> dict[str, str]:
+    """Return the files of the swarm that Docker cannot parse, by what they hold. It needs neither, and names one that it cannot read."""
+    damaged = {}
+    for content, name in (("settings", STATE_FILE), ("managers", MANAGERS_FILE)):
+        try:
+            with suppress(OSError):
+                json.loads(Path(root, "swarm", name).read_bytes())
+        except ValueError:
+            damaged[content] = f"{root}/swarm/{name}"
+    return damaged
 
 
 def read_refusal(host: Host, unit: Mapping[str, str]) -> dict[str, Any]:

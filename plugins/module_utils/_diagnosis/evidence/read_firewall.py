@@ -63,6 +63,7 @@ class Swarm:
     published: Collection[int] = ()
     encrypted: Collection[int] = ()
     gateway: str = ""
+    bridge: str = GWBRIDGE
     gossip: tuple[str, str] = ("", "")
     """The address and interface for 7946 and 2377."""
     all_addresses: Collection[str] = ()
@@ -275,7 +276,7 @@ def _egress(ruleset: Ruleset, swarm: Swarm) -> Shown:
     """Return whether a rule translates the addresses on docker_gwbridge."""
     if not swarm.gateway:
         return {}
-    packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE[0], GWBRIDGE, swarm.interface, to_host=False)
+    packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE[0], swarm.bridge, swarm.interface, to_host=False)
     return {"translated": translate(ruleset, packet, "POSTROUTING").plain.packet.masqueraded}
 
 

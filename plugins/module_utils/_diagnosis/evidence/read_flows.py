@@ -234,4 +234,4 @@ def _addresses(namespace: Document | None) -> list[str]:
 def _on_bridges(routing: Routing, addresses: Iterable[str]) -> list[str]:
     """Return the IPv4 addresses that are on a bridge of the host, from that on docker_gwbridge."""
     bridges = {address: routing.bridge_of(address)[0] for address in addresses if ":" not in address}
-    return sorted(filter(bridges.get, bridges), key=lambda address: bridges[address] != GWBRIDGE)
+    return sorted(filter(bridges.get, bridges), key=lambda address: routing.networks.get(bridges[address]) != GWBRIDGE)

@@ -6,16 +6,22 @@
 
 from __future__ import annotations
 
+import json
 import os
 import time
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command
+from ..._base.core.docker_names import NODE_CERTIFICATE, REJOIN_COPY
 from ..._base.core.errors import CommandFailed, MissingLibrary, SwarmError
 from ..._base.kernel import host_network, netlink, routing
+from ..._base.system.docker_process import NOTE, OF_MEND
 from ..._base.system.host import Host
+from ..._cluster.membership.certificate import read_certificate
+from ..._cluster.membership.read_files import data_root
 from ..._hosts.daemon.config_file import DEFAULT_FILE
 from ..._hosts.daemon.config_file import read_settings as daemon_settings
 from ..._hosts.settings.files import NETWORKD, NETWORKMANAGER
@@ -90,6 +96,22 @@ def read_units(host: Host) -> dict[str, Shown]:
         elif unit["Id"] in UNITS:
             found[name] = _unit(unit)
     return found
+
+
+def read_rejoin(host: Host, evidence: Shown) -> Shown | None:
+    """Return the `age` of the last new join in seconds, and the faults that a restart had left `unrepaired` before. None without one."""
+    with suppress(OSError, SwarmError, ValueError):
+        copy = f"{evidence['engine'].get('root') or data_root(host)}/{REJOIN_COPY}"
+        joined = os.path.getmtime(copy)
+        earlier = read_certificate(host.read(f"{copy}/{NODE_CERTIFICATE}") or "")
+        # the run has ended before the node left
+        if earlier and earlier.node_id == evidence["membership"]["node_id"] and not evidence["engine"].get("error"):
+            return None
+        # the note is about the process of Docker that ran then
+        note = json.loads(host.read(NOTE) or "{}")
+        faults = note["faults"].get(OF_MEND, []) if note and os.path.getmtime(NOTE) <= joined else []
+        return {"age": time.time() - joined, "unrepaired": faults}
+    return None
 
 
 def _has_failed(unit: Mapping[str, str]) -> bool:

@@ -14,6 +14,7 @@ from ..._base.core.commands import Command
 from ..._base.core.docker_names import INGRESS_SANDBOX
 from ..._base.core.errors import CommandFailed, SwarmError
 from ..._base.core.overlay_links import Links, is_overlay
+from ..._base.core.values import overlap
 from ..._base.kernel import host_network, ipvs, netlink
 from ..._base.kernel.namespaces import in_namespace
 from ..._base.system.host import Host
@@ -145,7 +146,19 @@ def _balancer_rules(rules: Ruleset | None) -> Shown:
     ports = {f"{port}/{protocol}": mark_of(rule) for port, protocol, rule in mesh_ports(rules)}
     subnets = [rule.value("destination") for rule in rules.select("nat", "POSTROUTING", "SNAT")]
     translated = [subnet for subnet in subnets if subnet not in ("", f"{EMBEDDED_DNS}/32")]
-    return {"marks": marks, "ports": ports, "translated": translated, "denied": denying(rules)}
+    return {"marks": marks, "ports": ports, "translated": translated, "denied": denying(rules), "before_snat": _before_snat(rules)}
+
+
+def _before_snat(rules: Ruleset) -> list[str]:
+    """Return the rules that end the chain for packets of IPVS before Docker's SNAT, which makes the tasks reply to the load balancer."""
+    chain = rules.select("nat", "POSTROUTING")
+    of_docker = [rule for rule in chain if rule.target == "SNAT" and "--ipvs" in rule.text and rule.value("destination")]
+    found = []
+    for rule in chain[: chain.index(of_docker[-1])] if of_docker else ():
+        applies = any(overlap(rule.value("destination") or "0.0.0.0/0", own.value("destination")) for own in of_docker)
+        if applies and rule.target in ("ACCEPT", "RETURN", "SNAT") and rule not in of_docker:
+            found.append(f"-t nat {rule.text}")
+    return found
 
 
 def _container_rules(rules: Ruleset | None, state: Shown, tables: Tables) -> Shown:

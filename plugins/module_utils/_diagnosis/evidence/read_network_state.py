@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -15,6 +16,7 @@ from ..._base.core.commands import Command
 from ..._base.core.docker_names import PROXY
 from ..._base.core.errors import CommandFailed
 from ..._base.kernel import routing
+from ..._base.kernel.namespaces import in_namespace
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import IPSEC_MARK
 from ..._firewall.backends.read_nftables_listing import HANDLES, list_ruleset
@@ -22,6 +24,7 @@ from ..._firewall.ruleset.docker_rules import PREFIX, USER_CHAIN
 from ..._firewall.ruleset.iptables import SavedChain, split_tables
 from ..._firewall.ruleset.nftables import split_listing
 from .cluster import GWBRIDGE, addresses_of
+from .namespaces import balancer_of
 from .read_host import text_of
 
 Shown = dict[str, Any]
@@ -34,10 +37,14 @@ _OF_DOCKER = re.compile(r"--bytecode|--u32|meshwork|--dport 2377 .*-j ACCEPT|-s 
 """Rules that depend on the tasks and the role of a node. The checks follow packets through them."""
 _OF_ONE_CONTAINER = re.compile(r"-A PREROUTING -d \S+/(?:32|128) ! -i (?:docker_gwbridge|lo -p \w+ -m \w+ --dport \d+) -j DROP")
 """Since Engine 28, the table raw has such a rule for each container, and for each port on 127.0.0.1."""
+_OF_MESH = re.compile(r"-j MARK |--ipvs -j SNAT |-j DOCKER_")
 _VARYING = re.compile(r"_key$|secret|_count$|/base_reachable_time$|/retrans_time$")
 """Keys, counters, and old names of other parameters."""
 _SHOWN = re.compile(r"ip6? (?:filter|nat|mangle|raw|security) (?:[A-Z]|ufw)|.*(?:meshwork|docker-)")
 """The chains that iptables shows, and those of Docker and of the playbook site."""
+_OF_IPTABLES = re.compile(r"\[(\d+):\d+\] (-A .* -j (?:DROP|REJECT)\b.*)")
+_POLICY = re.compile(r":(\S+) DROP \[(\d+):\d+\]")
+_COUNTER = re.compile(r"counter packets (\d+) bytes \d+ (?=.*\b(?:drop|reject)\b)")
 
 
 def lines(host: Host, *command: str) -> list[str]:
@@ -60,7 +67,7 @@ def _general(text: str, evidence: Shown) -> str:
 
 def rules(host: Host, evidence: Shown) -> Facts:
     """Yield the rules and policies of all tables of iptables and nftables, and the policies of IPsec that are not Docker's."""
-    for rule in (*_iptables(host), *_nftables(host)):
+    for rule in (*_iptables(host), *_nftables(host), *_of_mesh(host, evidence)):
         if not OF_CONTAINERS.search(rule):
             yield f"rule `{_general(rule, evidence)}`", ""
     for policy in lines(host, "ip", "-o", "xfrm", "policy"):
@@ -68,15 +75,25 @@ def rules(host: Host, evidence: Shown) -> Facts:
             yield "IPsec policy `{}`".format(_general(" ".join(policy.replace("\\", " ").split()), evidence)), ""
 
 
-def _iptables(host: Host) -> Iterator[str]:
+def _iptables_programs(host: Host) -> list[str]:
+    if not host.has("iptables-nft-save"):
+        return ["iptables", "ip6tables"]
     # iptables-legacy-save would load its kernel modules
-    legacy = [name for name in ("ip", "ip6") if text_of(f"/proc/net/{name}_tables_names")]
-    if host.has("iptables-nft-save"):
-        programs = [f"{name}tables-legacy" for name in legacy]
-        programs += ["iptables-nft", "ip6tables-nft"]
-    else:
-        programs = ["iptables", "ip6tables"]
-    for program in programs:
+    legacy = [f"{name}tables-legacy" for name in ("ip", "ip6") if text_of(f"/proc/net/{name}_tables_names")]
+    return [*legacy, "iptables-nft", "ip6tables-nft"]
+
+
+def _of_mesh(host: Host, evidence: Shown) -> list[str]:
+    """Return the rules in the ingress sandbox, without those that Docker writes there."""
+    names = [balancer_of(network) for network in evidence["networks"].values() if network["ingress"]]
+    if not names or names[0] not in evidence["namespaces"]:
+        return []
+    with in_namespace(names[0]):
+        return [f"{rule} in the ingress sandbox" for rule in _iptables(host) if not _OF_MESH.search(rule)]
+
+
+def _iptables(host: Host) -> Iterator[str]:
+    for program in _iptables_programs(host):
         for table, chains in split_tables("\n".join(lines(host, f"{program}-save"))).items():
             for name, chain in chains.items():
                 yield from (f"{program} -t {table} {line}" for line in _own_lines(table, name, chain))
@@ -93,14 +110,36 @@ def _own_lines(table: str, name: str, chain: SavedChain) -> Iterator[str]:
             yield line
 
 
-def _nftables(host: Host) -> Iterator[str]:
+def _nftables_listing(host: Host) -> str:
     try:
-        listed = list_ruleset(host, HANDLES)
+        return list_ruleset(host, HANDLES)
     except CommandFailed:
-        return
-    for table, chain, _handle, text in split_listing(listed):
+        return ""
+
+
+def _nftables(host: Host) -> Iterator[str]:
+    for table, chain, _handle, text in split_listing(_nftables_listing(host)):
         if not text.endswith("policy accept;") and not _SHOWN.match(f"{table} {chain}"):
             yield f"nft {table} {chain}: {text}"
+
+
+def read_drops(host: Host) -> Counter[str]:
+    """Return how many packets each rule and policy has dropped. What rises while the nodes test each other can be on their path."""
+    drops: Counter[str] = Counter()
+    for program in _iptables_programs(host):
+        table = ""
+        for line in lines(host, f"{program}-save", "-c"):
+            table = line[1:] if line.startswith("*") else table
+            if rule := _OF_IPTABLES.fullmatch(line):
+                drops[f"{program} -t {table} {rule[2]}"] += int(rule[1])
+            elif policy := _POLICY.fullmatch(line):
+                drops[f"{program} -t {table} -P {policy[1]} DROP"] += int(policy[2])
+    # split_listing removes the counters
+    for table, chain, _handle, text in split_listing(_COUNTER.sub(r"<\1> ", _nftables_listing(host))):
+        count = re.search(r"<(\d+)> ", text)
+        if count and not _SHOWN.match(f"{table} {chain}"):
+            drops[f"nft {table} {chain}: {text.replace(count[0], '')}"] += int(count[1])
+    return drops
 
 
 def routes(host: Host, evidence: Shown) -> Facts:

@@ -83,7 +83,7 @@ class Clients:
     def _is_local(self, address: str, sources: str) -> bool:
         """Return whether a source means the host or its containers. F204 is about clients in the subnet of docker_gwbridge."""
         bridge, own = self._routing.bridge_of(address)
-        if address in self._routing.addresses or IPv4Address(address).is_loopback or bridge == GWBRIDGE:
+        if address in self._routing.addresses or IPv4Address(address).is_loopback or self._routing.networks.get(bridge) == GWBRIDGE:
             return True
         if not bridge:
             return False

@@ -71,6 +71,12 @@ class Case:
     """The seconds since its tasks have started. An error that had ended before is no evidence."""
     effects: frozenset[str] = frozenset()
     """The IDs of findings that it can explain, although it does not explain all of their kind."""
+    closes_mesh: bool = False
+    """Whether no port of the routing mesh can answer on its host. A port that does answer proves the finding wrong."""
+    blames_node: bool = False
+    """Whether its probes fail on the hosts of the finding, and pass on other nodes."""
+    ports: frozenset[tuple[str, str]] = frozenset()
+    """The published ports that it is about, each with its host ("" for all)."""
 
     def explains(self, other: Case) -> bool:
         """Return whether this case is the cause of another one."""
@@ -180,6 +186,7 @@ def _with(case: Case, explained: Sequence[Case]) -> Case:
     services = listed(list(dict.fromkeys(other.finding.subject for other in explained if other.kind == TASKS)))
     impact = f"{case.finding.impact}. It also affects {services}" if services else case.finding.impact
     finding = replace(case.finding, explains=tuple(texts), repair=repair, fix=fix, impact=impact)
+    case = replace(case, ports=case.ports.union(*(other.ports for other in explained)))
     if not case.services:
         return replace(case, finding=finding, minor=False)
     symptoms = tuple(other.finding for other in explained)

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
@@ -25,6 +26,8 @@ LARGE, SIMILAR = 1000, 1.25
 FIRST_OF_PART = 2
 _WORD = re.compile(r"\barp|[a-z][a-z0-9_-]{3,}|\d+(?:\.\d+){3}|\b\d{4,5}\b")
 """What a symptom and a difference can share. The counts of packets name ARP, with which the names of its sysctls begin."""
+_PORT = re.compile(r"\b(\d+)/(?:tcp|udp)\b|(?:\bport |[\d.\]]{7}:)(\d+)\b")
+_NUMBER = re.compile(r"(?<![\w./-])\d+(?![\w.])")
 
 
 @dataclass(frozen=True)
@@ -86,13 +89,19 @@ def _similar(one: int, two: int) -> bool:
 def ranked(found: Sequence[Difference], parts: Sequence[str], symptom: str) -> list[Difference]:
     """Sort the differences.
 
-    First comes what the symptom or its errors name, then a few of each part, so that one long part does not hide the others.
+    First comes what has a port of the symptom or its errors. Then come a few of each part, so that one long part does not hide the
+    others. Among these, the one that shares more words with the symptom is first.
     """
     words = set(_WORD.findall(symptom.lower())) - {"rule", "route", "program", "interface", "service", "kernel", "docker", "with", "from"}
-    places: dict[tuple[str, str], int] = {}
-    keys = []
-    ordered = sorted(found, key=lambda difference: (words.isdisjoint(_WORD.findall(difference.name.lower())), difference.own is None))
-    for difference in ordered:
-        place = places[difference.host, difference.part] = places.get((difference.host, difference.part), -1) + 1
-        keys.append((place // FIRST_OF_PART, words.isdisjoint(_WORD.findall(difference.name.lower())), parts.index(difference.part)))
-    return [difference for _key, difference in sorted(zip(keys, ordered), key=lambda pair: pair[0])]
+    ports = {port for pair in _PORT.findall(symptom) for port in pair if port}
+    places: Counter[tuple[str, str]] = Counter()
+    scored = []
+    for difference in found:
+        text = f"{difference.name} {difference.own or ''}".lower()
+        scored.append(((ports.isdisjoint(_NUMBER.findall(text)), -len(words.intersection(_WORD.findall(text)))), difference))
+    keyed = []
+    for (lacks_port, score), difference in sorted(scored, key=lambda pair: (pair[0], pair[1].own is None)):
+        turn = places[difference.host, difference.part] // FIRST_OF_PART
+        places[difference.host, difference.part] += 1
+        keyed.append(((lacks_port, turn, score, parts.index(difference.part)), difference))
+    return [difference for _key, difference in sorted(keyed, key=lambda pair: pair[0])]

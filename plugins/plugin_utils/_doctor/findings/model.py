@@ -116,6 +116,8 @@ class Finding:
     commands: tuple[Command, ...] = ()
     background: frozenset[str] = frozenset()
     """The lines of the evidence that have no known bearing on it."""
+    may_interrupt: bool = False
+    """Whether its repair may restart Docker: a probe fails on its host, or the repair closes a leak."""
 
     @property
     def advice(self) -> str:
@@ -162,6 +164,8 @@ class Note:
     is_failure: bool = False
     """Whether it names traffic that fails now, be it on purpose."""
     commands: tuple[Command, ...] = ()
+    ports: frozenset[tuple[str, str]] = frozenset()
+    """The published ports that it is about, each with its host."""
 
     def shown(self) -> dict[str, str]:
         """Return the note as JSON."""

@@ -35,12 +35,17 @@ def repair(*commands: Arguments, namespace: str = "", undo: tuple[Arguments, ...
         words += command
     if not all(VALUE.fullmatch(word) or word in OPTIONS or word in LONG_OPTIONS for word in [*words, namespace.lstrip("/") or "host"]):
         return None
-    prefix = ("nsenter", f"--net={posixpath.join(NAMESPACE_FOLDER, namespace)}") if namespace else ()
-    return Repair(_prefixed(prefix, commands), _prefixed(prefix, undo))
+    return Repair(tuple(in_namespace(namespace, each) for each in commands), tuple(in_namespace(namespace, each) for each in undo))
 
 
-def _prefixed(prefix: Arguments, commands: tuple[Arguments, ...]) -> tuple[Arguments, ...]:
-    return tuple((*prefix, *command) for command in commands)
+def in_namespace(namespace: str, command: Arguments) -> Arguments:
+    """Return a command for a network namespace of dockerd, or for the host ("")."""
+    return ("nsenter", f"--net={posixpath.join(NAMESPACE_FOLDER, namespace)}", *command) if namespace else command
+
+
+def deletion(rule: str) -> Arguments:
+    """Return the command that deletes a rule of iptables ("-t filter -A FORWARD -j DROP")."""
+    return ("iptables", *("-D" if word == "-A" else word for word in shlex.split(rule)))
 
 
 def gossip_join(addresses: list[str]) -> Repair | None:
@@ -68,9 +73,8 @@ def parameter(key: str, value: str, before: str, namespace: str = "") -> Repair 
 def rule_removal(rule: str, namespace: str) -> Repair | None:
     """Remove a rule or a policy of iptables that drops packets ("-t filter -A FORWARD -j DROP") in a namespace of dockerd."""
     words = shlex.split(rule)
-    deletion = ["-D" if word == "-A" else word for word in words]
-    command = [*words[:-1], "ACCEPT"] if "-P" in words else deletion
-    return repair(("iptables", *command), namespace=namespace, undo=(("iptables", *words),))
+    command = ("iptables", *words[:-1], "ACCEPT") if "-P" in words else deletion(rule)
+    return repair(command, namespace=namespace, undo=(("iptables", *words),))
 
 
 def encryption_rules(port: int, unmarked: Mapping[int, int], unguarded: Iterable[int], version: tuple[int, ...]) -> Repair:

@@ -2,20 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A restart of Docker moves all tasks of a node, so it is the last fix to try."""
+"""A restart of Docker moves all tasks of a node, so it follows the other fixes. Only a new join costs more."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from ....module_utils._diagnosis.evidence.cluster import Cluster
-from .model import Command, Finding, listed, run_playbook, variables
+from ....module_utils._base.core.table import Document
+from ....module_utils._cluster.membership.model import majority
+from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from .model import Command, Finding, duration, listed, run_playbook, variables
 from .repairs import RESTART_FIX
 
 SAFE_MANAGERS = 3
 BY_MEND = "Restart Docker. The playbook mend drains the node first"
 WITHOUT_LEADER = "The swarm has no leader during the restart"
+CAN_WAIT = "No test of the doctor fails on this node, so a restart can wait"
+RECENT_SECONDS = 86400.0
+"""An older attempt can have been for another fault with the same finding."""
 
 
 def interruption(cluster: Cluster, hosts: Collection[str]) -> tuple[str, ...]:
@@ -30,6 +35,30 @@ def without_setting(cluster: Cluster, hosts: Sequence[str], key: str) -> tuple[C
     """Return the command that removes a setting from daemon.json, and restarts Docker."""
     setting = variables(engine_daemon={key: None})
     return run_playbook("site", "--tags", "engine", "--limit", ",".join(hosts), *setting, *interruption(cluster, hosts))
+
+
+def recent_join(host: HostState) -> Document:
+    """Return the `age` of the last new join of a host, and what a restart had left `unrepaired`. Empty without a recent one."""
+    join: Document = host.evidence.get("rejoin") or {}
+    return join if join and join["age"] < RECENT_SECONDS else {}
+
+
+def new_join(cluster: Cluster, host: HostState, finding: Finding, tried: str, otherwise: str) -> Finding:
+    """Advise a new join after what was `tried`, but only once. The fix is `otherwise` if the swarm cannot do without the node."""
+    join = recent_join(host)
+    if join:
+        fix = (
+            f"{tried}, and a new join {duration(join['age'])} ago did not help. This still fails: {finding.seen}. Look for the cause "
+            "outside of Docker, in the errors and differences that `-v` lists. Until then, drain the node"
+        )
+        return replace(finding, fix=fix, commands=())
+    voters = {node["id"]: node["reachability"] for node in cluster.nodes if node["role"] == "manager" and node["reachability"]}
+    others = [node for node, state in voters.items() if state == "reachable" and node != host.node_id]
+    if len(others) < majority(len(voters)):
+        return replace(finding, fix=otherwise, commands=())
+    fix = f"{tried}. If the evidence shows no cause, let the node join again. It keeps its role, labels and data, and its tasks restart"
+    commands = run_playbook("readdress", "-e", f"readdress_rejoin={host.name}", "-e", "swarm_allow_interruption=true")
+    return replace(finding, fix=fix, commands=commands)
 
 
 def restarts_last(cluster: Cluster, findings: Sequence[Finding]) -> list[Finding]:
@@ -60,9 +89,11 @@ def _restarts(finding: Finding) -> bool:
 
 
 def _by_mend(finding: Finding, cheaper: Sequence[str], arguments: Sequence[str]) -> Finding:
-    fix = finding.fix.replace(RESTART_FIX, BY_MEND)
+    fix = finding.fix.replace(RESTART_FIX, BY_MEND) if finding.may_interrupt else f"{CAN_WAIT}. {finding.fix}"
     if cheaper:
         fix = f"Apply the fix of {listed(cheaper)} first. Only if this problem remains: {fix}"
+    if not finding.may_interrupt:
+        return replace(finding, fix=fix)
     if arguments:
         fix = f"{fix}. {WITHOUT_LEADER}"
     return replace(finding, fix=fix, commands=run_playbook("mend", *arguments))

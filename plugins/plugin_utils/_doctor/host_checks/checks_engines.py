@@ -6,17 +6,21 @@
 
 from __future__ import annotations
 
+import json
+import shlex
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from ....module_utils._cluster.membership.damaged_state import restore_fix
 from ....module_utils._cluster.nodes.model import WINDOWS
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ..findings.cases import EVERYTHING, NODE, TASKS, Case
-from ..findings.model import UNKNOWN, Finding, observed, run_on
+from ..findings.model import UNKNOWN, Command, Finding, observed, run_on
 from ..findings.repairs import RESTART, RESTART_FIX, repair, text
+from ..findings.restarts import new_join
 from .checks_updates import check_labels
-from .failed_units import ANY_ERROR, OF_ENGINE, failure, preparations, remedy, start_again, start_docker, unit_of, with_refusal
+from .failed_units import ANY_ERROR, OF_ENGINE, SWARM_STATE, failure, preparations, remedy, start_again, start_docker, unit_of, with_refusal
 
 FULL_PERCENT = 2.0
 MANY_RESTARTS, STABLE_SECONDS = 3, 600.0
@@ -107,7 +111,26 @@ def _start_failure(cluster: Cluster, host: HostState, finding: Finding) -> Findi
     # the zones belong to the administrator, so mend does not change them
     may_start = known.may_pass and not unit_of(host, "docker").get("zone_commands")
     commands = run_on(host.name, *preparations(host, known), *start.commands)
-    return replace(finding, id=known.id, cause=cause, fix=advice, commands=commands, repair=start if may_start else None)
+    finding = replace(finding, id=known.id, cause=cause, fix=advice, commands=commands, repair=start if may_start else None)
+    return _swarm_state(cluster, host, finding) if known is SWARM_STATE else finding
+
+
+def _swarm_state(cluster: Cluster, host: HostState, finding: Finding) -> Finding:
+    """Add the fix for an Engine that does not start with its swarm state. Its errors name no file."""
+    damaged: Mapping[str, str] = unit_of(host, "docker").get("damaged") or {}
+    if damaged:
+        finding = replace(finding, cause=f"{' and '.join(damaged.values())}: this is not valid JSON. {finding.cause}", repair=None)
+    if list(damaged) == ["managers"]:
+        leaders = [other for other in cluster.active if other.membership.get("live_manager")]
+        managers = [{"node_id": other.node_id, "addr": other.evidence["host"]["manager_addr"]} for other in leaders]
+        # a manager has the others in its copy of the swarm state
+        if managers or _was_manager(host):
+            write = Command((host.name,), f"echo {shlex.quote(json.dumps(managers))} > {shlex.quote(damaged['managers'])}")
+            return replace(finding, fix="Write the managers into the file, and start Docker", commands=(write, *finding.commands))
+    otherwise = f"Start the other managers, and run doctor on all hosts. If there is no other manager, {restore_fix(host.name)}"
+    if not damaged and not cluster.live:
+        return finding
+    return new_join(cluster, host, replace(finding, repair=None), "Docker does not start with its swarm state", otherwise)
 
 
 def _used_unit(host: HostState, name: str) -> Mapping[str, Any]:

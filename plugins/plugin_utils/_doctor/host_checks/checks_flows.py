@@ -39,7 +39,7 @@ def check_flows(cluster: Cluster) -> Iterator[Case]:
 
 def flow_hints(cluster: Cluster) -> Iterator[Note]:
     """Name what keeps some clients or servers away. That is often its purpose."""
-    hosts: dict[tuple[str, str, tuple[str, ...]], list[str]] = {}
+    hosts: dict[tuple[str, str, tuple[str, ...]], list[Case]] = {}
     for host in cluster.active:
         # a rule can be intended for one direction only
         by_cause: dict[tuple[str, bool], list[Hit]] = {}
@@ -49,13 +49,16 @@ def flow_hints(cluster: Cluster) -> Iterator[Note]:
             if hits and passage.flow.kind not in (flows.NODE, flows.WAITING, flows.QUERY, flows.TRACED):
                 by_cause.setdefault((_cause(hits[0].obstacle), passage.flow.is_inbound), []).extend(hits)
         for hits in by_cause.values():
-            finding = case_of(host, hits).finding
+            case = case_of(host, hits)
+            finding = case.finding
             lines = tuple(command.line for command in finding.commands)
             text = f"{finding.seen}: {hits[0].obstacle.named_place}. If that is not intended: {finding.fix}"
-            hosts.setdefault((finding.subject, text, lines), []).append(host.name)
-    for (subject, text, lines), names in hosts.items():
+            hosts.setdefault((finding.subject, text, lines), []).append(case)
+    for (subject, text, lines), cases in hosts.items():
+        names = [case.finding.host for case in cases]
+        ports = frozenset(port for case in cases for port in case.ports)
         commands = tuple(Command(tuple(names), line) for line in lines)
-        yield Note(HINT, listed(names), subject, text, is_failure=True, commands=commands)
+        yield Note(HINT, listed(names), subject, text, is_failure=True, commands=commands, ports=ports)
 
 
 def _cause(obstacle: Obstacle) -> str:
@@ -149,7 +152,8 @@ def case_of(host: HostState, hits: Sequence[Hit]) -> Case:
     # another nameserver can answer
     is_minor = all(hit.flow.kind == flows.QUERY for hit in hits)
     kind = PORT if first.is_route else RULES
-    return Case(finding, kind, frozenset((host.name,)), causes=frozenset(causes), proven=is_proven, minor=is_minor)
+    ports = frozenset((host.name, flow.named_port) for flow in inbound if not flow.is_ipv6)
+    return Case(finding, kind, frozenset((host.name,)), causes=frozenset(causes), proven=is_proven, minor=is_minor, ports=ports)
 
 
 def _seen(hits: Sequence[Hit]) -> str:

@@ -20,12 +20,12 @@ from ....module_utils._hosts.settings import files
 from ..._members.uplink import DEFAULT_ROUTES, uplink
 from ..findings.cases import BALANCER, INTERFACE, NAMES, PORT, SIZE, TASKS, Case
 from ..findings.model import HINT, Command, Finding, Note, Repair, listed, observed, run_on, run_playbook, variables
-from ..findings.repairs import RESTART, link_up, repair, text
+from ..findings.repairs import RESTART, RESTART_FIX, link_up, repair, text
 
 MAX_PORTS = 1000
 """A Linux bridge has 1024 ports (BR_PORT_BITS in net/bridge/br_private.h)."""
 BROKEN = observed("the host cannot forward packets through the bridge")
-RESTORE = "Run the playbook mend. It restarts Docker, and recreates the network if the bridge is still missing"
+RESTORE = f"{RESTART_FIX}. If the bridge is still missing then, the playbook mend recreates its network"
 SPARE_SUBNETS = tuple(f"{prefix}.{third}.0/22" for prefix in ("172.31", "192.168", "10.255", "198.18") for third in range(240, 200, -4))
 """Each has an address for all ports of a bridge."""
 
@@ -43,10 +43,10 @@ def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
     """Check the state, the address, the MTU and the subnet of docker_gwbridge."""
     for host in cluster.active:
         yield from _taken_ports(host)
-        yield from bridge_faults(host)
-        if GWBRIDGE in host.links:
+        yield from (replace(case, closes_mesh=True) for case in bridge_faults(host))
+        if host.gwbridge in host.links:
             subnets = host.networks.get(GWBRIDGE, {}).get("subnets", ())
-            yield from _surroundings(cluster, host, host.links[GWBRIDGE]["mtu"], subnets)
+            yield from _surroundings(cluster, host, host.links[host.gwbridge]["mtu"], subnets)
 
 
 def _managed_ports(host: HostState) -> list[str]:
@@ -61,10 +61,10 @@ def _taken_ports(host: HostState) -> Iterator[Case]:
     """Report the network manager that removes interfaces from the bridge. It would also remove that of each new task."""
     managed = _managed_ports(host)
     removed = [name for name in managed if not host.links[name]["master"]]
-    if not removed or GWBRIDGE not in host.links:
+    if not removed or host.gwbridge not in host.links:
         return
     cause, fix, commands = _exclusion(host, removed[0], managed)
-    returns = [("ip", "link", "set", "dev", name, "master", GWBRIDGE) for name in removed]
+    returns = [("ip", "link", "set", "dev", name, "master", host.gwbridge) for name in removed]
     impact = "containers do not reach other networks, and published ports do not answer"
     seen = f"the interfaces {listed(removed)} of containers are not in the bridge"
     case = _case(host, "F105", seen, "", cause, impact, repair(*returns))
@@ -89,14 +89,14 @@ def _exclusion(host: HostState, name: str, managed: Sequence[str]) -> tuple[str,
 def bridge_faults(host: HostState) -> Iterator[Case]:
     """Yield why no packet passes docker_gwbridge."""
     impact = "containers do not reach other networks, ports that services publish do not answer, and new tasks can fail"
-    link, settings = host.links.get(GWBRIDGE), host.networks.get(GWBRIDGE)
+    link, settings = host.links.get(host.gwbridge), host.networks.get(GWBRIDGE)
     if link is None:
         yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTORE)
     elif not link["up"]:
-        yield _case(host, "F21", "the bridge is down", "it is up", BROKEN, impact, link_up(GWBRIDGE))
+        yield _case(host, "F21", "the bridge is down", "it is up", BROKEN, impact, link_up(host.gwbridge))
     elif settings and any(settings["gateways"][:1]) and settings["gateways"][0] not in addresses_of(link):
         address = f"{settings['gateways'][0]}/{settings['subnets'][0].rpartition('/')[2]}"
-        change = repair(("ip", "address", "add", address, "dev", GWBRIDGE))
+        change = repair(("ip", "address", "add", address, "dev", host.gwbridge))
         yield _case(host, "F21", f"it does not have the address {address}", address, BROKEN, impact, change)
     elif settings:
         yield from _routes(host, settings["subnets"], impact)
@@ -108,7 +108,7 @@ def _routes(host: HostState, subnets: Sequence[str], impact: str) -> Iterator[Ca
     for subnet in subnets:
         if ":" in subnet or subnet in routes:
             continue
-        change = repair(("ip", "route", "add", subnet, "dev", GWBRIDGE))
+        change = repair(("ip", "route", "add", subnet, "dev", host.gwbridge))
         yield _case(host, "F21", f"the host has no route to its subnet {subnet}", "a route", BROKEN, impact, change)
 
 
@@ -136,7 +136,7 @@ def _overlapping_routes(host: HostState) -> Iterator[tuple[str, bool]]:
     subnets = host.networks.get(GWBRIDGE, {}).get("subnets", ())
     for route in (host.evidence.get("addresses") or {}).get("routes") or ():
         sizes = [ip_network(own, strict=False).num_addresses for own in subnets if overlap(route["subnet"], own)]
-        if sizes and route["interface"] != GWBRIDGE and route["subnet"] not in DEFAULT_ROUTES:
+        if sizes and route["interface"] != host.gwbridge and route["subnet"] not in DEFAULT_ROUTES:
             size = ip_network(route["subnet"]).num_addresses
             yield f"{route['subnet']} on {route['interface']}", size >= SMALLEST_SUMMARY and size > max(sizes)
 

@@ -50,12 +50,12 @@ def check_parameters(cluster: Cluster) -> Iterator[Case]:
         found: Mapping[str, str] = host.kernel.get("parameters") or {}
         forwarding = ["net/ipv4/ip_forward"]
         if found.get(forwarding[0]) != "0":
-            forwarding = [f"net/ipv4/conf/{name}/forwarding" for name in (GWBRIDGE, host.interface) if name]
+            forwarding = [f"net/ipv4/conf/{name}/forwarding" for name in (host.gwbridge, host.interface) if name]
         impact = "published ports and containers do not reach other networks on this host"
         for key in forwarding:
             for case in _parameter(host, found, key, "F28", impact, causes=(PORT, BALANCER, NAMES)):
                 yield _with_sysctl_files(host, case)
-        if GWBRIDGE in host.links:
+        if host.gwbridge in host.links:
             impact = "docker_gwbridge does not isolate the containers of different networks"
             yield from _parameter(host, found, "net/bridge/bridge-nf-call-iptables", "F34", impact)
         yield from _tables(host, found)
@@ -263,6 +263,7 @@ def _is_lost(passages: Iterable[Passage]) -> bool:
 def _mesh_ports(cluster: Cluster, host: HostState) -> Iterator[Missing]:
     links = host.sandbox["links"].values() if host.sandbox else ()
     own = {address for link in links for address in addresses_of(link)}
+    answering = cluster.answering.get(host.name, ())
     for service in cluster.services:
         names = [f"{port['published']}/{port['protocol']}" for port in service["ports"] if port["mode"] == "ingress"]
         # since Engine 29.8, a taken port leaves a service without its sockets and rules, until its next task
@@ -270,7 +271,8 @@ def _mesh_ports(cluster: Cluster, host: HostState) -> Iterator[Missing]:
         commands = _new_tasks(service["name"]) if was_taken else ()
         for name in names:
             found = host.firewall["published"].get(name)
-            if found and own and found["to"].partition(":")[0] not in own and _is_lost(host.passages_to(name, *CLIENTS)):
+            is_unforwarded = found and own and found["to"].partition(":")[0] not in own
+            if is_unforwarded and name not in answering and _is_lost(host.passages_to(name, *CLIENTS)):
                 yield Missing(f"the one that forwards port {name} of {service['name']}", commands)
 
 
@@ -300,7 +302,7 @@ def _egress(host: HostState) -> Iterator[Missing]:
     passages = [passage for passage in host.passages if passage.flow.kind == flows.EGRESS]
     if found and not found["translated"] and bridge.get("masquerade") and _is_lost(passages):
         subnets = [subnet for subnet in bridge["subnets"] if ":" not in subnet]
-        rules = [f"iptables -t nat -A POSTROUTING -s {subnet} ! -o {GWBRIDGE} -j MASQUERADE".split() for subnet in subnets]
+        rules = [f"iptables -t nat -A POSTROUTING -s {subnet} ! -o {host.gwbridge} -j MASQUERADE".split() for subnet in subnets]
         yield Missing(
             "the one that translates the addresses of containers (MASQUERADE)", () if _uses_nftables(host) else run_on(host.name, *rules)
         )
@@ -337,7 +339,8 @@ def _missing_rules(cluster: Cluster, host: HostState, missing: Sequence[str], en
     change = encryption_rules(data_path_port, unmarked, unguarded, host.version) if can_add else RESTART
     impacts = [] if encryption else ["published ports do not answer on this node, and containers do not reach other networks"]
     is_overruled = overruling and not own_rules(host).get("drops_cleartext")
-    if is_overruled or set(unmarked) - set(own_rules(host).get("marked_vnis", ())):
+    sends_cleartext = is_overruled or set(unmarked) - set(own_rules(host).get("marked_vnis", ()))
+    if sends_cleartext:
         impacts.insert(0, "this node sends the packets of encrypted networks in cleartext")
     elif unmarked:
         impacts.append("only the guard keeps the packets of this node encrypted")
@@ -354,6 +357,7 @@ def _missing_rules(cluster: Cluster, host: HostState, missing: Sequence[str], en
         impact="; ".join(impacts),
         fix=text(change, restart),
         repair=change,
+        may_interrupt=bool(sends_cleartext or unguarded),
     )
     if encryption and overruling:
         finding = replace(finding, cause=observed(f"the rule `-t mangle {overruling}` gives these packets another mark"))

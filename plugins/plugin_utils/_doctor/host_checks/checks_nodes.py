@@ -20,6 +20,8 @@ from ..findings.cases import ESP, EVERYTHING, GOSSIP, NETWORK, NODE, TASKS, UNDE
 from ..findings.model import UNKNOWN, Finding, Repair, observed
 from ..findings.repairs import RESTART, RESTART_FIX
 from .checks_engines import LOST, NO_LEADER
+from .checks_routes import behind_nat, with_owner
+from .failed_units import unit_of
 
 RECENT_SECONDS, MANY_MESSAGES = 120.0, 5
 HEARTBEAT_SECONDS = 15.0
@@ -55,7 +57,7 @@ IMPACTS: Mapping[str, str] = {
 OLD_VOTE = "the old node raises the majority but never votes, so fewer managers can fail"
 SEEN: Mapping[str, str] = {
     "F10": "its address is not in the network of the other nodes",
-    "F12": "its address has changed",
+    "F12": "it uses a wrong address",
     "F14": "its clock is wrong",
     "F40": "it reaches no leader",
     "F41": "its certificate is not valid",
@@ -116,11 +118,14 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
     rejected = {member.name: member for member in members if known and member.membership.node_id and member.membership.node_id not in known}
     compared = reported.Cluster(tuple(members), cluster.live, cluster.nodes)
     with_old_vote = set(old_managers(compared).values())
+    translated = {host.name for host in behind_nat(cluster)}
     for found in compare_hosts.findings(compared):
         if found.state == problems.HALF_JOINED and found.host in rejected:
             found = compare_hosts.removed(rejected[found.host])
         identity = STATES.get(found.state)
         if identity is None or (found.state == compare_hosts.ISOLATED) is not isolated:
+            continue
+        if found.state == compare_hosts.ADDRESS_GONE and found.host in translated:
             continue
         names = tuple(found.host.split(", "))
         cause = found.reason[:1].lower() + found.reason[1:]
@@ -140,7 +145,8 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
             fix=found.fix,
         )
         causes = frozenset((ESP,)) if found.state in HOST_ONLY else EVERYTHING
-        yield Case(finding, NODE, frozenset(names), causes=causes, scopes=tuple(frozenset((name,)) for name in names))
+        case = Case(finding, NODE, frozenset(names), causes=causes, scopes=tuple(frozenset((name,)) for name in names))
+        yield with_owner(cluster, case) if found.state == compare_hosts.ADDRESS_GONE else case
 
 
 def check_nodes(cluster: Cluster) -> Iterator[Case]:
@@ -152,11 +158,18 @@ def check_nodes(cluster: Cluster) -> Iterator[Case]:
         if node["state"] == "ready" or node["id"] in stale:
             continue
         name = cluster.host_name(node["id"])
-        cause, fix, change = _why_down(cluster.by_node.get(node["id"]), node["id"])
+        host = cluster.by_node.get(node["id"])
+        cause, fix, change = _why_down(host, node["id"])
         seen, impact = f"the managers list the node as {node['state']}", "its tasks were started on other nodes"
         finding = Finding("F45", name, "node", seen, "ready", cause, impact, fix, change)
         # a problem between the node and a manager explains it, too
-        yield Case(finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),))
+        yield Case(
+            finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),), blames_node=_has_started(host)
+        )
+
+
+def _has_started(host: HostState | None) -> bool:
+    return bool(host and host.active and (unit_of(host, "docker").get("uptime") or STARTED_SECONDS) >= STARTED_SECONDS)
 
 
 def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | None]:
@@ -165,10 +178,9 @@ def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | Non
         fix = f"Start the host, or add it to the inventory. If it is gone for good, run the playbook remove_node (removal_node={node})"
         return f"{UNKNOWN}. No host of this run works as this node", fix, None
     answered = (host.evidence.get("details") or {}).get("answered")
-    started = (((host.evidence.get("units") or {}).get("docker") or {}).get("uptime") or STARTED_SECONDS) >= STARTED_SECONDS
-    if started and (host.membership.get("live_manager") or (answered is not None and answered < HEARTBEAT_SECONDS)):
+    if _has_started(host) and (host.membership.get("live_manager") or (answered is not None and answered < HEARTBEAT_SECONDS)):
         return "its Engine is connected to a manager and gets answers, but the managers have not set the node ready", RESTART_FIX, RESTART
-    fix = "Read `journalctl -u docker` on the node and on the leader. If nothing else helps, restart Docker on the node"
+    fix = "Read `journalctl -u docker` on the node and on the leader"
     return f"{UNKNOWN}. Its Engine runs, and the doctor has seen no answer of a manager to it", fix, None
 
 

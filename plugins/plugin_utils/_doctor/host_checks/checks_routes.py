@@ -14,9 +14,10 @@ from dataclasses import replace
 
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, Cluster, HostState, addresses_of
-from ..findings.cases import BALANCER, NAMES, NETWORK, UNDERLAY, Case
-from ..findings.model import Command, Finding, observed, run_on
+from ..findings.cases import BALANCER, ESP, NAMES, NETWORK, NODE, PATH, SIZE, TUNNEL, UNDERLAY, Case
+from ..findings.model import HINT, Command, Finding, Note, observed, run_on, run_playbook
 from ..findings.repairs import link_up, parameter, repair, text
+from ..findings.restarts import interruption
 from .checks_ways import PERMANENTLY, interface_is_up, interface_to, subnet_of
 
 IPV4 = re.compile(r"(\d+\.){3}\d+(/\d+)?")
@@ -25,6 +26,11 @@ REJECTS = re.compile(r"from \S+(?: to \S+)? (?:blackhole|unreachable|prohibit)")
 ALL_FILTERS = "net/ipv4/conf/all/rp_filter"
 STRICT, LOOSE = "1", "2"
 """Values of rp_filter. The strict one drops packets whose replies would leave through another interface."""
+BEHIND_NAT = "this node is behind NAT"
+WITHOUT_NAT = (
+    "Connect the nodes with private addresses or a tunnel: set such an address as swarm_address, and run the playbook readdress. "
+    "It does not help to add the public address to the host"
+)
 
 
 def check_host_interfaces(cluster: Cluster) -> Iterator[Case]:
@@ -169,6 +175,52 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
         )
         # such a node can lack its ingress sandbox, also after a restart of Docker (seen with Engine 26.1)
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=UNDERLAY | {BALANCER}, minor=True)
+
+
+def behind_nat(cluster: Cluster) -> list[HostState]:
+    """Return the nodes that others reach at an address that no host has."""
+    used = {address for host in cluster.hosts for address in (host.evidence.get("addresses") or {}).get("addresses", ())}
+    lacking = [host for host in cluster.active if host.lacks_address and host.address not in used]
+    return [host for host in lacking if any(_reaches(other, host.address) for other in cluster.active if other is not host)]
+
+
+def _reaches(host: HostState, address: str) -> bool:
+    """An old address can now belong to a node of another swarm, so it must also be in the gossip."""
+    is_peer = any(address in network["peers"].values() for _name, network in host.overlay_networks)
+    return is_peer and (host.evidence.get("reach") or {}).get(address, {}).get("7946/tcp") == ""
+
+
+def check_translated(cluster: Cluster) -> Iterator[Case]:
+    """Report nodes behind NAT, if packets of encrypted networks are lost. IPsec needs the same addresses at both ends."""
+    for host in behind_nat(cluster) if cluster.encrypted else ():
+        finding = Finding(
+            id="F10",
+            host=host.name,
+            subject="address of the node",
+            seen=f"the other nodes reach it at {host.address}, which none of its interfaces has",
+            expected="the nodes reach each other without NAT",
+            cause=BEHIND_NAT,
+            impact="plain networks work, but encrypted ones do not work between this node and the others",
+            fix=WITHOUT_NAT,
+        )
+        yield Case(finding, NODE, frozenset((host.name,)), frozenset(cluster.encrypted), frozenset((ESP, PATH, SIZE, TUNNEL)), minor=True)
+
+
+def nat_hints(cluster: Cluster, cases: Sequence[Case]) -> Iterator[Note]:
+    """Name the nodes behind NAT that have no finding for it."""
+    for host in behind_nat(cluster):
+        if not any(case.finding.host == host.name and case.finding.cause == BEHIND_NAT for case in cases):
+            yield Note(HINT, host.name, "node", f"{BEHIND_NAT}, which plain networks can cross, and encrypted ones cannot")
+
+
+def with_owner(cluster: Cluster, case: Case) -> Case:
+    """Let a node that advertises the address of another one explain what fails there, too."""
+    host = cluster.by_name[case.finding.host]
+    owner = cluster.by_address.get(host.address, host)
+    if owner is host or owner.lacks_address:
+        return case
+    commands = (*run_playbook("readdress"), *run_playbook("mend", *interruption(cluster, [owner.name])))
+    return replace(case, finding=replace(case.finding, commands=commands), scopes=(*case.scopes, frozenset((owner.name,))))
 
 
 def check_filters(cluster: Cluster) -> Iterator[Case]:

@@ -96,7 +96,8 @@ def _fault(host: HostState, other: HostState, own: str, address: str, found: Doc
         # in some clouds, all hosts of a subnet use a router
         if route.interface != _interface_with(host, own) or (back and not _is_detour(other, address, own, back)):
             return _Fault("get no answer", expected, f"they take the route `{route.text}`")
-    if address == other.vtep and found["source"] not in ("", own):
+    # no route can have a source address that the host lacks
+    if address == other.vtep and found["source"] not in ("", own) and _interface_with(host, own):
         interface = _interface_with(host, found["source"])
         preferred = f"a second address of {interface}" if interface == host.interface else f"the interface {interface}"
         cause = f"the route `{route.text}` prefers {preferred}" if route else f"the routes prefer {preferred}"

@@ -36,6 +36,7 @@ STALE_BRIDGE = Remedy(
     "A failed start has left a second record of this bridge, which Docker cannot remove. Put its store of networks aside. The node then"
     " lacks its own bridge and macvlan networks: create them and their containers again. Volumes and the networks of the swarm stay",
 )
+SWARM_STATE = Remedy("failed to start cluster component", "F102", "Correct what this error names", may_pass=True)
 REMEDIES = (
     Remedy(
         "live-restore .* incompatible with swarm mode", "F38", "Set `live-restore: false` in engine_daemon and in /etc/docker/daemon.json"
@@ -49,6 +50,7 @@ REMEDIES = (
         "The bridges of Docker must be in no other zone of firewalld than docker. If it still does not start, run doctor again",
     ),
     STALE_BRIDGE,
+    SWARM_STATE,
     Remedy("Start request repeated too quickly", "F102", "systemd limits the number of starts", may_pass=True),
 )
 ANY_ERROR = Remedy("", "F102", "Correct what this error names", may_pass=True)

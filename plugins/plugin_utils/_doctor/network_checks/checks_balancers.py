@@ -13,7 +13,7 @@ from typing import Any
 from ....module_utils._base.core.docker_names import INGRESS_SANDBOX
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
-from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, WAITING_SECONDS, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, WAITING_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.evidence.namespaces import is_balancer_hidden
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
@@ -176,7 +176,7 @@ def _without_sandbox(host: HostState) -> Case:
         fix="Run the playbook site, or restart Docker on this node",
         repair=RESTART,
     )
-    return Case(finding, BALANCER, frozenset((host.name,)), causes=frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE)))
+    return Case(finding, BALANCER, frozenset((host.name,)), causes=frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE)), closes_mesh=True)
 
 
 def _parameters(host: HostState, network: str, namespace: str, state: Document) -> Iterator[Case]:
@@ -242,20 +242,20 @@ def _interfaces(host: HostState, network: str, settings: Document, namespace: st
 def _connection(host: HostState, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
     """Check the connection of the ingress sandbox to docker_gwbridge on the host."""
     impact = "ports that services publish do not answer on this node"
-    gateway = next((address for address in addresses_of(host.links.get(GWBRIDGE, {})) if ":" not in address), "")
+    gateway = next((address for address in addresses_of(host.links.get(host.gwbridge, {})) if ":" not in address), "")
     if gateway and DEFAULT_ROUTE not in state["routes"]:
         change = repair(("ip", "route", "add", "default", "via", gateway), namespace=namespace)
         yield _case(host, network, "F49", f"{namespace} has no default route", "one through docker_gwbridge", change, impact=impact)
     overlay = set(settings["endpoints"])
     legs = [link for link in state["links"].values() if not overlay.intersection(addresses_of(link))]
-    bridge = host.links.get(GWBRIDGE)
+    bridge = host.links.get(host.gwbridge)
     for leg in legs:
         other = next(((name, link) for name, link in host.links.items() if link["kind"] == "veth" and link["index"] == leg["peer"]), None)
         if other is None or bridge is None:
             continue
         name, link = other
         if link["master"] != bridge["index"]:
-            change = repair(("ip", "link", "set", "dev", name, "master", GWBRIDGE))
+            change = repair(("ip", "link", "set", "dev", name, "master", host.gwbridge))
         elif not link["up"]:
             change = link_up(name)
         else:

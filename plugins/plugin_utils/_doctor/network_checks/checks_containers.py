@@ -38,7 +38,7 @@ def check_containers(cluster: Cluster) -> Iterator[Case]:
     }
     connected = {task["id"]: task["addresses"] for task in cluster.tasks if task["wanted"] == "running"}
     for host in cluster.active:
-        gateway = set(addresses_of(host.links.get(GWBRIDGE, {})))
+        gateway = set(addresses_of(host.links.get(host.gwbridge, {})))
         for container in host.evidence["containers"]:
             # the swarm still sends requests to a paused task. A standalone container is the user's to pause
             if container["task"] and container["state"] in ("paused", "suspended"):
@@ -122,14 +122,14 @@ def _addresses_v4(state: Document) -> list[str]:
 
 def _connection(host: HostState, container: Document, leg: Document) -> Iterator[Case]:
     """Check the other end of this interface, on the host."""
-    bridge = host.links.get(GWBRIDGE)
+    bridge = host.links.get(host.gwbridge)
     name = next((name for name, link in host.links.items() if link["kind"] == "veth" and link["index"] == leg["peer"]), "")
     if not name or bridge is None:
         return
     link = host.links[name]
     impact = "the container does not reach other networks, and its published ports do not answer"
     if link["master"] != bridge["index"]:
-        change = repair(("ip", "link", "set", "dev", name, "master", GWBRIDGE))
+        change = repair(("ip", "link", "set", "dev", name, "master", host.gwbridge))
         yield _case(host, container, "F105", f"its interface {name} is not in {GWBRIDGE}", "it is in the bridge", impact, change)
     elif not link["up"]:
         yield _case(host, container, "F105", f"its interface {name} on the host is down", "it is up", impact, link_up(name))

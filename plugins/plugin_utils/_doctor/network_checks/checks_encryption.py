@@ -108,6 +108,7 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
         impact=impact,
         fix=text(change, RESTART_FIX),
         repair=change,
+        may_interrupt=not own_rules(host).get("drops_cleartext"),
     )
     scopes = tuple(frozenset((host.name, other)) for other in others)
     return Case(finding, TUNNEL, frozenset((host.name,)), names, frozenset((PATH, SIZE, TUNNEL)), scopes)

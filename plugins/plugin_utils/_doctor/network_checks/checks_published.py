@@ -10,17 +10,20 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from ....module_utils._base.core.docker_names import INGRESS_SANDBOX
 from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.flows.model import LIMITED, NODE, Passage
-from ....module_utils._networks.connectivity.programs import why_closed
+from ....module_utils._networks.connectivity.programs import Closed, Sockets, why_closed
+from ....module_utils._networks.connectivity.results import REFUSED, TIMED_OUT
 from ....module_utils._networks.connectivity.untested_ports import in_range
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ....module_utils._services.spec.dead_ports import Cause, DeadPort, by_cause
 from ....module_utils._services.spec.ports import Port
 from ..findings.cases import BALANCER, CHECK, PORT, REQUEST, RULES, TASKS, Case
-from ..findings.model import NOT_CHECKED, UNKNOWN, Command, Finding, Note, listed
+from ..findings.model import NOT_CHECKED, UNKNOWN, Command, Finding, Note, listed, run_on
+from ..findings.repairs import deletion, in_namespace
 from ..host_checks.checks_flows import Hit, case_of, hits_of
 
 Answers = Mapping[tuple[str, int], Mapping[str, Document]]
@@ -59,7 +62,7 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
                     impact = f"the routing mesh serves no port of {published[port]} on this host"
                     retry = f"Docker tries again with the next task, so then run the playbook restart with `-e service={published[port]}`"
                     finding = replace(finding, impact=impact, fix=f"{finding.fix}. {retry}")
-                yield Case(finding, TASKS, frozenset((host.name,)), causes=causes)
+                yield Case(finding, TASKS, frozenset((host.name,)), causes=causes, ports=frozenset([(host.name, f"{port}/tcp")]))
 
 
 def _reaches_sandbox(host: HostState, port: str) -> bool:
@@ -74,7 +77,8 @@ def check_dead_ports(cluster: Cluster) -> Iterator[Case]:
     """Report the ports of services that Docker has accepted, and never binds."""
     for service in cluster.services:
         for cause, ports in by_cause(_dead_ports(service)):
-            yield dead_port_case("swarm", f"service {service['name']}", ports, cause)
+            dead = frozenset(("", f"{port.published}/{port.protocol}") for port, why, _fix in _dead_ports(service) if why == cause.reason)
+            yield replace(dead_port_case("swarm", f"service {service['name']}", ports, cause), ports=dead)
 
 
 def dead_port_case(host: str, subject: str, ports: str, cause: Cause) -> Case:
@@ -121,9 +125,7 @@ def _closed_ports(cluster: Cluster) -> dict[str, list[tuple[str, Document, str]]
         for container in host.evidence["containers"]:
             if container["task"].rpartition(".")[2] not in settled or container["state"] != "running":
                 continue
-            sockets = container.get("listening")
-            if sockets is None:
-                sockets = (host.container_namespace(container) or ("", {}))[1].get("listening")
+            sockets = _sockets(host, container)
             if sockets is None:
                 continue
             for port in _single_ports(services[container["service"]], sockets):
@@ -131,6 +133,11 @@ def _closed_ports(cluster: Cluster) -> dict[str, list[tuple[str, Document, str]]
                 if cause:
                     closed.setdefault(container["service"], []).append((host.name, port, cause))
     return closed
+
+
+def _sockets(host: HostState, container: Document) -> Sockets | None:
+    sockets: Sockets | None = container.get("listening")
+    return (host.container_namespace(container) or ("", {}))[1].get("listening") if sockets is None else sockets
 
 
 def _single_ports(service: Document, sockets: Mapping[str, Sequence[str]] | None = None) -> list[Document]:
@@ -160,6 +167,7 @@ class Failure:
     sent: int
     outcomes: Counter[str]
     outside: bool
+    works_elsewhere: bool = False
 
     @property
     def name(self) -> str:
@@ -169,6 +177,18 @@ class Failure:
     def is_dead(self) -> bool:
         """Return whether no connection was even accepted."""
         return sum(self.outcomes.values()) == self.sent and {"no answer", "reset"}.isdisjoint(self.outcomes)
+
+    @property
+    def is_of_node(self) -> bool:
+        """Return whether the node is to blame: neither a task, which the routing mesh shares, nor a firewall in front of the host."""
+        is_total = self.is_dead if self.port["mode"] == "host" else sum(self.outcomes.values()) == self.sent
+        return is_total and self.works_elsewhere and not self.outside
+
+    @property
+    def before_snat(self) -> Sequence[str]:
+        """Return the rules that keep its packets from the SNAT of the routing mesh. With routes in the tasks, they do no harm."""
+        is_unanswered = self.port["mode"] == "ingress" and TIMED_OUT in self.outcomes and not self.outside
+        return (self.host.sandbox or {}).get("before_snat", ()) if is_unanswered else ()
 
     @property
     def stopped(self) -> list[Passage]:
@@ -193,7 +213,7 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
     """Report published ports that do not answer. Usually an earlier finding explains them."""
     groups: dict[tuple[str, ...], list[Failure]] = {}
     for failure in failed_ports(cluster):
-        groups.setdefault((*_cause(failure), failure.port["mode"]), []).append(failure)
+        groups.setdefault((*_cause(cluster, failure), failure.port["mode"]), []).append(failure)
     ingress = frozenset(network["name"] for network in cluster.networks if network["ingress"])
     for (identity, cause, fix, mode), failures in groups.items():
         hosts = sorted({failure.host.name for failure in failures})
@@ -204,18 +224,39 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
         where, impact = hosts[0] if len(hosts) == 1 else "swarm", "clients get no answer from these ports"
         finding = Finding(identity, where, "published ports", seen, "each one gets an answer", cause, impact, fix)
         commands = [Command((each.host.name,), line) for each in failures for passage in each.stopped for line in passage.commands]
+        for each in failures:
+            commands += run_on(each.host.name, *(in_namespace(INGRESS_SANDBOX, deletion(rule)) for rule in each.before_snat))
         finding = replace(finding, commands=tuple(dict.fromkeys(commands)))
         # the routing mesh sends connections to any other node
         place, networks = (frozenset(hosts), frozenset((GWBRIDGE,))) if mode == "host" else (frozenset(), ingress)
         services = frozenset(failure.service["name"] for failure in failures)
-        yield Case(finding, REQUEST, place, networks, frozenset((CHECK,)), suspects=frozenset(hosts), services=services)
+        case = Case(finding, REQUEST, place, networks, frozenset((CHECK,)), suspects=frozenset(hosts), services=services)
+        blames_node = all(failure.is_of_node for failure in failures)
+        yield replace(case, blames_node=blames_node, ports=frozenset((failure.host.name, failure.name) for failure in failures))
 
 
-def _cause(failure: Failure) -> tuple[str, str, str]:
+def _refusal(cluster: Cluster, failure: Failure) -> Closed | None:
+    """Return why the program refuses the connections through all nodes, if its sockets show that."""
+    if failure.works_elsewhere or not failure.is_dead or set(failure.outcomes) != {REFUSED}:
+        return None
+    tasks = ((host, task) for host in cluster.active for task in host.evidence["containers"] if task["service"] == failure.service["name"])
+    sockets = next(filter(None, (_sockets(host, task) for host, task in tasks)), {})
+    target = f"{failure.port['target']}/tcp"
+    return why_closed(target, sockets, (), is_host_mode=True, is_refused=True) if target in sockets else None
+
+
+def _cause(cluster: Cluster, failure: Failure) -> tuple[str, str, str]:
     """Return the ID, the cause and the fix."""
     if failure.hits:
         finding = case_of(failure.host, failure.hits).finding
         return finding.id, str(failure.hits[0].obstacle), finding.fix
+    if failure.before_snat:
+        rules = listed([f"`{rule}`" for rule in failure.before_snat])
+        cause = f"the rule {rules} comes before Docker's SNAT in {INGRESS_SANDBOX}, so the tasks' replies do not return to the balancer"
+        return "F63", cause, "Delete the rule, or give the tasks the routes of the program that adds it to keep the addresses of clients"
+    closed = _refusal(cluster, failure)
+    if closed:
+        return "F110", closed.cause, closed.fix
     unread: Mapping[str, str] = failure.host.firewall.get("unread") or {}
     local = ". The port answers connections of the host itself" if failure.outside else ""
     if unread:
@@ -230,7 +271,9 @@ def _cause(failure: Failure) -> tuple[str, str, str]:
     if set(failure.outcomes) == {"reset"}:
         cause = f"{UNKNOWN}. The connections are accepted, and then reset by the program or by a rule"
         return "F118", cause, f"Read `docker service logs {failure.service['name']}`"
-    return "F118", UNKNOWN, "Run the playbook trace with `-e to=PORT -e probe=true`, which shows where the packets end"
+    if failure.is_of_node:
+        return "F118", f"{UNKNOWN}. Other nodes answer on these ports", "Look for the cause in the evidence"
+    return "F118", UNKNOWN, f"Read `docker service logs {failure.service['name']}`, and replace a task that does not work"
 
 
 def _failures(cluster: Cluster) -> Iterator[tuple[list[Failure], str]]:
@@ -253,6 +296,8 @@ def _failures(cluster: Cluster) -> Iterator[tuple[list[Failure], str]]:
             nodes = {task["node"] for task in running}
             hosts = [host for host in cluster.active if port["mode"] == "ingress" or host.node_id in nodes]
             failures = [failure for failure in (_failure(service, port, host, answers) for host in hosts) if failure]
+            answered = sum((host.name, port["published"]) in answers for host in hosts)
+            failures = [replace(failure, works_elsewhere=answered > len(failures)) for failure in failures]
             ours = [failure for failure in failures if failure.is_limited]
             others = [failure for failure in failures if not failure.is_limited]
             tested = sum(bool(answers.get((host.name, port["published"]), {}).keys() - {host.name}) for host in hosts)

@@ -24,6 +24,7 @@ FORGOTTEN = (
     "{manager} is the only manager, so it calls no other node when Docker starts. The workers call only the managers that they knew at "
     "their own start, and only if they see none of them"
 )
+EITHER_END = "If that does not help, restart Docker on {0}, and then on {1}: no test shows which of the two has the fault"
 RESTART_WORKERS = (
     "Run the playbook mend, which lets the manager call the workers. So that this does not happen at its next start, "
     "restart Docker on the workers, one at a time, if they were managers: the playbook reboot with --limit drains them first"
@@ -97,7 +98,9 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         elif _was_interrupted(cluster, hosts):
             finding = _interruption(finding, shown)
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
-    return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others))
+    if len(others) == 1 and finding.cause.startswith(UNKNOWN):
+        finding = replace(finding, fix=f"{finding.fix}. {EITHER_END.format(host, *others)}")
+    return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others), blames_node=len(others) > 1)
 
 
 def _kind(ports: set[str], lost: str) -> tuple[str, str, str]:
@@ -181,5 +184,5 @@ def _interruption(finding: Finding, others: str) -> Finding:
         seen=f"{finding.host} and {others} reach each other, but do not know all networks of each other",
         expected="each node knows the others on its networks",
         cause=f"{UNKNOWN}. The journals show that a node did not answer in the last hour, after which the others remove it",
-        fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
+        fix="Wait two minutes, since the nodes compare their state every 30 seconds",
     )

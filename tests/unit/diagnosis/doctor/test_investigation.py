@@ -10,10 +10,13 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.differences import Difference, ranked
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import FIRST_LINES, investigate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import Hosts, recorded
+
+from .test_diagnose import lose_pings
 
 
 @pytest.fixture
@@ -135,3 +138,22 @@ def test_an_unknown_cause_shows_the_rule_that_drops_and_not_the_stock_firewall(h
     rules += ["-A INPUT -i lo -j ACCEPT", "-A INPUT -m ttl --ttl-lt 65 -j DROP"]
     state(hosts, "node3", "rules").update({f"rule `{rule}`": "" for rule in rules})
     assert [rule for rule in rules if rule in report(hosts)] == rules[-1:]
+
+
+def test_a_difference_with_a_port_of_the_symptom_is_first_and_then_the_one_with_most_words() -> None:
+    names = ["rule `-s 10.1.1.53 -j DROP`", "rule `-i bridge -j DROP`", "rule `-i bridge --comment resolver -j DROP`", "rule `--dport 53`"]
+    found = [Difference("node3", ["node1"], "rules", name, "", None) for name in names]
+    found.append(Difference("node3", ["node1"], "settings", "dns in daemon.json", "resolver.example:53", None))
+    ordered = ranked(found, ("rules", "settings"), "the resolver behind the bridge does not answer on port 53")
+    assert [found.index(difference) for difference in ordered] == [4, 3, 2, 1, 0]
+
+
+def test_a_rule_that_drops_packets_only_on_the_failing_node_is_the_first_evidence(hosts: Hosts) -> None:
+    for host in hosts.values():
+        host["details"]["drops"] = {"iptables -t filter -P INPUT DROP": 900}
+    hosts["node3"]["details"]["drops"]["iptables -t raw -A PREROUTING -m u32 --u32 0x0 -j DROP"] = 12
+    lose_pings(hosts, "node3", "ingress", "front")
+    (found,) = findings(hosts)
+    counted = "node3: during the tests, the counter of `iptables -t raw -A PREROUTING -m u32 --u32 0x0 -j DROP` rose by 12"
+    assert [line for line in found.evidence if "counter" in line] == [found.evidence[0]] == [counted]
+    assert counted not in found.background

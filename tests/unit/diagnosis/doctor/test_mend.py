@@ -35,7 +35,7 @@ def test_the_plan_has_commands_restarts_and_what_the_user_must_fix() -> None:
     assert plan["remaining"][2] == "F01 node3: it: Do it"
     assert plan["summary"] == [
         "F28 node1: it: run 1 command",
-        "F21 node2: it: restart Docker, if the other repairs do not help",
+        "F21 node2: it: restart Docker, if the other repairs do not help, and a test fails on this node",
         "F01 node3: it: not repaired automatically. Do it",
     ]
 
@@ -101,13 +101,15 @@ def test_a_failed_command_reverts_its_own_repair_only() -> None:
 
 def test_failed_tests_remain_only_if_no_finding_explains_them() -> None:
     lost = {**result("web", False), "detail": "web does not answer"}
-    hosts = [{"mend_probe": {"results": [lost]}, "mend_repaired": {"failures": ["no ip"]}}, {"mend_probe": {"results": [lost]}}, {}]
+    tested = {"mend_probe": {"results": [lost]}}
+    hosts = {"node1": {**tested, "mend_repaired": {"failures": ["no ip"]}}, "node2": tested, "node3": {}}
     assert mend_state([], hosts) == {
         "findings": [],
         "results": [lost, lost],
         "failures": ["no ip"],
         "remaining": ["web does not answer"],
         "reasons": {},
+        "restarts": {},
     }
     assert mend_state([finding("F01", "node3", None)], hosts)["remaining"] == ["F01 node3: it: Do it"]
 

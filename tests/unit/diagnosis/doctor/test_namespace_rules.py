@@ -36,7 +36,7 @@ CONTAINER = """*nat
 
 def test_a_load_balancer_has_marks_for_addresses_and_ports():
     expected = {"marks": {"10.0.0.3": 0x102}, "ports": {"8080/tcp": 0x101}, "translated": ["10.0.0.0/24"], "denied": []}
-    assert _balancer_rules(from_iptables(BALANCER)) == expected
+    assert _balancer_rules(from_iptables(BALANCER)) == {**expected, "before_snat": []}
 
 
 @pytest.mark.parametrize("denied", [[], ["-A INPUT -p tcp -m tcp --dport 80 -j DROP"], ["-A OUTPUT -p tcp -m tcp --sport 80 -j DROP"]])

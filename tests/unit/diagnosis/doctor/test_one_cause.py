@@ -27,7 +27,7 @@ from fakes.evidence import Hosts, container, recorded
 from .findings import diagnose
 
 CHEAP = Finding("F13", "node2", "route", "seen", "", "cause", "impact", "Correct it", commands=run_on("node2", ("true",)))
-COSTLY = Finding("F73", "node2", "IPsec", "seen", "", "cause", "impact", RESTART_FIX, RESTART)
+COSTLY = Finding("F73", "node2", "IPsec", "seen", "", "cause", "impact", RESTART_FIX, RESTART, may_interrupt=True)
 
 
 @pytest.fixture

@@ -12,8 +12,11 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netlink
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_flows
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.activity import FailedConnection
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_network_state import read_drops
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.owners import PROGRAMS, Installed
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.probe import plan_probe
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.report import render
@@ -351,3 +354,32 @@ def test_strict_forward_ports_of_firewalld_are_found_by_their_jump(node):
     setting, reload = lines(node.findings())
     assert "StrictForwardPorts=no" in setting
     assert reload == "firewall-cmd --reload"
+
+
+def test_trace_follows_a_client_behind_the_gateway_of_a_second_interface(node):
+    shell(f"{UPLINK}; ip rule add from 10.97.1.13 lookup 100; sysctl -qw net.ipv4.conf.eth1.rp_filter=1")
+    hosts = node.evidence()
+    hosts["node3"]["kernel"]["links"]["eth1"] = netlink.links()["eth1"]
+    (hint,) = node.hints()
+    (path,) = trace(hosts, "client", "10.97.1.13:9100")
+    assert not path.arrives
+    assert [step.line for step in path.problem.steps] == [command.line for command in hint.commands]
+    report = " ".join(" ".join(line for line, _color in render(trace(hosts, "client", "node3:9100"))).split())
+    assert " ".join(hint.text.split()) in report
+    assert report.endswith("No hop stops this packet, but other connections to this port fail. See the hints above.")
+
+
+@pytest.mark.parametrize(
+    ("script", "rule"),
+    [
+        ("iptables -t raw -I PREROUTING -p tcp --dport 9100 -j DROP", "-t raw -A PREROUTING -p tcp -m tcp --dport 9100 -j DROP"),
+        ("iptables-legacy -P FORWARD DROP", "iptables-legacy -t filter -P FORWARD DROP"),
+        (nft("prerouting priority -300", "tcp dport 9100 counter drop; tcp dport 1 counter drop"), "nft inet own own: tcp dport 9100 drop"),
+    ],
+)
+def test_only_the_counter_of_the_rule_that_drops_a_connection_rises(node, script, rule):
+    shell(script)
+    before = read_drops(Host(timeout=120.0))
+    assert not node.connects(*OPEN, SHORT)
+    (risen,) = read_drops(Host(timeout=120.0)) - before
+    assert risen.endswith(rule)

@@ -32,6 +32,7 @@ def test_each_hop_has_a_line(hosts: Hosts) -> None:
         "  node2  DNS        agent is 10.20.1.2, its virtual IP (VIP) on network front",
         "  node2  balancer   lb_uhj1cr36z marks packets to 10.20.1.2 with 257",
         "  node2  IPVS       mark 257 has the backends: 10.20.1.11, 10.20.1.23",
+        "  node2  SNAT       lb_uhj1cr36z makes itself the source, so that it gets the reply",
         "  node2  neighbor   10.20.1.11 has the MAC address 02:42:0a:14:01:0b",
         "  node2  FDB        02:42:0a:14:01:0b is behind VTEP 10.97.0.12, with VNI 4098",
         "  node2  route      10.97.0.12 through eth0, from 10.97.0.13, MTU 1500",
@@ -49,17 +50,17 @@ def test_each_hop_has_a_line(hosts: Hosts) -> None:
 @pytest.mark.parametrize(
     ("source", "to", "lookups"),
     [
-        ("api.1", "web", "DNS balancer IPVS neighbor FDB IPsec route VXLAN reply ping container"),
+        ("api.1", "web", "DNS balancer IPVS SNAT neighbor FDB IPsec route VXLAN reply ping container"),
         ("web.1", "tasks.agent", "DNS neighbor FDB route VXLAN reply ping container"),
         ("web.1", "api", "DNS neighbor FDB IPsec route VXLAN reply ping container"),
-        ("api.1", "10.20.2.4", "balancer IPVS neighbor FDB IPsec route VXLAN reply ping container"),
+        ("api.1", "10.20.2.4", "balancer IPVS SNAT neighbor FDB IPsec route VXLAN reply ping container"),
         ("api.1", "10.20.2.7:8080", "neighbor FDB IPsec route VXLAN reply ping container"),
         ("api.1", "web.1", "neighbor FDB IPsec route VXLAN reply ping container"),
-        ("client", "8080", "firewall balancer IPVS neighbor FDB route VXLAN reply ping container"),
-        ("client", "web", "firewall balancer IPVS neighbor FDB route VXLAN reply ping container"),
+        ("client", "8080", "firewall balancer IPVS SNAT neighbor FDB route VXLAN reply ping container"),
+        ("client", "web", "firewall balancer IPVS SNAT neighbor FDB route VXLAN reply ping container"),
         ("client", "9100", "firewall container"),
-        ("node1", "node3:8080", "route firewall balancer IPVS neighbor FDB route VXLAN reply ping container"),
-        ("api.1", "node3:8080", "bridge route firewall balancer IPVS neighbor FDB route VXLAN reply ping container"),
+        ("node1", "node3:8080", "route firewall balancer IPVS SNAT neighbor FDB route VXLAN reply ping container"),
+        ("api.1", "node3:8080", "bridge route firewall balancer IPVS SNAT neighbor FDB route VXLAN reply ping container"),
     ],
 )
 def test_all_paths_arrive_in_a_healthy_swarm(hosts: Hosts, source: str, to: str, lookups: str) -> None:

@@ -1,0 +1,252 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A probe fails --> the fix of its cause --> a restart of Docker --> a new join --> what was tried."""
+
+import json
+import os
+import subprocess
+import time
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_failures, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import mend_state
+from fakes.evidence import balancer, destroy
+
+from .advice import MEND, advised, answering, fail_port, lines
+from .test_diagnose import flush_rules, lose_pings
+
+REJOIN = "ansible-playbook meshwork.swarm.readdress -e readdress_rejoin=node2 -e swarm_allow_interruption=true"
+HOUR, DAY = 3600.0, 86400.0
+UNREADABLE = "failed to start cluster component: unexpected end of JSON input"
+
+
+@pytest.fixture
+def hosts():
+    return answering()
+
+
+def state(hosts, **variables):
+    return mend_state([finding.shown() for finding in advised(hosts)], variables)
+
+
+def restart(hosts, name, uptime=HOUR):
+    hosts[name]["unrepaired"] = state(hosts)["reasons"][name]
+    hosts[name]["units"]["docker"]["uptime"] = uptime
+
+
+def rejoin(hosts, name, age=HOUR):
+    hosts[name]["rejoin"] = {"age": age, "unrepaired": hosts[name].pop("unrepaired", [])}
+
+
+def test_the_swarm_of_these_tests_is_healthy(hosts):
+    assert advised(hosts) == []
+
+
+@pytest.mark.parametrize(
+    "inject",
+    [
+        lambda hosts: fail_port(hosts, "node2"),
+        lambda hosts: fail_port(hosts, "node2", outcome="no answer"),
+        lambda hosts: fail_port(hosts, "node2", port=9100),
+        lambda hosts: lose_pings(hosts, "node2", "ingress", "front"),
+        lambda hosts: (destroy(hosts, "node2", "ingress_sbox"), fail_port(hosts, "node2")),
+    ],
+    ids=["mesh", "mesh accepts", "host mode", "overlays", "known cause"],
+)
+def test_each_step_is_advised_once(hosts, inject):
+    inject(hosts)
+    (first,) = advised(hosts)
+    assert (first.host, lines(first), list(state(hosts)["restarts"])) == ("node2", [MEND], ["node2"])
+    restart(hosts, "node2")
+    (second,) = advised(hosts)
+    assert (lines(second), state(hosts)["restarts"]) == ([REJOIN], {})
+    assert REJOIN in state(hosts)["remaining"][0]
+    rejoin(hosts, "node2")
+    (last,) = advised(hosts)
+    assert (lines(last), last.repair) == ([], None)
+    assert last.fix.startswith(f"A restart of Docker did not help, and a new join 60 min ago did not help. This still fails: {first.seen}")
+
+
+def test_commands_that_did_not_help_are_not_advised_after_the_restart(hosts):
+    balancer(hosts, "node2", "ingress").update(ipvs={})
+    fail_port(hosts, "node2")
+    assert "ipvsadm -A" in lines(advised(hosts)[0])[0]
+    restart(hosts, "node2")
+    assert (lines(advised(hosts)[0]), state(hosts)["restarts"]) == ([REJOIN], {})
+    assert (
+        REJOIN
+        in state(hosts, node2={"mend_repaired": {"steps": [{"item": "F49 node2: load balancer of network ingress"}]}})["remaining"][0]
+    )
+
+
+@pytest.mark.parametrize(("uptime", "step"), [(60.0, REJOIN), (HOUR, MEND)])
+def test_a_restart_counts_for_another_finding_only_right_after_it(hosts, uptime, step):
+    fail_port(hosts, "node2")
+    hosts["node2"]["unrepaired"] = ["F61: rules of Docker in iptables"]
+    hosts["node2"]["units"]["docker"]["uptime"] = uptime
+    assert lines(advised(hosts)[0]) == [step]
+
+
+def test_old_attempts_justify_no_new_join(hosts):
+    fail_port(hosts, "node2")
+    restart(hosts, "node2", uptime=2 * DAY)
+    assert [(lines(found), found.repair) for found in advised(hosts)] == [([], None)]
+    rejoin(hosts, "node2", age=2 * DAY)
+    assert lines(advised(hosts)[0]) == [MEND]
+
+
+@pytest.mark.parametrize(("managers", "is_advised"), [(1, False), (3, True)])
+def test_a_manager_joins_again_only_if_the_others_have_a_majority(hosts, managers, is_advised):
+    for node in hosts["node1"]["swarm"]["nodes"] if managers == 3 else ():
+        node.update(role="manager", reachability="reachable")
+    fail_port(hosts, "node1")
+    restart(hosts, "node1")
+    assert lines(advised(hosts)[0]) == [REJOIN.replace("node2", "node1")] * is_advised
+
+
+def close_in_front(hosts):
+    fail_port(hosts, "node2")
+    for request in hosts["node2"]["requests"]:
+        request["failed"] = {}
+
+
+def lose_one_pair(hosts):
+    next(ping for ping in hosts["node2"]["pings"] if ping["vtep"] == "10.97.0.13").update(small=False, full=False)
+
+
+@pytest.mark.parametrize(
+    "inject",
+    [
+        lambda hosts: fail_port(hosts, "node1", "node2", "node3"),
+        lambda hosts: fail_port(hosts, "node2", "node3"),
+        lambda hosts: fail_port(hosts, "node2", count=1),
+        lambda hosts: fail_port(hosts, "node2", port=9100, outcome="no answer"),
+        close_in_front,
+        lose_one_pair,
+    ],
+    ids=["all nodes", "two nodes", "one task of the mesh", "a task in host mode hangs", "a firewall in front", "one pair"],
+)
+def test_no_node_restarts_unless_the_probes_single_it_out(hosts, inject):
+    inject(hosts)
+    (found,) = advised(hosts)
+    assert found.cause.startswith("not known")
+    assert (found.repair, state(hosts)["restarts"]) == (None, {})
+    assert found.fix
+    assert "trace" not in found.whole_fix
+
+
+@pytest.mark.parametrize(("error", "restarts"), [("starting container failed: an error of a new Engine", ["node2"]), ("", [])])
+def test_a_task_that_starts_on_all_other_nodes_is_a_probe_unless_it_is_only_slow(hosts, error, restarts):
+    node = hosts["node2"]["membership"]["node_id"]
+    task = next(task for task in hosts["node1"]["swarm"]["tasks"] if (task["service"], task["node"]) == ("agent", node))
+    task.update(state="preparing", age=200.0, error=error)
+    assert [found.id for found in advised(hosts)] == ["F110"]
+    assert list(state(hosts)["restarts"]) == restarts
+
+
+def lose_masquerade(hosts):
+    hosts["node2"]["firewall"]["egress"]["translated"] = False
+    hosts["node2"]["engine"]["firewall"] = "nftables"
+
+
+def result(source, to, ok, test="vip"):
+    return {"test": test, "subject": "web", "from": source, "to": to, "ok": ok, "skipped": False, "detail": "no answer"}
+
+
+@pytest.mark.parametrize(
+    ("of_node1", "of_node2", "restarts"),
+    [
+        (result("a", "b", True), result("b", "a", True), []),
+        (result("a", "c", False), result("b", "a", True), []),
+        (result("a", "b", True), result("b", "", False, "tasks"), []),
+        (result("a", "b", True), result("b", "", False), ["node2"]),
+        (result("a", "b", False), result("b", "a", True), ["node2"]),
+    ],
+)
+def test_a_conclusion_alone_interrupts_no_node(hosts, of_node1, of_node2, restarts):
+    """The hostnames are a, b and c."""
+    lose_masquerade(hosts)
+    (found,) = advised(hosts)
+    assert (found.id, lines(found)) == ("F61", [])
+    assert found.fix.startswith("No test of the doctor fails on this node")
+    tested = {"node1": {"mend_probe": {"results": [of_node1]}}, "node2": {"mend_probe": {"results": [of_node2]}}}
+    assert list(state(hosts, **tested)["restarts"]) == restarts
+
+
+def test_a_leak_needs_no_failed_probe(hosts):
+    flush_rules(hosts)
+    (found,) = advised(hosts)
+    assert "accepts unencrypted packets" in found.impact
+    assert "port 8080" not in found.seen, "this port has answered another node"
+    assert list(state(hosts)["restarts"]) == ["node2"]
+
+
+def test_mend_ends_neither_with_mend_nor_with_a_repair_that_it_has_tried(hosts):
+    fail_port(hosts, "node2")
+    (remaining,) = state(hosts)["remaining"]
+    assert "mend" not in remaining
+    hosts = answering()
+    hosts["node2"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
+    assert "sysctl -w" in state(hosts)["remaining"][0]
+    (remaining,) = state(hosts, node2={"mend_repaired": {"steps": [{"item": "F28 node2: net.ipv4.ip_forward"}]}})["remaining"]
+    assert "did not help" in remaining
+    assert "sysctl -w" not in remaining
+
+
+def fail_start(hosts, name, root, **files):
+    (root / "swarm").mkdir(exist_ok=True)
+    for file, content in {"state.json": b"[]", "docker-state.json": b"{}", **files}.items():
+        (root / "swarm" / file).write_bytes(content)
+    hosts[name].update(engine={"error": "No Engine answers"}, networks={}, containers=[], addresses=None, pings=[], reach={}, swarm=None)
+    hosts[name]["membership"].update(state="unknown", live_manager=False)
+    hosts[name]["units"]["docker"].update(active="failed", state="failed", error=UNREADABLE, damaged=read_failures._damaged(str(root)))
+
+
+@pytest.mark.parametrize("content", [b"", b"\0\0\0\0", b'[{"node', b"\xff"])
+@pytest.mark.parametrize("name", ["node2", "node1"])
+def test_a_damaged_list_of_managers_is_named_and_written_again(hosts, tmp_path, name, content):
+    managers = [{"node_id": hosts["node1"]["membership"]["node_id"], "addr": "10.97.0.11:2377"}]
+    fail_start(hosts, name, tmp_path, **{"state.json": content})
+    (found,) = advised(hosts)
+    assert found.cause.startswith(f"{tmp_path}/swarm/state.json: this is not valid JSON")
+    assert (found.repair, lines(found)[1:]) == (None, ["systemctl reset-failed docker", "systemctl start docker"])
+    subprocess.run(["sh", "-c", lines(found)[0]], check=True)
+    assert json.loads((tmp_path / "swarm/state.json").read_text()) == (managers if name == "node2" else [])
+
+
+@pytest.mark.parametrize("files", [{"docker-state.json": b""}, {"docker-state.json": b"", "state.json": b""}, {}])
+def test_a_worker_that_does_not_start_with_its_state_joins_again_once(hosts, tmp_path, files):
+    fail_start(hosts, "node2", tmp_path, **files)
+    (found,) = advised(hosts)
+    assert lines(found) == [REJOIN]
+    assert all(file in found.cause for file in files)
+    rejoin(hosts, "node2")
+    assert lines(advised(hosts)[0]) == []
+
+
+def test_the_only_manager_needs_a_backup(hosts, tmp_path):
+    fail_start(hosts, "node1", tmp_path, **{"docker-state.json": b""})
+    (found,) = advised(hosts)
+    assert lines(found) == []
+    assert "restore_node=node1" in found.fix
+
+
+@pytest.mark.parametrize(("noted", "node", "expected"), [(-60, "new", ["F118: published ports"]), (60, "new", []), (-60, "old", None)])
+def test_a_join_counts_for_the_faults_before_it_and_only_if_the_node_is_a_new_one(tmp_path, monkeypatch, noted, node, expected):
+    note, copy, joined = tmp_path / "note", tmp_path / "swarm.before-rejoin", time.time() - HOUR
+    monkeypatch.setattr(read_host, "NOTE", str(note))
+    monkeypatch.setattr(read_host, "read_certificate", lambda text: SimpleNamespace(node_id=text))
+    evidence = {"engine": {"root": str(tmp_path), "error": ""}, "membership": {"node_id": node}}
+    note.write_text(json.dumps({"process": "1", "faults": {"mend": ["F118: published ports"]}}))
+    assert read_host.read_rejoin(Host(), evidence) is None
+    (copy / "certificates").mkdir(parents=True)
+    (copy / "certificates/swarm-node.crt").write_text("old")
+    os.utime(copy, (joined, joined))
+    os.utime(note, (joined + noted, joined + noted))
+    found = read_host.read_rejoin(Host(), evidence)
+    assert (found and found["unrepaired"]) == expected
+    assert not found or found["age"] >= HOUR
