@@ -5,6 +5,8 @@
 
     inject --> a client fails --> doctor --> run each printed command --> ask --> replace a task --> ask --> undo --> ask
 
+While a client fails, `doctor` runs again, for at most three rounds.
+
 The clients are beside the nodes, behind their router, and in each task (tests/faults/mixed.sh). A fault is ``healed`` if all of them get
 their answers, a limited port stays limited, and the program that has caused the fault still serves its own clients.
 A fix that has ``no command`` can heal ``by hand``, with the commands that the fault has
@@ -14,35 +16,20 @@ for its sentence. The output for each fault is in .build/faults/LAB_NAME/FAULT.t
 from __future__ import annotations
 
 import re
-import shlex
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple
 
+from fault_record import Record, conclude, in_time
+from fault_rounds import CONTROLLER, Rounds, Step, removals
 from fault_swarm import RESULTS, Swarm
-from fault_table import FAULTS, HEALTHY, Fault, Outcome, judge, totals
+from fault_table import FAULTS, HEALED, HEALTHY, Fault, Outcome, judge, select
 
-CONTROLLER = "the controller"
-HEALED, BY_HAND, SECOND_FIX = "healed", "by hand", "second fix"
+BY_HAND = "by hand"
 _FIX = re.compile(r"^  fix {6}(.*(?:\n {11}.*)*)", re.MULTILINE)
 REPEATED = "Fix first"
 """After these words, the report repeats its first fix."""
-ADDITIONS = {
-    r"^(iptables\S*(?: -t \w+)?) -[IA] (\S+)(?: \d+)? ": r"\1 -D \2 ",
-    r"^ip rule add ": "ip rule delete ",
-    r"^ufw route prepend ": "ufw route delete ",
-}
-"""The commands that add an exception, and those that remove it."""
-
-
-class Step(NamedTuple):
-    """One printed command, and where it runs."""
-
-    place: str
-    line: str
-
-    def __str__(self) -> str:
-        return self.line if self.place == CONTROLLER else f"paste_on {self.place} {shlex.quote(self.line)}"
+NEXT_COMMAND = "\n--- "
+"""In the log, this begins the output of each command."""
 
 
 def printed_steps(output: str) -> list[Step]:
@@ -58,41 +45,28 @@ def printed_steps(output: str) -> list[Step]:
     return steps
 
 
-def removals(steps: Sequence[Step]) -> list[Step]:
-    """The commands that remove the exceptions of a fix, which would hide a later fault."""
-    found = []
-    for place, line in reversed(steps):
-        found += [Step(place, re.sub(addition, removal, line)) for addition, removal in ADDITIONS.items() if re.match(addition, line)]
-    return found
+def follow(swarm: Swarm, fault: Fault, output: str) -> tuple[str, int]:
+    """Follow the fixes in the output of `doctor`, and those of later diagnoses. Returns the result for the clients, and the rounds."""
 
+    def next_advice() -> list[Step] | None:
+        # before the new task, which alone would heal some faults
+        if not swarm.shell("clients_succeed"):
+            return None
+        before = swarm.log.stat().st_size
+        swarm.diagnose()
+        return printed_steps(swarm.log.read_bytes()[before:].decode(errors="replace"))
 
-def follow(swarm: Swarm, fault: Fault, output: str) -> str:
-    """Follow the fixes in the output of `doctor`, and return the result for the clients."""
-    printed = [str(step) for step in printed_steps(output)]
-    if not (printed or fault.by_hand):
-        return "no command"
-    for command in printed or [fault.by_hand]:
-        if swarm.shell(command, "-e"):
-            return _follow_second(swarm, fault) if fault.uncovers else "fix failed"
-    if fault.keeps and swarm.shell(fault.keeps):
-        return "harms other"
-    # before the new task, which alone would heal some faults
-    if swarm.shell("clients_succeed"):
-        return "not healed"
+    printed, rounds = printed_steps(output), Rounds(lambda command: swarm.shell(command, "-e"))
+    by_hand = [Step(CONTROLLER, fault.by_hand)] if fault.by_hand else []
+    result = rounds.follow(printed or by_hand, next_advice)
+    if rounds.number and fault.keeps and swarm.shell(fault.keeps):
+        return "harms other", rounds.number
+    if result != HEALED:
+        return result, rounds.number
     replacements = dict.fromkeys(map(_replacement, fault.parts or [fault]))
     if swarm.shell(" && ".join([*replacements, "clients_succeed"])):
-        return "relapsed"
-    return HEALED if printed else BY_HAND
-
-
-def _follow_second(swarm: Swarm, fault: Fault) -> str:
-    """Run `doctor` again, as its first fix says. This result does not count as healed."""
-    before = swarm.log.stat().st_size
-    findings = swarm.diagnose()[0]
-    if not any(fault.uncovers in finding["cause"] for finding in findings):
-        return "fix failed"
-    result = follow(swarm, replace(fault, uncovers=""), swarm.log.read_bytes()[before:].decode(errors="replace"))
-    return SECOND_FIX if result == HEALED else result
+        return "relapsed", rounds.number
+    return HEALED if printed else BY_HAND, rounds.number
 
 
 def _replacement(fault: Fault) -> str:
@@ -115,7 +89,8 @@ def examine(swarm: Swarm, fault: Fault) -> Outcome:
     problem = max((_trace(swarm, part, is_healthy) for part in fault.parts or [fault] if part.trace), default="")
     if fault.never_says and fault.never_says in " ".join(output.split()):
         problem = "wrong hint"
-    return Outcome(fault.name, named, "-" if is_healthy else follow(swarm, fault, output), false, problem)
+    end, rounds = ("-", 0) if is_healthy else follow(swarm, fault, output)
+    return Outcome(fault.name, named, end, false, problem, rounds)
 
 
 def _trace(swarm: Swarm, fault: Fault, is_healthy: bool) -> str:
@@ -134,7 +109,8 @@ def attempt(swarm: Swarm, fault: Fault) -> Outcome:
     try:
         outcome = examine(swarm, fault)
     finally:
-        for step in removals(printed_steps(swarm.log.read_text(encoding="utf-8", errors="replace"))):
+        reports = swarm.log.read_text(encoding="utf-8", errors="replace").split(NEXT_COMMAND)
+        for step in removals([step for report in reports for step in printed_steps(report)]):
             swarm.shell(str(step))
         swarm.shell(fault.undo)
     if swarm.shell("clients_succeed || { ansible-playbook meshwork.swarm.mend; clients_succeed; }"):
@@ -143,18 +119,20 @@ def attempt(swarm: Swarm, fault: Fault) -> Outcome:
     return outcome
 
 
-def heal_all(faults: Sequence[Fault]) -> int:
-    """Print the outcome of each fault. Returns the exit status, which is 1 unless each one is named and heals."""
+def heal_all(selected: Sequence[Fault], record: Record, minutes: float, faults: Mapping[str, Fault]) -> int:
+    """Print the outcome of each fault that the record lacks. Returns the exit status, which is 1 unless each one is named and heals."""
     swarm = Swarm()
     swarm.environment["ANSIBLE_INVENTORY"] += f",{FAULTS / 'mixed'}"
     swarm.environment["FAULT_KEEPS_EVIDENCE"] = "true"
+    for interrupted in select(faults, [swarm.injected.read_text(encoding="utf-8")] if swarm.injected.exists() else []):
+        swarm.shell(interrupted.undo)
     if swarm.shell("mixed_swarm; clients_succeed", "-e"):
         raise SystemExit(f"The swarm does not work before the first fault. See {swarm.log}.")
-    outcomes = []
-    for fault in faults:
-        outcomes.append(attempt(swarm, fault))
-        print(outcomes[-1], flush=True)
+    swarm.injected.unlink(missing_ok=True)
+    for fault in in_time(record, selected, minutes):
+        outcome = attempt(swarm, fault)
+        record.add(outcome)
+        print(outcome, flush=True)
         if swarm.injected.exists():
             break
-    print(totals(outcomes, HEALED))
-    return int(any(outcome.failed or outcome.mended not in ("-", HEALED, BY_HAND) for outcome in outcomes))
+    return conclude(record, selected, lambda outcome: outcome.failed or outcome.mended not in ("-", HEALED, BY_HAND))

@@ -1,19 +1,24 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Injects faults into a swarm on the lab, and checks that `doctor` names them and that `mend` repairs them: ``make fault-matrix``.
+"""Injects faults into a swarm on the lab, and checks that `doctor` names them and that its advice ends: ``make fault-matrix``.
 
-Usage: ``fault_matrix.py [--no-mend|--replay] [FAULT...]``, or ``fault_matrix.py inject|undo FAULT``, with the names or IDs in
-tests/faults/faults.yml. ``F28+F49`` injects two faults at once. Without a FAULT, all of them run, and an interrupted run continues. Runs on
-several labs at the same time share the faults. Each run saves the evidence of its faults. ``--replay`` judges it again with the current
-checks, without a lab.
+Usage: ``fault_matrix.py [--no-mend|--replay] [--minutes=N] [--record=NAME] [FAULT...]``, or ``fault_matrix.py inject|undo FAULT``, with the
+names or IDs in tests/faults/faults.yml. ``F28+F49`` injects two faults at once. Each run saves the evidence of its faults. ``--replay``
+judges it again with the current checks, without a lab.
+
+Without a FAULT, all of them run. After ``--minutes``, no further fault begins, and the same command continues, as after an interruption.
+Runs on several labs at the same time share the faults. A change of the code starts the matrix again, unless ``--record`` names it. To
+repeat one fault, delete its file in .build/faults/records/.
 
 The diagnosis of a fault also shows that nothing is left of the one before it. If it is not perfect, the swarm must recover first, and a
 second try decides.
 
-Each fault has one line: whether its finding was the first one (``first``), one of several (``named``) or ``missed``, whether `mend`
-repaired it, and the IDs of false findings. The last line is ``injected N named M mended R false K``. The exit status is 1 if a fault was
-missed, if there was a false finding, or if the swarm did not recover.
+The first round is `mend` if a finding has a repair. Each other round runs the commands of a new diagnosis.
+
+Each fault has one line: whether its finding was the first one (``first``), one of several (``named``) or ``missed``, how the advice ended
+and in which round, and the IDs of false findings. The last line is ``injected N named M healed R1+R2+R3 circles C false K``. The exit
+status is 1 for a missed fault, a circle, a false finding, or a swarm that did not recover. Otherwise, it is 2 while faults are left.
 
 ``fault_matrix.py --heal [FAULT...]`` judges the printed fixes instead, on a new lab: see fault_healing.py. A FAULT can also be one of the
 areas ``firewall``, ``routes``, ``dns`` and ``engine``.
@@ -21,25 +26,27 @@ areas ``firewall``, ``routes``, ``dns`` and ``engine``.
 
 from __future__ import annotations
 
-import hashlib
 import json
-import os
+import math
 import signal
 import sys
 import time
 from collections import Counter
-from collections.abc import Sequence
-from dataclasses import asdict, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from fault_healing import heal_all
+from fault_record import Record, conclude, in_time, version
+from fault_rounds import NOT_HEALED, Rounds, Step, removals, steps_of
 from fault_swarm import EVIDENCE, PAUSE, RESULTS, Swarm
-from fault_table import FAULTS, HEALTHY, Fault, Finding, Outcome, judge, read_faults, select, totals
+from fault_table import FAULTS, HEALED, HEALTHY, Fault, Finding, Outcome, judge, read_faults, select, totals
 from phases import CHECKOUT
-from suite import git
 
 SETTLE, NAME_WITHIN, HEALTHY_FOR = 5.0, 75.0, 45.0
 """Seconds until the first diagnosis, until a fault must be named, and during which `doctor` must find nothing on a healthy swarm."""
+GONE_WITHIN = 45.0
+"""Seconds after a fix in which the nodes learn of each other, and the tasks become stable."""
 PAIRS = (
     "F04-esp-blocked+F49-ipvs-flushed",
     "F07-card-with-smaller-mtu+F111-image-missing",
@@ -47,38 +54,6 @@ PAIRS = (
     "F102-docker-stopped+F29-ipvs-without-conntrack",
 )
 """The faults that a complete run also injects at the same time."""
-
-
-class Record:
-    """The outcomes of all faults with the current files, for runs on any lab. Each fault has a file, which also shows who examines it."""
-
-    def __init__(self, folder: Path) -> None:
-        self._folder = folder
-        folder.mkdir(parents=True, exist_ok=True)
-
-    def take(self, fault: Fault) -> bool:
-        """Whether this process is to examine a fault: no process has done it, or does it now."""
-        file = self._folder / f"{fault.name}.json"
-        try:
-            with file.open("x", encoding="utf-8") as taken:
-                taken.write(str(os.getpid()))
-            return True
-        except FileExistsError:
-            process = file.read_text(encoding="utf-8")
-        if process.isdigit() and not Path("/proc", process).exists():
-            file.write_text(str(os.getpid()), encoding="utf-8")
-            return True
-        return False
-
-    def add(self, outcome: Outcome) -> None:
-        """Store an outcome."""
-        (self._folder / f"{outcome.name}.json").write_text(json.dumps(asdict(outcome)), encoding="utf-8")
-
-    def outcomes(self) -> list[Outcome]:
-        """All outcomes until now, by name."""
-        texts = [file.read_text(encoding="utf-8") for file in sorted(self._folder.glob("*.json"))]
-        found = [json.loads(text) for text in texts if text.startswith("{")]
-        return [Outcome(**{**each, "false": tuple(each["false"])}) for each in found]
 
 
 def recover(swarm: Swarm) -> str:
@@ -114,26 +89,44 @@ def search(swarm: Swarm, fault: Fault, mend: bool, began: float) -> tuple[list[F
         time.sleep(PAUSE)
 
 
-def version() -> str:
-    """A hash of what decides the outcomes. An interrupted matrix continues only with the same code, faults and Engine."""
-    folders = ("--", "plugins", "roles", "playbooks", "tests/faults", "tests/lab")
-    state = git("ls-tree", "HEAD", *folders) + git("diff", "HEAD", *folders) + os.environ.get("LAB_ENGINE", "")
-    return hashlib.sha256(state.encode()).hexdigest()[:16]
+def next_advice(swarm: Swarm, followed: Sequence[Step]) -> list[Step] | None:
+    """The commands of a new diagnosis, None if it finds nothing. A finding with new commands needs no wait."""
+    until = time.monotonic() + GONE_WITHIN
+    while findings := swarm.diagnose()[0]:
+        steps = steps_of(findings)
+        if time.monotonic() > until or not set(steps) <= set(followed):
+            return steps
+        time.sleep(PAUSE)
+    return None
+
+
+def follow(swarm: Swarm, rounds: Rounds, findings: Sequence[Finding], mended: str) -> str:
+    """How the advice of the findings ends. `mended` is the result of the `mend` that ran with their diagnosis."""
+    steps: list[Step] | None = steps_of(findings)
+    if mended != "-":
+        rounds.number, rounds.followed = 1, steps_of([finding for finding in findings if finding["repair"]])
+        # mend ends with a diagnosis of its own
+        steps = None if mended == "mended" else next_advice(swarm, rounds.followed)
+    return HEALED if steps is None else rounds.follow(steps, lambda: next_advice(swarm, rounds.followed))
 
 
 def attempt(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     """Inject a fault, diagnose and repair it, and undo it."""
     swarm.injected.write_text(fault.name, encoding="utf-8")
-    problems = []
+    problems, end, rounds = [], "-", Rounds(lambda command: swarm.shell(command, "-e"))
     try:
         began = time.monotonic()
         problems.append("not injected" if swarm.shell(fault.inject, "-e") else "")
         time.sleep(SETTLE)
         findings, mended = search(swarm, fault, mend, began)
+        named, false = judge(fault, findings)
+        if mend and named in ("first", "named"):
+            end = follow(swarm, rounds, findings, mended)
     finally:
+        for step in removals(rounds.pasted):
+            swarm.shell(str(step))
         problems.append(undo(swarm, fault))
-    named, false = judge(fault, findings)
-    return Outcome(fault.name, named, mended, false, ", ".join(filter(None, problems)))
+    return Outcome(fault.name, named, end, false, ", ".join(filter(None, problems)), rounds.number)
 
 
 def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
@@ -142,7 +135,7 @@ def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     before = recover(swarm) if swarm.unconfirmed and not set(swarm.unconfirmed.ids).isdisjoint(fault.ids) else ""
     clean = swarm.unconfirmed is None
     outcome = attempt(swarm, fault, mend)
-    if not clean and (outcome.failed or outcome.mended == "not mended"):
+    if not clean and (outcome.failed or outcome.mended == NOT_HEALED):
         before = recover(swarm)
         outcome = attempt(swarm, fault, mend)
     return replace(outcome, problem=", ".join(filter(None, (before, outcome.problem))))
@@ -182,41 +175,52 @@ def replay(faults: Sequence[Fault]) -> int:
     return int(not outcomes or any(each.failed for each in outcomes))
 
 
+def run_all(faults: Sequence[Fault], record: Record, minutes: float, mend: bool) -> int:
+    """Print the outcome of each fault that the record lacks. Returns the exit status."""
+    swarm, is_prepared = Swarm(), False
+    for fault in in_time(record, faults, minutes):
+        if not is_prepared:
+            swarm.prepare()
+            is_prepared = True
+        outcome = examine(swarm, fault, mend)
+        record.add(outcome)
+        print(outcome, flush=True)
+    left = recover(swarm)
+    print(left, end="\n" * bool(left))
+    status = conclude(record, faults, lambda outcome: outcome.failed)
+    return 1 if left else status
+
+
+def undo_interrupted(faults: Mapping[str, Fault]) -> None:
+    """Undo the fault of a run that was killed."""
+    swarm = Swarm()
+    if swarm.injected.exists():
+        for fault in select(faults, [swarm.injected.read_text(encoding="utf-8")]):
+            print(f"Undoing {fault.name} of an interrupted run: {undo(swarm, fault) or recover(swarm) or 'done'}", flush=True)
+
+
 def main(arguments: Sequence[str]) -> int:
     RESULTS.mkdir(parents=True, exist_ok=True)
     # SIGTERM ends the program as Ctrl-C does, so that the fault is undone
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     faults = read_faults((FAULTS / "faults.yml").read_text(encoding="utf-8"))
     words = [word for word in arguments if not word.startswith("--")]
-    if "--replay" in arguments:
+    options = dict(word.partition("=")[::2] for word in arguments if word.startswith("--"))
+    if "--replay" in options:
         return replay(select(faults, words or [*faults, *PAIRS]))
-    if "--heal" in arguments:
-        return heal_all(select(faults, words or [name for name, fault in faults.items() if fault.area]))
-    swarm = Swarm()
     if words[:1] in (["inject"], ["undo"]):
-        return max(swarm.shell(getattr(fault, words[0]), "-e") for fault in select(faults, words[1:]))
-    if swarm.injected.exists():
-        for fault in select(faults, [swarm.injected.read_text(encoding="utf-8")]):
-            print(f"Undoing {fault.name} of an interrupted run: {undo(swarm, fault) or recover(swarm) or 'done'}", flush=True)
+        return max(Swarm().shell(getattr(fault, words[0]), "-e") for fault in select(faults, words[1:]))
+    minutes = float(options.get("--minutes") or math.inf)
+    # selected faults run each time
+    name = options.get("--record") or (f"selected-{time.time_ns()}" if words else version())
+    mode = "".join(option for option in ("--heal", "--no-mend") if option in options)
+    record = Record(RESULTS.parent / "records" / f"{name}{mode}")
+    if "--heal" in options:
+        return heal_all(select(faults, words or [name for name, fault in faults.items() if fault.area]), record, minutes, faults)
+    undo_interrupted(faults)
     faults = {name: fault for name, fault in faults.items() if not fault.mixed}
     selected = select(faults, words) if words else in_turns(select(faults, [*faults, *PAIRS]))
-    record = Record(RESULTS.parent / version())
-    outcomes = [] if words else record.outcomes()
-    for outcome in outcomes:
-        print(outcome)
-    if len(outcomes) < len(selected):
-        swarm.prepare()
-    for fault in selected:
-        if words or record.take(fault):
-            outcome = examine(swarm, fault, mend="--no-mend" not in arguments)
-            print(outcome, flush=True)
-            outcomes.append(outcome)
-            if not words:
-                record.add(outcome)
-    left = recover(swarm)
-    outcomes = outcomes if words else record.outcomes()
-    print(*filter(None, (left, totals(outcomes))), sep="\n")
-    return int(bool(left) or any(each.failed for each in outcomes))
+    return run_all(selected, record, minutes, mend="--no-mend" not in options)
 
 
 if __name__ == "__main__":

@@ -17,7 +17,8 @@ HEALTHY = "healthy"
 """The first word in the names of events that are no fault."""
 FIRST_LINES = 10
 """The lines of the evidence in which the words of a fault count."""
-OF_HEALING = ("area", "mixed", "trace", "by_hand", "uncovers", "replaces", "keeps", "never_says")
+OF_HEALING = ("area", "mixed", "trace", "by_hand", "replaces", "keeps", "never_says")
+HEALED, CIRCLE, MAX_ROUNDS = "healed", "circle", 3
 Finding = Mapping[str, Any]
 
 
@@ -34,7 +35,6 @@ class Fault:
     mixed: bool = False
     trace: str = ""
     by_hand: str = ""
-    uncovers: str = ""
     replaces: str = "everywhere"
     keeps: str = ""
     never_says: str = ""
@@ -43,21 +43,23 @@ class Fault:
 
 @dataclass(frozen=True)
 class Outcome:
-    """What `doctor` and `mend` did with a fault."""
+    """What `doctor` did with a fault, how its advice ended, and after how many `rounds`."""
 
     name: str
     named: str
     mended: str
     false: tuple[str, ...]
     problem: str = ""
+    rounds: int = 0
 
     @property
     def failed(self) -> bool:
-        return bool(self.named == "missed" or self.false or self.problem)
+        return bool(self.named == "missed" or self.false or self.problem or self.mended == CIRCLE)
 
     def __str__(self) -> str:
         false = f"  false: {', '.join(self.false)}" if self.false else ""
-        return f"{self.name:<42} {self.named:<7} {self.mended:<11}{false}{f'  {self.problem}' if self.problem else ''}".rstrip()
+        end = f"{self.mended} {self.rounds or ''}"
+        return f"{self.name:<42} {self.named:<7} {end:<14}{false}{f'  {self.problem}' if self.problem else ''}".rstrip()
 
 
 def read_faults(text: str) -> dict[str, Fault]:
@@ -108,9 +110,11 @@ def judge(fault: Fault, findings: Sequence[Finding]) -> tuple[str, tuple[str, ..
     return "first" if found[0] in correct else "named", false
 
 
-def totals(outcomes: Sequence[Outcome], success: str = "mended") -> str:
+def totals(outcomes: Sequence[Outcome]) -> str:
     """The last line."""
     faults = [each for each in outcomes if not each.name.startswith(HEALTHY)]
     named = sum(each.named in ("first", "named") for each in faults)
-    mended = sum(each.mended == success for each in outcomes)
-    return f"injected {len(faults)} named {named} {success} {mended} false {sum(len(each.false) for each in outcomes)}"
+    healed = [sum((each.mended, each.rounds) == (HEALED, number) for each in outcomes) for number in range(1, MAX_ROUNDS + 1)]
+    circles = sum(each.mended == CIRCLE for each in outcomes)
+    false = sum(len(each.false) for each in outcomes)
+    return f"injected {len(faults)} named {named} healed {'+'.join(map(str, healed))} circles {circles} false {false}"

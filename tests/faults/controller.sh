@@ -64,3 +64,17 @@ switch() {
     if (($#)); then commands+="; add rule bridge switch frames $1"; else commands+="; delete table bridge switch"; fi
     ip netns exec "$(lab netns)" nft "$commands"
 }
+
+# one_to_one_nat on|off: the router of the lab gives node3 the public address 10.98.0.13
+one_to_one_nat() {
+    local router=(ip netns exec "$(lab netns)")
+    if [ "$1" = off ]; then
+        "${router[@]}" nft delete table ip onetoone
+        return
+    fi
+    "${router[@]}" sysctl -qw net.ipv4.ip_forward=1 net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.br0.send_redirects=0
+    "${router[@]}" nft 'table ip onetoone {
+        chain pre { type nat hook prerouting priority -100; ip daddr 10.98.0.13 dnat to 10.97.0.13; }
+        chain post { type nat hook postrouting priority 100; ip saddr 10.97.0.13 ip daddr { 10.97.0.11, 10.97.0.12 } snat to 10.98.0.13; }
+    }'
+}

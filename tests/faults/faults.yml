@@ -10,7 +10,6 @@
 #
 # `--heal` runs those with an `area`: faults on a node that a client notices. One that is `mixed` needs its swarm and the functions of mixed.sh.
 # `trace` has the arguments for this playbook, `by_hand` the commands for a fix in words, and `replaces` the service that gets a new task.
-# `uncovers` are the words of a second finding, for damage that some Engines show only after the first fix.
 # `keeps` is a client of the program that causes the fault: it must succeed before and after the fix. The report must not have `never_says`.
 
 # --- events that are no fault: `doctor` must find nothing ---
@@ -50,6 +49,18 @@ healthy-with-a-forward-policy-that-accepts-containers:
     on node2 'nftables "add table inet hardening; add chain inet hardening forward { type filter hook forward priority 0; policy drop; }
       insert rule inet hardening forward iifname docker_gwbridge accept; insert rule inet hardening forward oifname docker_gwbridge accept"'
   undo: on node2 'nftables "delete table inet hardening"'
+
+healthy-with-a-gwbridge-that-was-created-by-hand:
+  # moby/moby#24046: without the option for its name, the interface is called br-ID
+  inject: |
+    on node3 "leave; docker network rm docker_gwbridge; docker network create --subnet 172.31.0.0/24 docker_gwbridge"
+    forget node3
+    join node3 10.97.0.13
+    on node1 wait_for settled
+  undo: |
+    on node3 "leave; docker network rm docker_gwbridge"
+    forget node3
+    join node3 10.97.0.13
 
 # --- the network between the nodes ---
 
@@ -943,7 +954,7 @@ F12-address-late-at-the-start:
 
 F45-connected-but-down:
   # moby/moby#34827: the manager stores the end of the old heartbeats after the new registration. A frozen disk widens this moment.
-  says: [is connected to a manager, systemctl restart docker]
+  says: [is connected to a manager, Restart Docker]
   inject: |
     on node1 'docker swarm update --dispatcher-heartbeat 15s; sleep 6'
     on node3 'iptables -I OUTPUT -p tcp --dport 2377 --syn -j DROP; wait_for heartbeat_sent
@@ -1015,7 +1026,77 @@ F126-share-mounted-below-the-source:
     on node1 docker service rm files
     on node3 umount /mnt/share
 
+F63-mesh-without-snat:
+  # newsnowlabs/docker-ingress-routing-daemon#14
+  area: firewall
+  says: [--ipvs -j ACCEPT, do not return]
+  trace: -e to=node1:8080 -e probe=true
+  inject: on node1 balancer ingress iptables -t nat -I POSTROUTING -d 10.20.0.0/24 -m ipvs --ipvs -j ACCEPT
+  undo: on node1 balancer ingress iptables -t nat -D POSTROUTING -d 10.20.0.0/24 -m ipvs --ipvs -j ACCEPT
+
+F102-list-of-managers-is-empty:
+  # moby/moby#38004
+  area: engine
+  says: [swarm/state.json]
+  inject: on node3 'damage state.json'
+  undo: on node3 'repair state.json'
+
+F102-settings-of-the-node-are-empty:
+  says: [swarm/docker-state.json, readdress_rejoin=node3]
+  inject: on node3 'damage docker-state.json'
+  undo: on node3 'repair docker-state.json; rm -rf /var/lib/docker/swarm.before-rejoin'
+
+F12-advertises-the-address-of-the-manager:
+  # moby/swarmkit#1429
+  says: [which is an address of node1]
+  inject: |
+    on node3 leave
+    forget node3
+    join node3 10.97.0.11
+  undo: |
+    on node3 leave
+    forget node3
+    join node3 10.97.0.13
+    on node1 systemctl restart docker
+
+F10-encrypted-network-through-nat:
+  # moby/moby#37115
+  says: [behind NAT]
+  inject: |
+    on node3 leave
+    forget node3
+    one_to_one_nat on
+    ansible-playbook meshwork.swarm.site --tags firewall --limit node1,node2 -e '{"firewall_peers": ["10.97.0.0/24", "10.98.0.13"]}'
+    on node3 "ip route add 10.97.0.11 via 10.97.0.1; ip route add 10.97.0.12 via 10.97.0.1"
+    join node3 10.98.0.13
+    on node3 'wait_for runs everywhere; sleep 30'
+  undo: |
+    on node3 "leave; ip route delete 10.97.0.11; ip route delete 10.97.0.12"
+    forget node3
+    one_to_one_nat off
+    join node3 10.97.0.13
+    ansible-playbook meshwork.swarm.site --tags firewall
+
+F129-host-mode-on-an-internal-network:
+  # moby/moby#44986
+  says: [internal]
+  inject: |
+    on node1 "docker network create -d overlay --internal inner
+      start inner --network inner --publish mode=host,published=8088,target=8080 meshwork-lab:1; wait_for replicas inner 1/1"
+  undo: on node1 "docker service rm inner; remove_network inner"
+
+F110-listens-only-on-ipv6:
+  says: [only IPv6]
+  inject: on node1 "start six --sysctl net.ipv6.bindv6only=1 --publish 8086:8080 meshwork-lab:1 httpd -f -p '[::]:8080'; sleep 35"
+  undo: on node1 docker service rm six
+
 # --- faults without a check of their own: the evidence must show the cause ---
+
+F118-unknown-cause-that-a-restart-removes:
+  area: routes
+  says: [Other nodes answer]
+  inject: on node3 balancer ingress ip rule add iif eth1 blackhole
+  undo: on node3 balancer ingress ip rule delete iif eth1 blackhole
 
 F110-no-network-namespaces:
   says: [user.max_net_namespaces is 0]
@@ -1392,7 +1473,6 @@ F102-bridge-in-another-zone:
   area: firewall
   mixed: true
   says: [ZONE_CONFLICT]
-  uncovers: networks have same bridge name
   inject: |
     on node1 'firewall-cmd --permanent --zone=trusted --add-interface=docker0
       systemctl stop docker.socket docker; firewall-cmd --reload; systemctl start docker || true'

@@ -186,6 +186,21 @@ certificate() {
     systemctl start docker
 }
 
+# damage FILE: start Docker with an empty file of the swarm
+damage() {
+    systemctl stop docker.socket docker
+    cp "/var/lib/docker/swarm/$1" "$saved/"
+    : >"/var/lib/docker/swarm/$1"
+    systemctl start docker || true
+}
+
+# repair FILE: start Docker with the file from before the damage, unless a fix has replaced it
+repair() {
+    [ -s "/var/lib/docker/swarm/$1" ] || cp "$saved/$1" /var/lib/docker/swarm/
+    systemctl reset-failed docker docker.socket
+    systemctl start docker
+}
+
 # all_tasks_run: whether each service runs exactly its tasks
 all_tasks_run() {
     docker service ls --format '{{.Replicas}}' | awk -F '[/ ]' '$1 != $2 { differs = 1 } END { exit differs || !NR }'

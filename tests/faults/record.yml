@@ -32,6 +32,9 @@
       ansible.builtin.include_role:
         name: meshwork.swarm.mend
         tasks_from: apply
+      vars:
+        # as in the command that the doctor has printed
+        mend_allow_interruption: "{{ 'swarm_allow_interruption=true' in doctor_diagnosis.findings | map(attribute='commands') | to_json }}"
       when:
         - fault_mend | length > 0
         - fault_mend is subset(doctor_diagnosis.findings | map(attribute='id'))

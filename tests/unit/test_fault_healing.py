@@ -10,7 +10,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding, run_on, run_playbook
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import recorded
-from fault_healing import Step, attempt, printed_steps, removals
+from fault_healing import attempt, printed_steps
+from fault_rounds import Step, removals
 from fault_table import Fault, select, together
 
 FAULT = Fault("F63-drop", ("F63",), "on node2 inject", "undo", area="firewall")
@@ -33,8 +34,9 @@ class Scripted:
         self.done.append(commands)
         return int(commands.startswith(self.failing))
 
-    def diagnose(self, _record):
-        self.log.write_text(report(self.finding))
+    def diagnose(self, _record=""):
+        with self.log.open("a") as log:
+            log.write(f"\n--- doctor\n{report(self.finding)}")
         return [self.finding.shown()], "-"
 
 
@@ -51,8 +53,8 @@ def test_each_printed_command_runs_once_in_each_of_its_places():
     [
         (WITH_COMMANDS, (), "healed", ""),
         (IN_WORDS, (), "no command", ""),
-        (WITH_COMMANDS, "paste_on node3", "fix failed", ""),
-        (WITH_COMMANDS, "clients_succeed", "not healed", "NOT UNDONE"),
+        (WITH_COMMANDS, ("paste_on node3", "clients_succeed"), "circle", "NOT UNDONE"),
+        (WITH_COMMANDS, "clients_succeed", "circle", "NOT UNDONE"),
         (WITH_COMMANDS, "on node2 replace_task", "relapsed", ""),
         (WITH_COMMANDS, "a_client_fails", "-", "no client fails"),
     ],

@@ -12,14 +12,14 @@ from pathlib import Path
 
 import fault_matrix
 import pytest
-from fault_matrix import Record
+from fault_record import Record, conclude, in_time
 from fault_swarm import Swarm
 from fault_table import FAULTS, Fault, Finding, Outcome, judge, read_faults, select, totals
 
 ALL = read_faults((FAULTS / "faults.yml").read_text(encoding="utf-8"))
 PRINTED = """
 lab() { :; }; switch() { :; }; forget() { :; }; join() { :; }; promote() { :; }; demote() { :; }
-ansible-playbook() { :; }; stop_serving() { :; }; behind_the_router() { :; }; ipv6_client() { :; }
+ansible-playbook() { :; }; stop_serving() { :; }; behind_the_router() { :; }; ipv6_client() { :; }; one_to_one_nat() { :; }
 on() { printf 'on_%s() {\\n%s\\n}\\n' "$1" "${*:2}" >&2; }
 """
 """The functions of controller.sh, without a lab: `on` prints the commands for the node as a function."""
@@ -74,16 +74,18 @@ def test_faults_are_selected_by_id_or_name() -> None:
 
 def test_the_last_line_has_the_totals() -> None:
     outcomes = [
-        Outcome("F01", "first", "mended", ()),
+        Outcome("F01", "first", "healed", (), rounds=1),
         Outcome("F02", "missed", "-", ("F45", "F03")),
-        Outcome("F03", "named", "not mended", ()),
+        Outcome("F03", "named", "circle", (), rounds=2),
+        Outcome("F04", "named", "healed", (), rounds=3),
     ]
-    assert totals(outcomes) == "injected 3 named 2 mended 1 false 2"
+    assert totals(outcomes) == "injected 4 named 3 healed 1+0+1 circles 1 false 2"
+    assert [outcome.failed for outcome in outcomes] == [False, True, True, False]
 
 
 def test_each_finding_on_a_healthy_swarm_is_false() -> None:
     named, false = judge(ALL["healthy-fresh"], findings("F49"))
-    assert totals([Outcome("healthy-fresh", named, "-", false)]) == "injected 0 named 0 mended 0 false 1"
+    assert totals([Outcome("healthy-fresh", named, "-", false)]) == "injected 0 named 0 healed 0+0+0 circles 0 false 1"
 
 
 class Failing(Swarm):
@@ -160,3 +162,57 @@ def test_a_fault_of_an_interrupted_run_is_examined_again(tmp_path: Path) -> None
     ended.wait()
     (tmp_path / f"{ONE.name}.json").write_text(str(ended.pid))
     assert Record(tmp_path).take(ONE)
+
+
+class Advising(Failing):
+    """Each diagnosis has one finding with the next of these commands. For "", it has none, and after the last there is no finding."""
+
+    def __init__(self, folder: Path, mended: str, advice: Sequence[str]) -> None:
+        super().__init__(folder)
+        self.mended, self.advice = mended, list(advice)
+
+    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[Finding], str]:
+        if not self.advice:
+            return [], "-"
+        line = self.advice.pop(0)
+        commands = [{"hosts": [], "line": line}] * bool(line)
+        return [{"id": "F01", "commands": commands, "repair": self.mended != "-"}], self.mended if mend else "-"
+
+
+@pytest.mark.parametrize(
+    ("mended", "advice", "end", "rounds", "pasted"),
+    [
+        ("mended", ["mend"], "healed", 1, []),
+        ("not mended", ["mend", "rejoin"], "healed", 2, ["rejoin"]),
+        ("not mended", ["mend", "rejoin", ""], "in words", 2, ["rejoin"]),
+        ("not mended", ["mend", "mend"], "circle", 1, []),
+        ("-", [""], "no command", 0, []),
+        ("-", ["a", "b", "c"], "healed", 3, ["a", "b", "c"]),
+        ("-", ["a", "b", "a"], "circle", 2, ["a", "b"]),
+        ("-", ["a", "b", "c", "d"], "not healed", 3, ["a", "b", "c"]),
+        ("-", ["ip rule add lookup main"], "healed", 1, ["ip rule add lookup main", "ip rule delete lookup main"]),
+    ],
+)
+def test_the_advice_is_followed_for_at_most_three_rounds(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, mended: str, advice: list[str], end: str, rounds: int, pasted: list[str]
+) -> None:
+    monkeypatch.setattr(fault_matrix, "SETTLE", 0.0)
+    monkeypatch.setattr(fault_matrix, "GONE_WITHIN", -1.0)
+    swarm = Advising(tmp_path, mended, advice)
+    outcome = fault_matrix.examine(swarm, ONE, mend=True)
+    assert (outcome.mended, outcome.rounds, outcome.failed) == (end, rounds, end == "circle")
+    assert swarm.done[1:-2] == pasted
+
+
+def test_a_run_stops_after_its_minutes_and_the_next_one_continues(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    statuses = []
+    for expected in (ONE, TWO):
+        record, times = Record(tmp_path), iter([0.0, 1.0, 61.0 if expected is ONE else 2.0])
+        assert list(in_time(record, [ONE, TWO], 1, times.__next__)) == [expected]
+        record.add(Outcome(expected.name, "first", "healed", (), rounds=1))
+        statuses.append(conclude(record, [ONE, TWO], lambda outcome: outcome.failed))
+    assert statuses == [2, 0]
+    assert capsys.readouterr().out.splitlines()[::2] == [
+        "1 of 2 faults are left. The same command continues.",
+        "injected 2 named 2 healed 2+0+0 circles 0 false 0",
+    ]
