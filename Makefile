@@ -133,6 +133,12 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/sanity.py --every-python
 
+.PHONY: sanity-newest
+sanity-newest: venv ## as sanity, with the newest ansible-core; needs Python 3.12 or newer in NEWEST_PYTHON
+	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
+	@tests/bin/core-venv.sh $(NEWEST_PYTHON) newest pip
+	@.build/core-newest/bin/python tests/bin/sanity.py
+
 .PHONY: unit
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic

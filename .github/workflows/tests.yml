@@ -6,6 +6,9 @@ name: Tests
   push:
     branches: [main]
   pull_request:
+  # A new ansible-core can break the collection without a commit.
+  schedule:
+    - cron: "17 4 * * 1"
 
 permissions:
   contents: read
@@ -18,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-quick, check]
+        target: [test-quick, check, sanity-newest]
     steps:
       - uses: actions/checkout@v5
         with:
