@@ -9,18 +9,19 @@ from __future__ import annotations
 CONTAINER_OPTIONS = r"""
       command:
         description:
-          - Replaces the entrypoint of the image. One text is split as a shell splits it.
+          - Replaces the entrypoint of the image. A single string is split into words, as in a shell.
         type: list
         elements: str
       args:
         description:
-          - The arguments of the entrypoint. One text is split at commas, unless it begins like V(--port 80).
+          - The arguments of the entrypoint. Use a list. A single string is split at commas, or at spaces if it begins with an option such
+            as V(--port 80).
         type: list
         elements: str
       env:
         description:
           - The environment variables. They replace all existing ones. Their values are never shown.
-          - Results have the placeholder V((hidden\)) for each value. Here and in the other options, it keeps the current value.
+          - Results have the placeholder V((hidden\)) for each value. If you pass this placeholder in any option, the current value stays.
           - A variable without a value removes the variable of the image.
         type: dict
       hostname:

@@ -41,10 +41,10 @@ notes:
     called NAME, the next ones NAME-2, NAME-3 and so on. Services always use NAME, which means the newest object. The file in the container
     keeps its name.
   - The module updates all services that use an older object, including those that it did not create. Each service has its own rolling
-    update, and all updates run at the same time. O(services_updated_later) excludes services.
+    update, and all updates run at the same time. The module skips the services in O(services_updated_later).
   - An older object stays while the previous spec of a service uses it, so that C(docker service rollback) works. The next update of
     these services by this module or by M(meshwork.swarm.services) removes it.
-  - If an object is removed earlier, the current spec of these services also becomes their previous one. A rollback then changes nothing.
+  - If an older object is removed before that update, C(docker service rollback) changes nothing for these services.
   - After an interrupted run, the next run continues the work.
   - The contents are never in a result, a diff or a log.
 """

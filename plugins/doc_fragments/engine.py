@@ -85,8 +85,9 @@ options:
         type: str
       resend:
         description:
-          - Also send the credentials to services that have no record of theirs, such as those of version 1.0 or of the docker CLI. This
-            is one update of each, which replaces no running task. Otherwise they get the credentials with their next update.
+          - Also send the credentials to services whose current credentials are unknown, because the docker CLI or version 1.0 of this
+            collection created them. This updates each of them once, and replaces no running task. Otherwise they get the credentials with
+            their next update.
         type: bool
         default: false
 """
@@ -126,8 +127,9 @@ options:
     description:
       - Subnets that hosts of the swarm use, such as their routes, addresses and nameservers. The module refuses new overlay networks that
         overlap them, and warns about existing ones.
-      - If they overlap the default address pools, the module chooses a free subnet for each new overlay network without one.
-      - The filter P(meshwork.swarm.host_addresses#filter) returns this list.
+      - If they overlap the default address pools, the module chooses a free subnet for each new overlay network that has no subnet in its
+        entry.
+      - The roles P(meshwork.swarm.networks#role) and P(meshwork.swarm.ingress#role) read this list from the hosts, and set it for you.
     type: list
     elements: dict
     default: []
@@ -144,7 +146,7 @@ options:
     description:
       - The interfaces for the traffic of containers between the hosts. A new overlay network without an MTU gets one that fits these
         interfaces. The module refuses an MTU that is too large.
-      - The filter P(meshwork.swarm.host_addresses#filter) returns this list.
+      - The roles P(meshwork.swarm.networks#role) and P(meshwork.swarm.ingress#role) read this list from the hosts, and set it for you.
     type: list
     elements: dict
     default: []

@@ -52,8 +52,7 @@ options:
       ipv4_address:
         description:
           - The address of the container on the network. With an empty value, Docker chooses it.
-          - Only root can read whether a user or Docker has chosen the current address. For other users, every address counts as chosen by
-            a user.
+          - Only root can read whether the current address is fixed. Without root, the module treats every current address as fixed.
         type: str
       team:
         description: The team of the container, for a network with C(allowed_teams). Only the roles use it.

@@ -13,7 +13,7 @@ short_description: Create a Docker Swarm and manage its settings
 version_added: 1.0.0
 description:
   - Creates a swarm if the host is in none. On a manager, changes the settings of its swarm.
-  - If Docker still has networks or containers of an earlier swarm, the module restarts it before it creates the new one.
+  - If Docker still has networks or containers of an earlier swarm, the module restarts Docker before it creates the new swarm.
   - An option that is not set is not managed. The module neither compares nor resets it.
   - The settings O(data_path_port), O(default_addr_pool) and O(subnet_size) are fixed when the swarm is created. If they differ, the module
     fails and changes nothing.
@@ -116,7 +116,7 @@ options:
   external_cas:
     description:
       - External CAs that sign the certificates of the nodes. The module removes entries that are not listed. An empty list removes all.
-      - If one of them signs for the current root certificate, only external CAs issue certificates.
+      - If one of them uses the current root certificate of the swarm, the managers no longer issue certificates themselves.
     type: list
     elements: dict
     suboptions:

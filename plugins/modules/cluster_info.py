@@ -12,7 +12,7 @@ module: cluster_info
 short_description: Read the swarm membership of a host, and the swarm itself
 version_added: 1.0.0
 description:
-  - Returns on every host whether it is in a swarm, and its state there.
+  - Returns whether the host is in a swarm, and its state there. A live manager is a manager that is unlocked, and whose swarm has a leader.
   - On a live manager, it also returns the parts of the swarm in O(gather), in the form of the options of the modules that manage them.
     Other hosts do not return these parts.
   - You can give such an entry back to its module. Credentials, such as the values of C(env), are returned as V((hidden\)). In an option,
@@ -55,16 +55,16 @@ options:
     default: []
   reference_clock:
     description:
-      - The current time of another clock in seconds since 1970, such as C({{ now().timestamp() }}) for the controller.
+      - The current time of another clock in seconds since 1970, such as V({{ now(\).timestamp(\) }}) for the controller.
       - If it is set, RV(host.clock_offset) is the difference between the clock of the host and this clock. So the clocks of several hosts
         can be compared.
     type: float
   offline:
     description:
-      - Whether to read the files of the Engine if the Engine does not answer, or if the Docker SDK is missing. If false, the module fails
-        then.
-      - In this case, RV(membership.state) is V(unknown) on a host in a swarm, and V(inactive) on other hosts. The module returns no part of
-        O(gather).
+      - Whether to read the files of the Engine if the Engine does not answer, or if the Docker SDK is missing. With V(false), the module
+        fails in these cases.
+      - If the module reads the files, RV(membership.state) is V(unknown) on a host in a swarm, and V(inactive) on other hosts. The module
+        returns no part of O(gather).
     type: bool
     default: false
 notes:
@@ -267,7 +267,7 @@ secrets:
   elements: dict
   version_added: 1.7.0
 configs:
-  description: The configs, in the form of RV(secrets).
+  description: The configs, with the same keys as RV(secrets).
   returned: if gathered, on a live manager
   type: list
   elements: dict

@@ -60,7 +60,7 @@ options:
       keep_previous:
         description:
           - Keep an old object while the previous spec of a service uses it, so that C(docker service rollback) works.
-          - With V(false), old objects are removed as soon as the services run with the new one. Use it for a content that has leaked.
+          - With V(false), old objects are removed as soon as the services run with the new one. Use V(false) if the old content has leaked.
         type: bool
         default: true
         version_added: 1.4.0

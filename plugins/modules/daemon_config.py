@@ -16,10 +16,10 @@ description:
   - Validates the merged settings with C(dockerd --validate) before it writes them. For an Engine before 23.0, it only checks the names of
     the keys.
   - Refuses settings that do not work in a swarm, such as C(live-restore). Docker accepts them, and then does not start again.
-  - On a node of a swarm, refuses a change of C(data-root) or C(userns-remap) with which it would lose its identity or its volumes, and
-    another image store while standalone containers run.
-  - "For C(firewall-backend: nftables), lets docker.service turn forwarding on, and replaces Docker's policy of the chain C(FORWARD).
-    Refuses the change if the rules or the program C(nft) of the host would not work with it."
+  - On a node of a swarm, refuses a change of C(data-root) or C(userns-remap) with which the node would lose its identity or its volumes. It
+    also refuses a change of the image store while standalone containers run.
+  - "For C(firewall-backend: nftables), the module makes docker.service enable IP forwarding, and replaces Docker's policy of the chain
+    C(FORWARD). Refuses the change if the rules or the program C(nft) of the host would not work with it."
   - Reloads the Engine if that is enough to apply the settings. Otherwise, RV(pending_restart) lists the keys that need a restart.
     The role C(meshwork.swarm.engine) restarts one node at a time.
 author:

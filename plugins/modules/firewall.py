@@ -19,13 +19,14 @@ description:
     C(MESHWORK-SWARM-OUT) or C(meshwork_swarm_out), or in the policy C(meshwork-swarm-to) (firewalld 1.0 or newer).
   - Limits the clients of published ports (O(published)). These rules apply before Docker's address translation, to the routing mesh and to
     ports in host mode.
-  - The module reads the rules themselves. So it restores its rules if a user or a program has changed them. Other rules stay as they are,
-    including those of Docker.
+  - The module reads the active rules of the host, and restores its own if a user or a program has changed them. Other rules stay as they
+    are, including those of Docker.
   - With firewalld, the rules are the policy C(meshwork-swarm) and the ipsets C(meshwork-swarm-4) and C(meshwork-swarm-6). The limits of
     published ports are in the table C(inet meshwork_swarm) of nftables. With C(FirewallBackend=iptables), they are direct rules.
-  - The module compares the rules of Docker before and after its change, and fails if they do not return. See RV(lost_docker_rules).
-  - With nftables, they are the table C(inet meshwork_swarm). C(meshwork-swarm-nftables.service) loads it at boot, and after each start and
-    reload of C(nftables.service).
+  - The module compares the rules of Docker before and after its change, and fails if some are missing and Docker does not restore them. See
+    RV(lost_docker_rules).
+  - With nftables, the module's rules are the table C(inet meshwork_swarm). C(meshwork-swarm-nftables.service) loads it at boot, and after
+    each start and reload of C(nftables.service).
   - In nftables, each chain can drop a packet, even if another one accepts it. So each C(input) chain of yours that drops or rejects packets
     gets one rule at its start, which jumps to the chain C(meshwork_swarm) in the same table. That chain allows the peers. Tables of
     programs such as Docker, libvirt, Kubernetes and fail2ban do not change.
@@ -104,7 +105,7 @@ options:
     description:
       - Whether to remove all other addresses from the rules.
       - With V(false), the module only adds addresses, and ESP stays open. Use it while no manager can list the nodes of the swarm, since a
-        node whose address is removed loses the swarm.
+        node whose address is removed can no longer reach this host.
     type: bool
     default: true
   data_path_port:
@@ -127,7 +128,7 @@ options:
   block_others:
     description:
       - Whether to block the ports of the swarm for hosts that are not peers. They get the ICMP error "administratively prohibited".
-      - With nftables, this always applies.
+      - With nftables, no other rule can override this block.
       - With iptables, ufw and firewalld, the first matching rule decides. The rules of this module come before the zones of firewalld and
         the chains of ufw. Your own rules can still accept other hosts if they come first, for example a rule above the jump to
         C(MESHWORK-SWARM), a direct rule of firewalld, or a policy with a priority below -100.
@@ -166,13 +167,14 @@ options:
       sources:
         description:
           - Addresses and subnets, IPv4 and IPv6, such as C(10.0.0.0/8). V(peers) stands for the addresses in O(peers).
-          - With an empty list, no other host can reach the port. If all sources are IPv4 addresses, no IPv6 client can, and the reverse.
+          - With an empty list, no other host can reach the port. If all sources are IPv4 addresses, no IPv6 client can reach it, and vice
+            versa.
         type: list
         elements: str
         required: true
   block_local_vxlan:
     description:
-      - Whether to block programs on this host from sending to the data path port. Only the kernel needs to.
+      - Whether to block programs on this host from sending to the data path port. Only the kernel needs to send to this port.
       - Use it with encrypted networks and Docker Engine before 25.0.19, or from 26.0.0 to 29.8.1. Any user of the host could otherwise
         inject packets into these networks (CVE-2026-92542). Other Engines have a rule for this, until a flush removes it.
       - If it is not set, this rule stays as it is.
@@ -189,8 +191,8 @@ options:
       - The host restores its previous rules after this number of seconds, unless a new SSH connection confirms the new ones. V(0) turns
         this off.
       - Ansible opens this connection automatically after the module has ended. If it fails, the task fails. Only after a task with C(async)
-        you must run the module again yourself, with O(state=confirmed).
-      - The time starts when the module ends. If the module hangs, it starts after ten minutes.
+        do you need to run the module again yourself, with O(state=confirmed).
+      - The time starts when the module ends. If the module hangs, the time starts after ten minutes.
       - Until the confirmation or the end of the rollback, the module makes no other change on this host.
     type: int
     default: 0
@@ -284,7 +286,7 @@ open_ports:
   sample: [8080/tcp]
 docker_rules:
   description:
-    - Docker's own rules in iptables or nftables before the change; the ports that it publishes.
+    - Docker's own rules in iptables or nftables before the change, as a list of the ports that it publishes.
     - With firewalld also V(encryption), the rule that encrypts packets of encrypted networks, and V(isolation), the rules that isolate
       Docker's bridges from each other.
   type: list

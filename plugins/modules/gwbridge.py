@@ -15,9 +15,9 @@ description:
   - Creates or replaces C(docker_gwbridge), the bridge through which tasks reach networks outside of the swarm.
   - Docker creates this bridge when a host joins a swarm, with the first free subnet and an MTU of 1500. If the bridge exists already,
     Docker uses it. So run this module before the host joins.
-  - Docker cannot change an existing bridge, so the module removes it and creates a new one. On a member of a swarm, this requires that no
-    container runs on the node, and a restart of Docker, because published ports do not answer on the node until then. The module refuses
-    this unless O(replace=drained).
+  - Docker cannot change an existing bridge, so the module removes it and creates a new one. On a member of a swarm, no container may run on
+    the node, and Docker must restart afterwards. Until this restart, published ports do not answer on the node. The module refuses this
+    unless O(replace=drained).
   - Options that are not set keep their values.
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -44,8 +44,8 @@ options:
         type: str
       aux_addresses:
         description:
-          - Addresses of the subnet that other devices use, by any name. Docker does not assign them to containers. If set, the subnet has
-            exactly these entries.
+          - Addresses of the subnet that other devices use, each under a name of your choice. Docker does not assign them to containers. If
+            set, the subnet has exactly these entries.
         type: dict
   mtu:
     description:

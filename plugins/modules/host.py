@@ -22,8 +22,8 @@ description:
     C(/etc/modules-load.d/meshwork-swarm.conf), C(/etc/sysctl.d/99-zz-meshwork-swarm.conf),
     C(/etc/systemd/network/00-meshwork-swarm.network), C(/etc/NetworkManager/conf.d/90-meshwork-swarm.conf),
     C(/etc/udev/rules.d/90-meshwork-swarm-offload.rules) and C(/etc/systemd/system/docker.service.d/90-meshwork-swarm.conf).
-  - On a host with one processor, dockerd uses C(GOMAXPROCS=2) from its next start. Otherwise, a manager can be without overlay networks
-    after it is unlocked.
+  - On a host with one processor, dockerd uses C(GOMAXPROCS=2) from its next start. Without this setting, a manager can start without its
+    overlay networks after it is unlocked.
   - Deletes VXLAN interfaces that an interrupted start of Docker left on the host. They prevent tasks from starting.
   - An option that is not set is not managed.
 author:
@@ -65,7 +65,8 @@ options:
       - The reverse path filter of all interfaces. V(0) is off, V(1) is strict, V(2) is loose.
       - The kernel uses the higher value of C(net.ipv4.conf.all.rp_filter) and the value of the interface. So the module sets V(2) only for
         C(all) and for new interfaces. It also sets V(0) and V(1) on each interface with a higher value.
-      - Strict drops a packet if the reply to it would use another interface. Use V(2) if the data path of the swarm has its own interface.
+      - The strict filter drops a packet if the reply to it would use another interface. Use V(2) if the data path of the swarm has its own
+        interface.
     type: int
     choices: [0, 1, 2]
   sysctls:
@@ -99,7 +100,7 @@ options:
     version_added: 1.2.0
 notes:
   - The module does not set the parameters of IPVS (C(net.ipv4.vs.*)), since Docker sets them in each namespace. It also does not set
-    C(net.netfilter.nf_conntrack_max), which depends on the other tasks of the host. Use O(sysctls) for it.
+    C(net.netfilter.nf_conntrack_max), which depends on the other workloads of the host. Use O(sysctls) for it.
   - The module fails if another file in C(/etc/sysctl.d) or C(/usr/lib/sysctl.d) would overwrite a required value at boot.
   - With systemd, C(/etc/sysctl.conf) has an effect at boot only through the link C(99-sysctl.conf), which is read before the file of this
     module. But C(sysctl --system) reads it last. So the module warns if it has a different value.

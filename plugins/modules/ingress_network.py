@@ -17,8 +17,8 @@ description:
     requires O(replace=in_use).
   - In this case, the module saves the ports of each service in a label and unpublishes them. When no task uses the network any more, it
     replaces the network and publishes the ports again. All other settings of the services stay the same. Published ports do not answer in
-    the meantime. RV(downtime_seconds) shows for how long. The role P(meshwork.swarm.ingress#role) avoids this gap with a
-    bypass on each node.
+    the meantime. RV(downtime_seconds) shows for how long. The role P(meshwork.swarm.ingress#role) avoids this downtime with a bypass, a
+    temporary container on each node that forwards the ports.
   - After an interruption, the next run completes the replacement, even if the requested options have changed.
   - Options that are not set are not managed. A new network has the default values of Docker for them, and the module warns about the
     current values that would be lost.
@@ -51,7 +51,8 @@ options:
         type: str
   encrypted:
     description:
-      - Whether traffic between nodes is encrypted with IPsec. V(false) disables encryption, unlike the driver option with this name.
+      - Whether traffic between nodes is encrypted with IPsec. V(false) disables encryption. Docker's driver option C(encrypted) enables it
+        with any value.
     type: bool
   mtu:
     description:
@@ -75,10 +76,10 @@ options:
       - When the module can replace a network that differs.
       - V(unused) refuses the replacement while services publish ports through the network, and lists these services.
       - V(in_use) unpublishes their ports during the replacement. The module refuses it if a node is down, because the node would return
-        with tasks on the removed network, or if a paused node runs tasks of a global service on the network, because Docker does not
-        update them.
-      - Both refuse the replacement if the nodes have different versions of Docker Engine, or if a job publishes ports, because an update
-        would run the job again.
+        with tasks on the removed network. It also refuses if a paused node runs tasks of a global service on the network, because Docker
+        does not update them.
+      - With either value, the module refuses the replacement if the nodes have different versions of Docker Engine. It also refuses if a
+        job publishes ports, because an update would run the job again.
     type: str
     choices: [unused, in_use]
     default: unused
@@ -94,7 +95,7 @@ options:
         M(meshwork.swarm.cluster_info).
       - The module adds a label to each of these nodes and removes it, so that Docker sets up the network again. It also does this on
         every node after it has created the network.
-      - With O(resume_only=true), the module does nothing else then.
+      - With O(resume_only=true), the module only repairs these nodes.
     type: list
     elements: str
     default: []

@@ -17,8 +17,10 @@ description:
     M(meshwork.swarm.nodes) on a manager.
   - If a host leaves a swarm that is broken, Docker can keep its containers and networks. The module then restarts Docker, after the leave
     or before the next join. It does not restart Docker while standalone containers run on the host.
-  - If Docker could give C(docker_gwbridge) a subnet with the SSH client or a manager, the module first creates it with another one.
-  - A manager demotes the old node that had its address, as after a new installation of its host.
+  - If Docker could give C(docker_gwbridge) a subnet that contains the address of the SSH client or of a manager, the module first creates
+    this bridge with another subnet.
+  - If the host joins as a manager, and an old manager had the same address, the module demotes the old one. This happens after you
+    reinstall a host.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -68,8 +70,8 @@ options:
     version_added: 1.2.0
   force:
     description:
-      - Make a manager leave that was not demoted. It stays in the list of managers, and counts for the majority, until it is removed from
-        the swarm.
+      - Let a manager leave although it was not demoted first. It stays in the list of managers, and counts for the majority, until it is
+        removed from the swarm.
     type: bool
     default: false
 seealso:

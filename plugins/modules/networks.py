@@ -55,11 +55,10 @@ options:
         description:
           - The network driver, which can be a plugin. The default for a new network is V(overlay), or V(bridge) with O(scope=local).
           - For a swarm-wide network with the driver V(bridge), V(macvlan) or V(ipvlan), each node creates its own network with this name.
-            Services on it need C(endpoint_mode) V(dnsrr).
         type: str
       scope:
         description:
-          - The same as O(scope). It can be omitted, and no other value is allowed.
+          - You can omit this option. If you set it, it must have the same value as the top-level option O(scope).
         type: str
         choices: [swarm, local]
       config_only:
@@ -68,17 +67,18 @@ options:
         type: bool
       config_from:
         description:
-          - The config-only network with the settings of this network, which must have the driver V(bridge), V(macvlan) or V(ipvlan). Each
-            node needs a config-only network with this name, and with its own address range.
-          - Docker allows no addresses, driver options or labels together with this option. Without the label of this collection,
-            O(exclusive) does not remove a swarm-wide network of this type.
+          - The config-only network from which this network takes its settings. O(networks[].driver) must be V(bridge), V(macvlan) or
+            V(ipvlan). Each node needs a config-only network with this name, and with its own address range.
+          - Docker allows no addresses, driver options or labels together with this option. So such a swarm-wide network lacks the label of
+            this collection, and O(exclusive) does not remove it.
         type: str
       subnets:
         description:
-          - The subnets of the network, in any order. If set, the network has exactly these subnets.
+          - The subnets of the network, in any order. If set, the network has exactly these subnets. For one subnet, you can use the short
+            form C(subnet) directly in the entry of the network, also with C(gateway) and C(ip_range). See the first example.
           - A container on an overlay network with several subnets has an address in one of them, and can reach the others.
-          - On such a network, the virtual IP of a service does not answer on a node whose load balancer has an address in another subnet.
-            Use one larger subnet, or the endpoint mode V(dnsrr).
+          - On a network with several subnets, the virtual IP of a service does not answer on a node whose load balancer has an address in
+            another subnet. Use one larger subnet, or the endpoint mode V(dnsrr).
           - Docker 27 to 29 cannot allocate an overlay network with an IPv6 subnet, so the module refuses to create one there.
         type: list
         elements: dict
@@ -95,8 +95,8 @@ options:
             type: str
           aux_addresses:
             description:
-              - Addresses of the subnet that other devices use, by any name. Docker does not assign them to containers. If set, the subnet
-                has exactly these entries.
+              - Addresses of the subnet that other devices use, each under a name of your choice. Docker does not assign them to containers.
+                If set, the subnet has exactly these entries.
               - Requires O(scope=local), because Docker ignores them on networks of a swarm.
             type: dict
       ipam_driver:
@@ -126,7 +126,8 @@ options:
         type: bool
       encrypted:
         description:
-          - Whether traffic between nodes is encrypted with IPsec. V(false) disables encryption, unlike the driver option with this name.
+          - Whether traffic between nodes is encrypted with IPsec. V(false) disables encryption. Docker's driver option C(encrypted) enables
+            it with any value.
         type: bool
       mtu:
         description:
@@ -139,7 +140,8 @@ options:
       vnis:
         description:
           - The VXLAN network identifier (VNI) of each subnet of an overlay network, in the order of O(networks[].subnets). Set it if other
-            devices must know it. By default, Docker chooses it.
+            devices must know it. By default, Docker chooses it. If it is not set, a recreated network keeps its VNIs. The exception is
+            O(networks[].replace=rolling) with VNIs from 4096 to 4999, which Docker probably chose, and then chooses again.
         type: list
         elements: int
       driver_opts:
@@ -153,12 +155,12 @@ options:
         type: dict
       replace:
         description:
-          - Whether the module can recreate an overlay network or a local network that differs. Options that are not set keep their
-            values. Only V(rolling) lets Docker choose a new VNI in place of one from 4096 to 4999, where Docker's own begin.
+          - Whether the module can recreate an overlay network or a local network that differs. Options that are not set keep their values.
           - V(never), the default, changes nothing and lists the differences.
           - V(unused) recreates the network if no service and no container uses it.
-          - V(rolling) moves the services to a parallel network and back, with four rolling updates for each service. The services can reach
-            each other all the time, and all their other settings stay the same. The next run continues an interrupted replacement.
+          - V(rolling) moves the services to a temporary network, the parallel network, and back, with four rolling updates for each
+            service. The services can reach each other all the time, and all their other settings stay the same. The next run continues an
+            interrupted replacement.
           - To lose no requests, services need a health check, and must continue to answer for some seconds after SIGTERM.
           - The module refuses V(rolling) if a paused node runs tasks of a global service on the network, because Docker does not update
             them.
@@ -166,8 +168,8 @@ options:
         choices: [never, unused, rolling]
       replace_order:
         description:
-          - With O(networks[].replace=rolling), the order in which the services move. List clients before the services that they call. Other
-            services follow, first those that publish ports.
+          - With O(networks[].replace=rolling), the order in which the services move. List clients before the services that they call. The
+            unlisted services move afterwards, beginning with those that publish ports.
           - This is only necessary for programs that query the DNS server directly and ignore C(/etc/hosts).
         type: list
         elements: str
@@ -229,8 +231,7 @@ EXAMPLES = r"""
             gateway: 10.20.1.1
         attachable: true
       - name: back
-        subnets:
-          - subnet: 10.20.2.0/24
+        subnet: 10.20.2.0/24  # the short form of subnets
         encrypted: true
         attachable: true
 

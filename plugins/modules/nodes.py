@@ -14,11 +14,13 @@ version_added: 1.0.0
 description:
   - Changes the nodes of a swarm. Runs on a manager.
   - Promotes nodes first and demotes nodes last, one at a time, with the leader at the end. So the managers keep their majority.
-  - Fails without any change if a demotion would cost the majority, or if the manager that runs the module would demote itself.
+  - Fails without any change if the managers would lose their majority through a demotion, or if the manager that runs the module would
+    demote itself.
   - Warns if the number of managers is even or above seven, and if the loss of one zone would cost the majority.
   - Before a drain, it pauses the node, and services with the update order C(start-first) start their tasks on other nodes. If these tasks
-    do not run within O(wait_timeout), the module drains no node. The impact of the drain names the services that have downtime.
-  - Fails without any change if a drain or a removal would part a service from its local data. See O(accept_data_loss).
+    do not run within O(wait_timeout), the module drains no node. In RV(steps), the C(impact) of the drain names the services that have
+    downtime.
+  - Fails without any change if a drain or a removal would start a service on another node, without its local data. See O(accept_data_loss).
   - After a drain, the module waits until the node has no tasks, and until they run on the other nodes that can take them.
   - Removes nodes at the end.
 author:
@@ -47,7 +49,8 @@ options:
       state:
         description:
           - V(absent) drains and demotes the node, waits until it has no tasks and its host has left the swarm, and removes it.
-          - An unknown node counts as removed, with a warning for a hostname. Prefer the ID, which no new machine can take.
+          - A node that does not exist counts as removed. If you gave its hostname, the module warns. Prefer the ID, because a new machine
+            can have the same hostname.
         type: str
         choices: [present, absent]
         default: present

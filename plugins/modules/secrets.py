@@ -16,8 +16,9 @@ description:
   - If the content of a secret changes, the module updates all services that use it.
   - Docker never returns the content of a secret. To detect changes, each secret has a label with a digest of its content. See
     O(secrets[].digest).
-  - For a secret without this label, such as one of C(docker secret create), the swarm compares the content. The module sends an update
-    that the swarm always refuses, also in check mode. The secret is replaced only if its content differs.
+  - For a secret without this label, such as one of C(docker secret create), the swarm compares the content. For this, the module sends an
+    update that the swarm always refuses, and reads the result from the error. It also does so in check mode. The secret is replaced only if
+    its content differs.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -63,7 +64,7 @@ options:
       keep_previous:
         description:
           - Keep an old object while the previous spec of a service uses it, so that C(docker service rollback) works.
-          - With V(false), old objects are removed as soon as the services run with the new one. Use it for a content that has leaked.
+          - With V(false), old objects are removed as soon as the services run with the new one. Use V(false) if the old content has leaked.
         type: bool
         default: true
         version_added: 1.4.0
@@ -79,8 +80,8 @@ options:
       digest:
         description:
           - Store a digest of the content in the label C(io.meshwork.swarm.digest) to detect changes. The digest uses scrypt, with a new
-            salt for each object. Anyone who can list secrets on a manager can try contents against it. Each attempt needs 16 MiB of memory
-            and about 0.05 seconds. This is safe for a generated password, but not for a PIN.
+            salt for each object. Anyone who can list secrets on a manager can use the digest to test guesses of the content. Each attempt
+            needs 16 MiB of memory and about 0.05 seconds. This is safe for a generated password, but not for a PIN.
           - With V(false), there is no digest, and an existing one is removed. A new object is then created only if O(secrets[].version)
             changes, or with O(secrets[].force).
         type: bool

@@ -13,13 +13,14 @@ short_description: Manage the services of a Docker Swarm
 version_added: 1.0.0
 description:
   - Creates, updates and removes all services of the list in one run, on a manager of the swarm.
-  - Options that are not set stay unchanged on existing services.
+  - Options that are not set stay unchanged on existing services. Lists also take the short forms of Compose, such as V(8080:80) in
+    O(services[].publish), V(data:/data:ro) in O(services[].mounts), or only the name in O(services[].networks).
   - Checks all services before the first change. The module fails if two services publish the same port, if a network, secret or config
     does not exist, or if the Engine is too old for an option.
   - Waits until all tasks of each service run, and until all tasks of a job have completed. If this does not happen, the module fails with
     the errors, nodes and exit codes of the tasks. A new task counts only after it has run for the time in
     O(services[].update_config.monitor), by default five seconds, because many tasks fail soon after their start. In a new service with a
-    O(services[].healthcheck), the check replaces this default.
+    O(services[].healthcheck), a task counts as soon as it is healthy, unless you set this time.
   - The wait ends early if the tasks can never run, for example because no node can get the image, or if they fail again and again
     (O(services[].failure_timeout)).
   - After a change of the published ports, the module tests the TCP ports of the routing mesh from this manager.
@@ -56,15 +57,15 @@ options:
     default: false
   exclusive_team:
     description:
-      - Limits O(exclusive) to the services with this O(services[].team). An empty text limits it to those without a team.
+      - Limits O(exclusive) to the services with this O(services[].team). An empty string limits it to those without a team.
     type: str
     version_added: 1.7.0
   allow_interruption:
     description:
-      - Allow changes for which all tasks of a service must stop before the first new one starts. These are a port that moves from the
-        routing mesh to host mode, a new O(services[].endpoint_mode), with Engine 29 a new target of a port of the routing mesh, and
-        before Engine 29.5 a change of aliases.
-      - Without it, the module fails before its first change, unless the update of the service has such a gap anyway.
+      - Allow changes for which all tasks of a service must stop before the first new one starts. This is the case if a port moves from the
+        routing mesh to host mode, or if O(services[].endpoint_mode) changes. With Engine 29, it is also the case for a new target port in
+        the routing mesh, and before Engine 29.5 for other aliases.
+      - Without it, the module fails before its first change, unless the update of the service has this downtime anyway.
       - If the new tasks fail, the module rolls the service back, except with O(services[].on_failure=pause) or
         O(services[].update_config.failure_action=continue).
     type: bool
@@ -140,16 +141,13 @@ EXAMPLES = r"""
         networks:
           - name: front
             aliases: [www]
-        publish:
-          - target_port: 80
-            published_port: 8080
+        publish: ["8080:80"]
         update_config:
           order: start-first
       - name: agent
         image: prom/node-exporter:v1.8.2
         mode: global
-        networks:
-          - name: back
+        networks: [back]
         publish:
           - target_port: 9100
             published_port: 9100

@@ -82,8 +82,8 @@ options:
         default: false
       ignore:
         description:
-          - Options that the module ignores although the services could then lose data, be less isolated, or not work. If a file has such an
-            option that is not in this list, the module fails.
+          - Unsupported options of Compose that the module may ignore, although the services could then lose data, be less isolated, or not
+            work. If a file has such an option that is not in this list, the module fails.
           - V(host_ip) stands for the address of a published port, such as C(127.0.0.1:8080:80), and V(image_volume) for a volume of type
             C(image).
         type: list
@@ -126,9 +126,9 @@ options:
       keep_env:
         description:
           - The names of variables that keep the value of the last deploy, unless the run sets them, such as the tag of an image.
-          - A run sets one in the environment of the controller. In the playbooks, it can also use C(stack_options), or C(-e) for a
+          - To set a new value, use the environment of the controller. In the playbooks, you can also use C(stack_options), or C(-e) for a
             variable that the value in O(stacks[].env) uses.
-          - A Docker config has the values, so do not list secrets.
+          - The values are stored in a Docker config, so do not list secrets.
         type: list
         elements: str
         version_added: 1.6.0
@@ -162,8 +162,8 @@ options:
         default: false
   allow_interruption:
     description:
-      - Allow changes of ports and names that stop all tasks of a service, as in M(meshwork.swarm.services).
-      - Allow the replacement of a full network, as in M(meshwork.swarm.networks).
+      - Allow changes of ports and DNS names that stop all tasks of a service, as in M(meshwork.swarm.services).
+      - Allow the replacement of a network that has too few free addresses, as in M(meshwork.swarm.networks).
     type: bool
     version_added: 1.7.0
   supersede_updates:

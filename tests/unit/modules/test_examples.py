@@ -44,7 +44,7 @@ def test_the_examples_plan_a_swarm_that_does_not_exist(run_module, monkeypatch):
 def test_check_mode_names_the_option_for_a_network_of_an_earlier_task(run_module, module, option):
     engine = FakeEngine()
     run_module("cluster", engine, {})
-    options = examples(module)[0][f"meshwork.swarm.{module}"]
+    options = long_forms(module, examples(module)[0][f"meshwork.swarm.{module}"])
     assert run_module(module, engine, options, check=True)["changed"]
     del options[option]
     assert option in run_module(module, engine, options, check=True)["msg"]

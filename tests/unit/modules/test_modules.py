@@ -29,6 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitio
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.model import SWARM
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import CONFIG, SECRET
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.module_options import long_forms
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 
@@ -215,7 +216,7 @@ def test_examples_are_valid(name: str, spec_of: Any) -> None:
         options = task.get(f"meshwork.swarm.{name}") or {}
         if f"meshwork.swarm.{name}" not in task or "{{" in json.dumps(options):
             continue
-        assert validator.validate(options).error_messages == [], task["name"]
+        assert validator.validate(long_forms(name, options)).error_messages == [], task["name"]
 
 
 def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
