@@ -4,7 +4,7 @@ name: swarm
 version: 1.10.0
 readme: README.md
 authors:
-  - The meshwork.swarm founders
+  - The meshwork.swarm contributors
 description: >-
   Docker Swarm clusters and their overlay networks, declared in an inventory, applied by one playbook and tested with real traffic
 license_file: LICENSE

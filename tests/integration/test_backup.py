@@ -138,7 +138,7 @@ def lost(cluster: Machines) -> Iterator[str]:
 
 
 def follow_the_documentation(cluster: Machines, ansible: Ansible, host: str, other: str, lost: str) -> None:
-    """The steps in docs/data/backup-and-recovery.md: readdress corrects the address in Raft, and then another manager can join."""
+    """The steps in docs/playbooks/restore.md: readdress corrects the address in Raft, and then another manager can join."""
     without = ("--limit", f"!{lost}")
     refused = ansible.playbook("site.yml", *without, managers=f"{host},{other}").refused()
     assert refused.startswith(f"{host}: the swarm lists this manager at {cluster.addresses[lost]}:2377, but its host does not have")
