@@ -12,8 +12,8 @@ from typing import Any
 
 from ...module_utils._networks.connectivity.model import NODES, TASKS
 from .._results.diagnosis import MEND_PROBE, MEND_REPAIRED
-from .findings.model import run_playbook
 from .findings.repairs import REMOVE, RESTART_FIX
+from .findings.restarts import RUN_MEND
 
 Finding = Mapping[str, Any]
 Result = Mapping[str, Any]
@@ -22,7 +22,6 @@ RECREATED = frozenset(["F21", "F47", "F49", "F54", "F61", "F71", "F72", "F73", "
 
 Kernel parameters are not among them: dockerd would write the same value as the command.
 """
-MEND = run_playbook("mend")[0].line
 
 
 def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
@@ -83,7 +82,7 @@ def _fix_after(finding: Finding, tried: Collection[str]) -> str:
     if not finding["repair"]:
         return str(finding["fix"])
     lines = [command["line"] for command in finding.get("commands", ())]
-    if any(line.startswith(MEND) for line in lines):
+    if any(line.startswith(RUN_MEND) for line in lines):
         return f"this run does not restart Docker for it. {RESTART_FIX}"
     # after a restart in vain, the fix is already the next step
     has_next_step = finding.get("outside_docker") and set(lines).isdisjoint(map(shlex.join, finding["repair"]["commands"]))

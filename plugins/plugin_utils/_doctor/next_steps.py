@@ -18,6 +18,7 @@ from .findings.cases import Case
 from .findings.model import UNKNOWN, Finding
 from .findings.repairs import RESTART, RESTART_FIX
 from .findings.restarts import RECENT_SECONDS, new_join, recent_join
+from .host_checks.failed_units import unit_of
 from .mend import needs_restart, reason
 
 JUST_NOW_SECONDS = 900.0
@@ -47,7 +48,7 @@ def _lacks_cause(case: Case) -> bool:
 
 def _after_attempts(cluster: Cluster, host: HostState, finding: Finding) -> Finding:
     """Take the restart of Docker out of a finding that the last one has not repaired, and give it the step after that."""
-    uptime = host.evidence["units"].get("docker", {}).get("uptime") or 0.0
+    uptime = unit_of(host, "docker").get("uptime") or 0.0
     noted = host.evidence.get("unrepaired") or ()
     is_noted = reason(vars(finding)) in noted or (bool(noted) and uptime < JUST_NOW_SECONDS)
     join = recent_join(host)

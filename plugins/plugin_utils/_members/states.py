@@ -246,7 +246,7 @@ def _cloned_hosts(cluster: Cluster) -> Iterator[HostProblem]:
         )
         fix = (
             f"On each copy, {LEAVE}. Then restart Docker on the original, which the other nodes drop from their gossip when its copy "
-            "leaves. Run again, and the copy joins as a new node"
+            "leaves. Then run again, and the copy joins as a new node"
         )
         yield HostProblem(CLONED_IDENTITY, ", ".join(host.name for host in hosts), reason, fix)
 

@@ -116,7 +116,7 @@ def _content(host: str, call: Call, text: str) -> Any:
     except ValueError:
         raise EngineUnreachable(
             f"The Engine at {host} answered {call} with {len(text)} characters that are not valid JSON. "
-            "Run again. If the error stays, check `journalctl -u docker` and any proxy in front of the socket."
+            "Check `journalctl -u docker` and any proxy in front of the socket, then run again."
         ) from None
 
 

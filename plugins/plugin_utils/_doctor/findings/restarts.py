@@ -18,6 +18,7 @@ from .repairs import RESTART_FIX
 SAFE_MANAGERS = 3
 BY_MEND = "Restart Docker. The playbook mend drains the node first"
 WITHOUT_LEADER = "The swarm has no leader during the restart"
+RUN_MEND = run_playbook("mend")[0].line
 CAN_WAIT = "No test of the doctor fails on this node, so a restart can wait"
 RECENT_SECONDS = 86400.0
 """An older attempt can have been for another fault with the same finding."""

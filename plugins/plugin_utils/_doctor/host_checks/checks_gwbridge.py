@@ -25,7 +25,6 @@ from ..findings.repairs import RESTART, RESTART_FIX, link_up, repair, text
 MAX_PORTS = 1000
 """A Linux bridge has 1024 ports (BR_PORT_BITS in net/bridge/br_private.h)."""
 BROKEN = observed("the host cannot forward packets through the bridge")
-RESTORE = f"{RESTART_FIX}. If the bridge is still missing then, the playbook mend recreates its network"
 SPARE_SUBNETS = tuple(f"{prefix}.{third}.0/22" for prefix in ("172.31", "192.168", "10.255", "198.18") for third in range(240, 200, -4))
 """Each has an address for all ports of a bridge."""
 
@@ -91,7 +90,7 @@ def bridge_faults(host: HostState) -> Iterator[Case]:
     impact = "containers do not reach other networks, ports that services publish do not answer, and new tasks can fail"
     link, settings = host.links.get(host.gwbridge), host.networks.get(GWBRIDGE)
     if link is None:
-        yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTORE)
+        yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTART_FIX)
     elif not link["up"]:
         yield _case(host, "F21", "the bridge is down", "it is up", BROKEN, impact, link_up(host.gwbridge))
     elif settings and any(settings["gateways"][:1]) and settings["gateways"][0] not in addresses_of(link):

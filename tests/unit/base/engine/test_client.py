@@ -72,7 +72,7 @@ def test_invalid_json_is_an_error_that_does_not_show_the_answer(body: str, serve
         engine(server).get("/secrets")
     assert str(raised.value) == (
         f"The Engine at tcp://127.0.0.1:{server.server_port} answered GET /secrets with {len(body)} characters that are not valid JSON. "
-        "Run again. If the error stays, check `journalctl -u docker` and any proxy in front of the socket."
+        "Check `journalctl -u docker` and any proxy in front of the socket, then run again."
     )
 
 
