@@ -113,7 +113,7 @@ def test_a_batch_goes_and_returns_together_although_an_edge_host_is_lost(play: P
         *("swarm note", "host save", "host save", f'{edge}"maint"', "nodes drain drain", "swarm services"),
         *("_upgrade", "_upgrade", "daemon_config", "daemon_config"),
         *("swarm ready", "host mesh", "host mesh", f'{edge}"ready"', "nodes active active", "host back", "host back", "swarm services"),
-        *(BACK[-1], BACK[-1], "swarm services", "host mesh", "host mesh", "host mesh"),
+        *(BACK[-1], BACK[-1], "swarm services", *["host mesh"] * 3, *["host overlays"] * 3),
     ], output
 
 
@@ -161,7 +161,7 @@ def test_the_bridge_is_recreated_on_a_drained_node(play: Play) -> None:
     done, output = operate(
         play, "gwbridge_replacements", {}, {"b": {"host_gwbridge_result": {"needs_drain": True}}}, host_gwbridge={"mtu": 1400}
     )
-    assert done == [*OUT, "gwbridge", *BACK, "swarm services"], output
+    assert done == [*OUT, "gwbridge", *BACK, "swarm services", *["host overlays"] * 3], output
 
 
 def test_the_only_manager_is_not_drained_without_permission(play: Play) -> None:
