@@ -49,6 +49,7 @@ def test_a_removed_host_is_asked_as_an_outsider_while_it_is_up():
         ("Result: Applied the plan.\nLeft out: node4: the port is open.\nNext: ansible-playbook meshwork.swarm.verify\n", False),
         ("[WARNING]: node4: the port is open. Run the playbook remove_node.\nResult: Applied the plan.\n", False),
         ("Result: Rebooted node4.\nNext: ansible-playbook meshwork.swarm.site\n\nPLAY RECAP\nnode4 : ok=9\n", False),
+        ("Result: Applied the plan.\nNext: ansible-playbook meshwork.swarm.site\nok: [node4]\n", False),
     ],
 )
 def test_only_the_last_lines_with_the_node_and_a_fix_name_a_fault(output, expected):

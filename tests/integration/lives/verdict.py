@@ -9,6 +9,7 @@ import re
 from typing import NamedTuple
 
 RESULT = re.compile(r"^(?:Result: |Nothing to do).*\n", re.MULTILINE)
+OF_ANSIBLE = re.compile(r"^(?:ok: |changed: |TASK |PLAY )", re.MULTILINE)
 FIX = re.compile(r"(?:playbook |meshwork\.swarm\.)(?!verify|meshwork)\w+")
 
 
@@ -19,8 +20,8 @@ class Fault(NamedTuple):
 
 def last_lines(output: str) -> str:
     """Return what a run prints below its result. The result itself names the nodes on which all went well."""
-    _before, *results = RESULT.split(output.partition("\nPLAY RECAP")[0])
-    return results[-1].partition("\nTASK [")[0] if results else ""
+    _before, *results = RESULT.split(output)
+    return OF_ANSIBLE.split(results[-1])[0] if results else ""
 
 
 def is_named(fault: Fault, output: str) -> bool:
