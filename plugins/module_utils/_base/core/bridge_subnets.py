@@ -57,11 +57,13 @@ class LocalAddresses:
     fixed: Sequence[str] = ()
     """Which of docker0 and docker_gwbridge have their subnet among these."""
     gwbridge_is_planned: bool = False
+    overlays: Mapping[str, str] = field(default_factory=dict)
+    """The subnets of overlay networks, each with its origin. Saved plans have a digest of `needed`, so they are not in it."""
 
     @property
     def remote(self) -> dict[str, str]:
         """Return all that a bridge must not cover, each with its origin."""
-        found = {**dict.fromkeys(self.routed, "a route of this host"), **self.needed}
+        found = {**dict.fromkeys(self.routed, "a route of this host"), **self.needed, **self.overlays}
         if self.ssh_client:
             found[self.ssh_client] = SSH_CLIENT
         return found

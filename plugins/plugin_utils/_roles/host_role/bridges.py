@@ -120,10 +120,12 @@ def bridge_option(run: Run) -> Json:
     }
     networks = _addresses_in([own.value(name) for name in NETWORKS], ("subnet",))
     option: Json = {
-        "needed": {**named_addresses(own), **_host_addresses(run), **_overlay_subnets(run)},
+        "needed": {**named_addresses(own), **_host_addresses(run)},
         "reserved": [*subnets[DOCKER0], *networks],
         "fixed": [bridge for bridge, own_subnets in subnets.items() if own_subnets],
     }
+    if overlays := _overlay_subnets(run):
+        option["overlays"] = overlays
     if run.planning and run.selects("engine") and POOLS_SETTING in own.engine_daemon:
         option["pools"] = parse_pools(own.engine_daemon[POOLS_SETTING])
     return option
