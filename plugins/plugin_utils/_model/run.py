@@ -53,6 +53,8 @@ class Hosts:
     attachable: Sequence[str] = ()
     defined: Mapping[str, Json] = field(default_factory=dict)
     of_stacks: Sequence[str] = ()
+    overlay_subnets: Mapping[str, str] = field(default_factory=dict)
+    """The subnets that the inventory and its Compose files give to overlay networks, each with its network."""
     mounts: bool = False
     new_udp_ports: Sequence[int] = ()
     """The UDP ports that the routing mesh does not have yet."""

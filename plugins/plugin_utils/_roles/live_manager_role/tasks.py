@@ -35,7 +35,7 @@ from ..firewall_role.limits import limit_requests
 from ..firewall_role.moved_ports import leaving_ports
 from ..firewall_role.tasks import future_managers
 from ..floating_role.tasks import share
-from ..networks_role.requested import defined_network, requested_ingress, stack_networks, swarm_networks
+from ..networks_role.requested import defined_network, overlay_subnets, requested_ingress, stack_networks, swarm_networks
 from ..preflight_role.encryption import newly_encrypted
 from ..services_role.ports import new_ports, wants_taken_port
 from ..volumes_role.tasks import mounting_services
@@ -159,6 +159,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         data_path_port=next(filter(None, ports), 0) or int(acting.cluster_settings.get("data_path_port") or DATA_PATH_PORT),
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
         defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
+        overlay_subnets=overlay_subnets(networks),
         new_udp_ports=[port.published for port in added if (port.protocol, port.mode) == ("udp", "ingress")],
         limits=limit_requests(run, live, deploys),
         leaving_ports=leaving_ports(run, live),
