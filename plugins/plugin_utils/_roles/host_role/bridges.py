@@ -29,7 +29,6 @@ from ....module_utils._hosts.daemon.default_bridge import SUBNET_KEYS
 from ..._members import hidden_clients
 from ..._model.run import Run
 from ..._model.variables import Variables
-from ..networks_role.requested import overlay_subnets, swarm_networks
 
 ADDRESS = re.compile(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?:/\d{1,2})?(?![\w.])")
 REMOTE = {
@@ -96,7 +95,7 @@ def _host_addresses(run: Run) -> dict[str, str]:
 def _overlay_subnets(run: Run) -> dict[str, str]:
     """Return the subnets of overlay networks that Docker could give to a bridge of this host. It would then reject their tasks."""
     pools = [*parse_pools(_quiet(run.own).engine_daemon.get(POOLS_SETTING)), *reported_addresses(run, run.host).pools]
-    subnets = overlay_subnets(swarm_networks(_quiet(run.site[run.hosts.manager or run.host])))
+    subnets = run.hosts.overlay_subnets
     return {subnet: f"network {name}" for subnet, name in subnets.items() if any(overlap(subnet, base) for base, _size in pools)}
 
 
