@@ -24,6 +24,16 @@
       no_log: true
       run_once: true
 
+- name: Bring the only manager back into the gossip
+  ansible.builtin.include_tasks: gossip.yml
+  vars:
+    __maintenance_only_manager: "{{ __maintenance_nodes[0].host }}"
+    __maintenance_membership: "{{ hostvars[__maintenance_only_manager].live_manager_info.membership | default({}) }}"
+  when:
+    - __maintenance_membership.role | default('') == 'manager'
+    - __maintenance_membership.managers | default([]) | length == 1
+    - not ansible_check_mode
+
 - name: Return the node to service
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/restore.yml"
 

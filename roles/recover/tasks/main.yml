@@ -78,6 +78,18 @@
     - recover_plan.lost | length > 0
     - not ansible_check_mode
 
+- name: Bring the manager back into the gossip
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: gossip
+    rolespec_validate: false
+  vars:
+    __maintenance_only_manager: "{{ recover_waits.node }}"
+  when:
+    - recover_waits.node in ansible_play_hosts
+    - not recover_plan.moved
+    - not ansible_check_mode
+
 - name: Test the published ports
   ansible.builtin.include_tasks: ports.yml
   when:

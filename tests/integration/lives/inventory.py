@@ -37,6 +37,9 @@ def inventory(world: World, connection: Json) -> Json:
     for node in world.those(lambda host: host.listed):
         host = world.hosts[node]
         groups[host.role][node] = {"ansible_host": min(world.addresses(node))}
+        if world.card and not host.up:
+            # only the host knows the address of its interface
+            groups[host.role][node]["swarm_address"] = world.addresses(node)[0]
         if host.availability:
             groups[host.role][node]["swarm_availability"] = host.availability
     children = {f"swarm_{role}s": {"hosts": hosts} for role, hosts in groups.items()}

@@ -89,5 +89,5 @@ def test_every_module_that_names_nodes_gets_the_inventory() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
-    without_names = {"_count_packets", "_engine_documents", "_maintenance_host", "_wait_for_tasks", "trace_probe"}
+    without_names = {"_count_packets", "_engine_documents", "_gossip", "_maintenance_host", "_node_state", "_wait_for_tasks", "trace_probe"}
     assert modules - actions - set(routing) == without_names

@@ -25,6 +25,7 @@ STUBBED = ("images", "stacks")
 READING = (
     "_answers",
     "_drain_impact",
+    "_gossip",
     "_maintenance_host",
     "_maintenance_swarm",
     "_node_state",

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from .conftest import Node, Play, listed
 
 
@@ -27,6 +29,21 @@ def test_a_recovery_removes_the_named_node(play: Play) -> None:
     assert done.of("cluster")["m1"]["advertise_addr"] == "10.97.0.11"
     assert done.of("nodes")["m1"]["nodes"] == [{"id": "id-w1", "state": "absent"}]
     assert done.text.count("recover_patience was renamed") == 1
+
+
+@pytest.mark.parametrize(
+    ("playbook", "variables"),
+    [
+        ("recover", {"recover_node": "m1", "recover_confirmation": "force a new cluster"}),
+        ("reboot", {"reboot_node": "m1", "swarm_allow_interruption": True}),
+    ],
+)
+def test_the_only_manager_calls_the_nodes_that_have_forgotten_it(play: Play, playbook: str, variables: dict[str, object]) -> None:
+    rebooted = {"work": "reboot", "action": "", "engine_version": "", "restart_containerd": False}
+    hosts = {"m1": Node("manager", results={"_gossip": {"addresses": ["10.97.0.12"]}, "_upgrade": rebooted}), "w1": Node()}
+    done = play(playbook, hosts, **variables)
+    assert done.of("repair")["m1"]["repairs"][0]["commands"] == [["join-gossip", "10.97.0.12"]], done.output
+    assert "Left out: m1: this manager is outside of the gossip" in done.text
 
 
 def test_hosts_without_a_live_manager_are_reset(play: Play) -> None:
