@@ -49,6 +49,8 @@
             apply:
               ignore_errors: true
               tags: [always]
+          vars:
+            site_phase: {role: containers, tasks: ports}
           when: inventory_hostname not in ansible_play_hosts and 'containers' in site_plan.roles
 
         - name: Release the locks
