@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from ....module_utils._base.core.table import Json
 from ..._compose.plan import planned_networks
 from ..._model.run import Run
+from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
 from ..._results.objects import CONTENTS, IMAGES_REFERENCES
 from ..checks_role.answers import compares, service_checks
@@ -61,7 +62,9 @@ def planned_objects(run: Run) -> Json:
     networks = own.services_networks if own.source("services_networks") else names(present(own.networks_list))
     contents = {kind: names(present(own.value(f"services_{kind}"))) for kind in USERS}
     ingress = [{**network, "ingress": run.selects("ingress") or None} for network in requested_ingress(own)]
-    configs = [network for network in present(requested_local(own)) if network.get("config_only")]
+    # the role networks reports the mistakes in its variables, which can need facts that a deploy lacks
+    local = requested_local(Variables(own.raw, own.template))
+    configs = [network for network in present(local) if network.get("config_only")]
     options = planned_networks([*configs, *ingress, *present(own.networks_list)])
     return {"networks": networks or [], **contents, **options}
 
