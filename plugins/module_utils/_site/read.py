@@ -18,11 +18,12 @@ def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, An
     """Return the plan of each entry by its name, as `plan_entries` does, for any module."""
     engine = engine_of(entries)
     plans = plan_entries(entries, site_module, engine)
-    creation = next((plans[entry["name"]] for entry in entries if context_of(entry["options"]).site.get("is_new_swarm")), None)
-    if creation and creation["steps"] and not creation["problems"]:
-        from .read_new_swarm import NewSwarm, add_later_problems
+    for entry in entries:
+        plan, known = plans[entry["name"]], context_of(entry["options"]).site.get("new_swarm")
+        if known and plan["steps"] and not plan["problems"]:
+            from .read_new_swarm import NewSwarm, add_later_problems
 
-        add_later_problems(plans, entries, site_module, NewSwarm(engine, creation["results"]["cluster"]))
+            add_later_problems(plans, entries, site_module, NewSwarm(engine, plan["results"]["cluster"], **known))
     return plans
 
 

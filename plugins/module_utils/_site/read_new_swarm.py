@@ -22,17 +22,18 @@ FIRST_VNI = 4096
 """Docker counts up from here, also after a VNI has become free again (moby ovmanager)."""
 OF_SWARM = ("nodes", "ingress_network", "networks", "volumes", "secrets", "configs", "services")
 """The modules that change the swarm, or what the plan of its services reads."""
-KNOWN_BEFORE_JOIN = (HOSTNAME, NODE_LABELS, OS, ROLE)
+KNOWN_BEFORE_JOIN = (NODE_LABELS, OS, ROLE)
 SWARM_FIRST = "To create the swarm without its services, run with `--skip-tags services,stacks`."
 
 
 class NewSwarm(PlannedEngine):
     """The Engine of a host as the manager of a swarm that has only its ingress network. The plan of the nodes adds these."""
 
-    def __init__(self, engine: Any, settings: Mapping[str, Any]) -> None:
+    def __init__(self, engine: Any, settings: Mapping[str, Any], has_hostnames: bool) -> None:
         super().__init__(engine, {})
         self.on_this_host = engine.on_this_host or isinstance(engine, NoEngine)
         self._pools = DefaultPools(tuple(settings["default_addr_pool"]), settings["subnet_size"])
+        self.known_keys = (*KNOWN_BEFORE_JOIN, HOSTNAME) if has_hostnames else KNOWN_BEFORE_JOIN
         self._networks: dict[str, Json] = {}
         subnets = [{"Subnet": self._pools.first_free(())}]
         self._ingress = _listed(predicted_network(Item("ingress", {})), Ingress=True, IPAM={"Config": subnets}, **_with_vni({}, FIRST_VNI))
@@ -70,7 +71,7 @@ def _with_vni(network: Mapping[str, Any], vni: int) -> Json:
 
 def add_later_problems(plans: Mapping[str, Json], entries: Sequence[Document], module_of: Callable[[str], Module], swarm: NewSwarm) -> None:
     """Plan the entries again on the new swarm. Each of their `plans` without problems gets those that are found there."""
-    later = [_before_joins(entry) for entry in entries if entry["module"] in OF_SWARM]
+    later = [_before_joins(entry, swarm.known_keys) for entry in entries if entry["module"] in OF_SWARM]
     for entry, plan, after in plan_each(later, module_of, swarm):
         first = plans[entry["name"]]
         # the first plan warns where the answer depends on what only a member reports, such as its plugins
@@ -82,7 +83,7 @@ def add_later_problems(plans: Mapping[str, Json], entries: Sequence[Document], m
             swarm.note(entry["module"], after)
 
 
-def _before_joins(entry: Document) -> Document:
+def _before_joins(entry: Document, known_keys: Sequence[str]) -> Document:
     """Return an entry without what cannot be judged yet. The run can still configure the registries of the Engine."""
     if entry["module"] != "services":
         return entry
@@ -90,7 +91,7 @@ def _before_joins(entry: Document) -> Document:
     for service in entry["options"]["services"]:
         placement = service.get("placement") or {}
         keys = {Constraint.parse(str(text)).key for text in placement.get("constraints") or ()}
-        is_known = keys.issubset(KNOWN_BEFORE_JOIN) and not placement.get("platforms")
+        is_known = keys.issubset(known_keys) and not placement.get("platforms")
         # messages name an entry by its position
         services.append({**service, "check_image": False} if is_known else {"name": service.get("name"), "state": "absent"})
     return {**entry, "options": {**entry["options"], "services": services}}

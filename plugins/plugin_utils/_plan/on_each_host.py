@@ -89,7 +89,9 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
         return
     # a stopped Engine can have a swarm with any objects. Without the phase ingress, the plan does not know that network
     if phase.name == "cluster" and run.info["membership"]["state"] == "inactive" and run.selects("ingress"):
-        options = {**options, "_site": {"is_new_swarm": True}}
+        # only an Engine reports its hostname
+        has_hostnames = all(run.info_of(name)["membership"]["hostname"] for name in run.active)
+        options = {**options, "_site": {"new_swarm": {"has_hostnames": has_hostnames}}}
     if phase.name == "stacks":
         stacks = load_stacks(options, run.own.template)
         found.problems += stacks.problems

@@ -41,11 +41,12 @@ class Site:
     variables: dict[str, Any] = field(default_factory=dict)
     of_worker: dict[str, Any] = field(default_factory=dict)
     state: str = "inactive"
+    has_docker: bool = True
 
     def run(self, **options: Any) -> Run:
         hosts = {}
         for number, (name, engine) in enumerate(self.engines.items(), 1):
-            info = report(number, state=self.state)
+            info = report(number, state=self.state, hostname=name if self.has_docker else "")
             if engine.swarm:
                 info = report(number, engine.swarm.nodes[engine.node_id]["Spec"]["Role"], node_id=engine.node_id, node_addr=engine.address)
             bridges = [network for network in engine.local.values() if network["Driver"] == "bridge"]
@@ -183,6 +184,12 @@ def test_an_object_that_needs_the_swarm_can_be_created_after_it(site: Site) -> N
     site.variables = services({"secrets": ["key"]})
     assert "`--skip-tags services,stacks`" in site.messages("problems")[0]
     assert site.messages("problems", skipped_tags=["services", "stacks"]) == []
+
+
+@pytest.mark.parametrize("has_docker", [True, False])
+def test_a_hostname_counts_only_if_each_host_has_reported_its_own(site: Site, has_docker: bool) -> None:
+    site.variables, site.has_docker = services(on("node.hostname == db1.example.org", pinned=True)), has_docker
+    assert ["no active node can run it" in problem for problem in site.messages("problems")] == [True] * has_docker
 
 
 def test_a_stopped_engine_can_have_a_swarm_with_any_objects(site: Site) -> None:
