@@ -21,7 +21,6 @@ from ..findings.model import UNKNOWN, Finding, Repair, observed
 from ..findings.repairs import RESTART, RESTART_FIX
 from .checks_engines import LOST, NO_LEADER
 from .checks_routes import behind_nat, with_owner
-from .failed_units import unit_of
 
 RECENT_SECONDS, MANY_MESSAGES = 120.0, 5
 HEARTBEAT_SECONDS = 15.0
@@ -158,18 +157,11 @@ def check_nodes(cluster: Cluster) -> Iterator[Case]:
         if node["state"] == "ready" or node["id"] in stale:
             continue
         name = cluster.host_name(node["id"])
-        host = cluster.by_node.get(node["id"])
-        cause, fix, change = _why_down(host, node["id"])
+        cause, fix, change = _why_down(cluster.by_node.get(node["id"]), node["id"])
         seen, impact = f"the managers list the node as {node['state']}", "its tasks were started on other nodes"
         finding = Finding("F45", name, "node", seen, "ready", cause, impact, fix, change)
         # a problem between the node and a manager explains it, too
-        yield Case(
-            finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),), blames_node=_has_started(host)
-        )
-
-
-def _has_started(host: HostState | None) -> bool:
-    return bool(host and host.active and (unit_of(host, "docker").get("uptime") or STARTED_SECONDS) >= STARTED_SECONDS)
+        yield Case(finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),))
 
 
 def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | None]:
@@ -178,9 +170,10 @@ def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | Non
         fix = f"Start the host, or add it to the inventory. If it is gone for good, run the playbook remove_node (removal_node={node})"
         return f"{UNKNOWN}. No host of this run works as this node", fix, None
     answered = (host.evidence.get("details") or {}).get("answered")
-    if _has_started(host) and (host.membership.get("live_manager") or (answered is not None and answered < HEARTBEAT_SECONDS)):
+    started = (((host.evidence.get("units") or {}).get("docker") or {}).get("uptime") or STARTED_SECONDS) >= STARTED_SECONDS
+    if started and (host.membership.get("live_manager") or (answered is not None and answered < HEARTBEAT_SECONDS)):
         return "its Engine is connected to a manager and gets answers, but the managers have not set the node ready", RESTART_FIX, RESTART
-    fix = "Read `journalctl -u docker` on the node and on the leader"
+    fix = "Read `journalctl -u docker` on the node and on the leader. If nothing else helps, restart Docker on the node"
     return f"{UNKNOWN}. Its Engine runs, and the doctor has seen no answer of a manager to it", fix, None
 
 

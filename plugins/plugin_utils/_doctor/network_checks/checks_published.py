@@ -181,8 +181,7 @@ class Failure:
     @property
     def is_of_node(self) -> bool:
         """Return whether the node is to blame: neither a task, which the routing mesh shares, nor a firewall in front of the host."""
-        is_total = self.is_dead if self.port["mode"] == "host" else sum(self.outcomes.values()) == self.sent
-        return is_total and self.works_elsewhere and not self.outside
+        return self.port["mode"] == "ingress" and sum(self.outcomes.values()) == self.sent and self.works_elsewhere and not self.outside
 
     @property
     def before_snat(self) -> Sequence[str]:
@@ -265,14 +264,14 @@ def _cause(cluster: Cluster, failure: Failure) -> tuple[str, str, str]:
     if failure.outside:
         cause = f"{UNKNOWN}{local}, and the doctor has found no firewall rule that drops those of others"
         return "F118", cause, "Open the port in each firewall and security group in front of the host"
+    if failure.is_of_node:
+        return "F118", f"{UNKNOWN}. Other nodes answer on these ports", "Look for the cause in the evidence"
     if set(failure.outcomes) == {"no answer"}:
         cause = f"{UNKNOWN}. The connections are accepted, but no program sends data or closes them"
         return "F118", cause, f"Read `docker service logs {failure.service['name']}`, and replace a task that hangs"
     if set(failure.outcomes) == {"reset"}:
         cause = f"{UNKNOWN}. The connections are accepted, and then reset by the program or by a rule"
         return "F118", cause, f"Read `docker service logs {failure.service['name']}`"
-    if failure.is_of_node:
-        return "F118", f"{UNKNOWN}. Other nodes answer on these ports", "Look for the cause in the evidence"
     return "F118", UNKNOWN, f"Read `docker service logs {failure.service['name']}`, and replace a task that does not work"
 
 

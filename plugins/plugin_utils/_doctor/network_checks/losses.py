@@ -90,6 +90,8 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         fix=_fix(where, between),
         evidence=(*_directions(cluster, host, others), *where.lines),
     )
+    if len(others) == 1 and finding.cause.startswith(UNKNOWN):
+        finding = replace(finding, fix=f"{finding.fix}. {EITHER_END.format(host, *others)}")
     if ports == {GOSSIP_UDP} and not where.between:
         if not where.fix and (manager := _forgotten_manager(cluster, hosts)):
             finding = replace(_interruption(finding, shown), cause=FORGOTTEN.format(manager=manager), fix=RESTART_WORKERS)
@@ -98,9 +100,10 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         elif _was_interrupted(cluster, hosts):
             finding = _interruption(finding, shown)
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
-    if len(others) == 1 and finding.cause.startswith(UNKNOWN):
-        finding = replace(finding, fix=f"{finding.fix}. {EITHER_END.format(host, *others)}")
-    return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others), blames_node=len(others) > 1)
+    unanswered = {ping["vtep"] for ping in cluster.by_name[host].evidence.get("pings") or () if not ping["small"]}
+    # without counts, a firewall between the hosts is as likely as the node
+    blames_node = bool(where.cause) and len(others) > 1 and len(unanswered) > 1
+    return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others), blames_node=blames_node)
 
 
 def _kind(ports: set[str], lost: str) -> tuple[str, str, str]:
@@ -184,5 +187,5 @@ def _interruption(finding: Finding, others: str) -> Finding:
         seen=f"{finding.host} and {others} reach each other, but do not know all networks of each other",
         expected="each node knows the others on its networks",
         cause=f"{UNKNOWN}. The journals show that a node did not answer in the last hour, after which the others remove it",
-        fix="Wait two minutes, since the nodes compare their state every 30 seconds",
+        fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
     )

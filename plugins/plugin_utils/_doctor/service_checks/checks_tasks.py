@@ -58,10 +58,7 @@ def check_tasks(cluster: Cluster) -> Iterator[Case]:
             nodes = sorted({cluster.host_name(failed["node"]) for _cause, _trouble, failed in group if failed["node"]})
             where = f"On {', '.join(nodes)}, {trouble.what}" if nodes else trouble.what.capitalize()
             seen = f"{_count(cluster, service)}. {where}" + (f": {task['error']}" if task["error"] else "")
-            elsewhere = {cluster.host_name(running["node"]) for running in cluster.running(service["name"])}.difference(nodes)
-            # a task without an error can still be pulling its image
-            case = replace(_case(cluster, service, cause, seen, nodes), blames_node=bool(len(nodes) == 1 and elsewhere and task["error"]))
-            yield _with_history(case, nodes, trouble.tasks)
+            yield _with_history(_case(cluster, service, cause, seen, nodes), nodes, trouble.tasks)
         lost = placement(cluster, service) if service["mode"] == "global" and service.get("suitable") == [] else None
         if lost and not groups and any(not task.get("outdated") for task in tasks):
             yield _case(cluster, service, lost, "it had tasks, and has none now", ())

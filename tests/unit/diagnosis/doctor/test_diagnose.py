@@ -19,7 +19,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.model import MISDIRECTED, OUTSIDE, Flow, Obstacle, Passage
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART
 from fakes.evidence import Hosts, balancer, container, destroy, network, recorded, simulate
 from fakes.growth import QUADRATIC, assert_growth
 
@@ -512,8 +511,7 @@ def test_a_setting_that_can_be_right_is_not_named_as_the_cause(hosts: Hosts, inj
     """The comparison of the nodes shows it."""
     inject(hosts)
     (found,) = diagnose(hosts)
-    assert (found.id, found.cause[:9]) == ("F01", "not known")
-    assert found.repair == (RESTART if inject is filter_packets else None), "only there, one node fails with both others"
+    assert (found.id, found.cause[:9], found.repair) == ("F01", "not known", None)
 
 
 @pytest.mark.parametrize("fault", FAULTS)

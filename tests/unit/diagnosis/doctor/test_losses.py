@@ -128,14 +128,14 @@ def test_packets_are_counted_by_their_kind(packet: tuple[int, bytes], kinds: lis
 
 
 @pytest.mark.parametrize(
-    ("answered", "uptime", "is_known"), [(2.0, 300.0, True), (None, 300.0, False), (40.0, 300.0, False), (2.0, 9.0, False)]
+    ("answered", "uptime", "restarts"), [(2.0, 300.0, True), (None, 300.0, False), (40.0, 300.0, False), (2.0, 9.0, False)]
 )
-def test_docker_restarts_on_a_node_that_is_down_unless_it_has_just_started(
-    hosts: Hosts, answered: Any, uptime: float, is_known: bool
+def test_docker_restarts_on_a_node_that_is_down_only_if_a_manager_answers_it(
+    hosts: Hosts, answered: Any, uptime: float, restarts: bool
 ) -> None:
     next(each for each in hosts["node1"]["swarm"]["nodes"] if each["hostname"] == "node3")["state"] = "down"
     hosts["node3"]["details"] = {"answered": answered}
     hosts["node3"]["units"]["docker"]["uptime"] = uptime
     (found,) = diagnose(hosts)
-    assert (found.id, found.cause.startswith("not known")) == ("F45", not is_known)
-    assert list(plan_repairs([found.shown()])["restarts"]) == (["node3"] if uptime > 60 else [])
+    assert (found.id, found.cause.startswith("not known")) == ("F45", not restarts)
+    assert list(plan_repairs([found.shown()])["restarts"]) == (["node3"] if restarts else [])

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import mend_state
 from fakes.evidence import balancer, destroy
 
-from .advice import MEND, advised, answering, fail_port, lines
+from .advice import ADDRESSES, MEND, advised, answering, fail_port, lines
 from .test_diagnose import flush_rules, lose_pings
 
 REJOIN = "ansible-playbook meshwork.swarm.readdress -e readdress_rejoin=node2 -e swarm_allow_interruption=true"
@@ -42,6 +42,14 @@ def rejoin(hosts, name, age=HOUR):
     hosts[name]["rejoin"] = {"age": age, "unrepaired": hosts[name].pop("unrepaired", [])}
 
 
+def lose_inside_of_host(hosts):
+    """The counts at both ends show that the packets reach the interfaces."""
+    lose_pings(hosts, "node2", "ingress", "front")
+    for host in hosts.values():
+        counts = {address: {"kinds": {}, "sources": [], "largest": 0} for address in ADDRESSES.values()}
+        host["packets"] = {"sent": counts, "received": counts, "began": 0.0, "ended": 10.0, "complete": True, "drops": {}}
+
+
 def test_the_swarm_of_these_tests_is_healthy(hosts):
     assert advised(hosts) == []
 
@@ -51,11 +59,10 @@ def test_the_swarm_of_these_tests_is_healthy(hosts):
     [
         lambda hosts: fail_port(hosts, "node2"),
         lambda hosts: fail_port(hosts, "node2", outcome="no answer"),
-        lambda hosts: fail_port(hosts, "node2", port=9100),
-        lambda hosts: lose_pings(hosts, "node2", "ingress", "front"),
+        lose_inside_of_host,
         lambda hosts: (destroy(hosts, "node2", "ingress_sbox"), fail_port(hosts, "node2")),
     ],
-    ids=["mesh", "mesh accepts", "host mode", "overlays", "known cause"],
+    ids=["mesh", "mesh accepts", "overlays", "known cause"],
 )
 def test_each_step_is_advised_once(hosts, inject):
     inject(hosts)
@@ -125,10 +132,21 @@ def lose_one_pair(hosts):
         lambda hosts: fail_port(hosts, "node2", "node3"),
         lambda hosts: fail_port(hosts, "node2", count=1),
         lambda hosts: fail_port(hosts, "node2", port=9100, outcome="no answer"),
+        lambda hosts: fail_port(hosts, "node2", port=9100),
+        lambda hosts: lose_pings(hosts, "node2", "ingress", "front"),
         close_in_front,
         lose_one_pair,
     ],
-    ids=["all nodes", "two nodes", "one task of the mesh", "a task in host mode hangs", "a firewall in front", "one pair"],
+    ids=[
+        "all nodes",
+        "two nodes",
+        "one task of the mesh",
+        "a task in host mode hangs",
+        "host mode",
+        "no counts",
+        "a firewall in front",
+        "one pair",
+    ],
 )
 def test_no_node_restarts_unless_the_probes_single_it_out(hosts, inject):
     inject(hosts)
@@ -139,13 +157,21 @@ def test_no_node_restarts_unless_the_probes_single_it_out(hosts, inject):
     assert "trace" not in found.whole_fix
 
 
-@pytest.mark.parametrize(("error", "restarts"), [("starting container failed: an error of a new Engine", ["node2"]), ("", [])])
-def test_a_task_that_starts_on_all_other_nodes_is_a_probe_unless_it_is_only_slow(hosts, error, restarts):
-    node = hosts["node2"]["membership"]["node_id"]
-    task = next(task for task in hosts["node1"]["swarm"]["tasks"] if (task["service"], task["node"]) == ("agent", node))
-    task.update(state="preparing", age=200.0, error=error)
-    assert [found.id for found in advised(hosts)] == ["F110"]
-    assert list(state(hosts)["restarts"]) == restarts
+@pytest.mark.parametrize(
+    "error",
+    [
+        "range of CPUs is from 0.01 to 2.00, as there are only 2 CPUs available",
+        "path /mnt is mounted on / but it is not a shared mount",
+        "starting container failed: nvidia-container-cli: initialization error: nvml error: driver not loaded: unknown",
+    ],
+)
+@pytest.mark.parametrize("services", [["agent"], ["agent", "web", "api"]])
+def test_a_mistake_in_services_is_no_reason_to_restart_their_node(hosts, error, services):
+    for task in hosts["node1"]["swarm"]["tasks"]:
+        if task["service"] in services and task["node"] == hosts["node2"]["membership"]["node_id"]:
+            task.update(state="preparing", age=200.0, error=error)
+    assert "F110" in [found.id for found in advised(hosts)]
+    assert state(hosts)["restarts"] == {}
 
 
 def lose_masquerade(hosts):
