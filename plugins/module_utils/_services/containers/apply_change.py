@@ -20,7 +20,6 @@ from ..._base.engine.client import Engine
 from ..._networks.attachments.apply import is_temporary, named_error
 from ..._networks.attachments.aside import FAILED, REPLACED, aside
 from ..http_checks.silent_ports import SilentPort
-from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.container import SECOND
 from .model import CONTAINER
 from .plan import Change, is_running, unready
@@ -271,12 +270,14 @@ class Changes:
 
     def _await_ports(self, trial: _Trial) -> None:
         """Give a container time to serve the ports that it has taken over, since the next one can need them. Raises NotReady."""
-        new = self._containers.one(trial.started, trial.entry)
+        lost = self._lost_ports(trial, self._deadline)
+        if not lost:
+            return
         # a later object could take a port or an address that the previous container needs for its return
-        if trial.previous and not trial.involves_displaced and _keeps_places(trial.previous, new):
-            trial.is_open = bool(self._lost_ports(trial, min(FAILURE_TIMEOUT, self._deadline)))
-        elif lost := self._lost_ports(trial, self._deadline):
+        new = self._containers.one(trial.started, trial.entry)
+        if not trial.previous or trial.involves_displaced or not _keeps_places(trial.previous, new):
             raise NotReady(self._loss(lost))
+        trial.is_open = True
 
     def _lost_ports(self, trial: _Trial, seconds: float) -> list[SilentPort]:
         return lost_ports(self._engine, self._containers.one(trial.started, trial.entry), self.served, seconds) if self.served else []
