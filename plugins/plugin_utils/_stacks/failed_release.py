@@ -137,9 +137,9 @@ def _data_lines(release: Release, reverted: Release, returning: Collection[str])
 
 
 def _needed_again(new: Holding, release: Release, returning: Collection[str]) -> list[str]:
-    """Return the ports and mounts that a new service has taken over from those that are `returning`."""
-    needed = {part for old in release.given_up if old["service"] in returning for part in (*old["ports"], *old["data"])}
-    return sorted(needed.intersection([*new["ports"], *new["data"]]))
+    """Return the ports, aliases and mounts that a new service has taken over from those that are `returning`."""
+    needed = {part for old in release.given_up if old["service"] in returning for part in old["in_use"]}
+    return sorted(needed.intersection(new["in_use"]))
 
 
 def _reach_of_rollback_all(release: Release, stacks: Sequence[Collection[str]], failing: Collection[str] | None) -> set[str]:

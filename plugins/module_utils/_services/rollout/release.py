@@ -11,6 +11,7 @@ from typing import TypedDict
 
 from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
+from ..._networks.definitions.traits import networks_of
 from ..registries.logins import NewCredentials
 from ..spec.local_data import written_data
 from ..spec.model import is_job
@@ -27,16 +28,19 @@ class ReleaseBaseline(TypedDict):
 
 
 class Holding(TypedDict):
-    """The mounts with `data`, and the published `ports`, of a `service`."""
+    """The mounts with `data` of a `service`, and the ports, aliases and mounts that it has `in_use`."""
 
     service: str
     data: list[str]
-    ports: list[str]
+    in_use: list[str]
 
 
 def _holding(spec: Document) -> Holding:
     ports = [f"port {port.published}/{port.protocol}" for port in read_ports(dig(spec, ("EndpointSpec", "Ports")) or ()) if port.published]
-    return {"service": spec["Name"], "data": [str(data) for data in written_data(spec)], "ports": ports}
+    aliases = [f"alias {alias}" for network in networks_of(spec) for alias in network.get("Aliases") or ()]
+    data = [str(mount) for mount in written_data(spec)]
+    is_stopped = dig(spec, ("Mode", "Replicated", "Replicas")) == 0
+    return {"service": spec["Name"], "data": data, "in_use": ports if is_stopped else [*ports, *aliases, *data]}
 
 
 @dataclass
@@ -93,10 +97,8 @@ class Release:
                 self._note_given_up(_holding(old_spec), _holding(step.call.body))
 
     def _note_given_up(self, old: Holding, new: Holding) -> None:
-        data = [mount for mount in old["data"] if mount not in new["data"]]
-        ports = [port for port in old["ports"] if port not in new["ports"]]
-        if data or ports:
-            self.given_up.append({"service": old["service"], "data": data, "ports": ports})
+        if lost := [part for part in old["in_use"] if part not in new["in_use"]]:
+            self.given_up.append({**old, "in_use": lost})
 
     def add(self, later: Release) -> None:
         """Add the services of a later run of the module."""
