@@ -22,6 +22,7 @@ from .rows import CLIENT, Json
 FOLDER = "/var/tmp/changes"
 PROBE = f"python3 {FOLDER}/probe.py"
 OUTSIDE = "10.97.0.1"
+NO_ESP = "no packet was encrypted"
 ATTEMPTS = 3
 """A busy lab can lose a request. The faults of a change last."""
 Expected = dict[tuple[str, str, int], str]
@@ -134,7 +135,7 @@ class Judge:
         networks = (*self._now["swarm_networks"], {"name": "ingress", **self._now["swarm_ingress"]})
         encrypted = [entry for entry in networks if entry.get("encrypted")]
         if encrypted and not capture.count(ESP):
-            yield "no packet was encrypted"
+            yield NO_ESP
         for entry in encrypted:
             number = int(self._networks[entry["name"]]["Options"]["com.docker.network.driver.overlay.vxlanid_list"])
             if capture.count(vni(number)):

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-from changes.judge import OUTSIDE, PROBE, Expected, Judge, read
+from changes.judge import NO_ESP, OUTSIDE, PROBE, Expected, Judge, read
 from changes.probe import CONNECTED, NOTHING
 from changes.rows import CLIENT, Json
 from stories.machines import Machines
@@ -67,7 +67,9 @@ class LifeJudge(Judge):
         with captured(self._machines, folder / "packets", EACH_BRIDGE) as capture, ThreadPoolExecutor(len(probes)) as pool:
             for found in pool.map(lambda ask: ask(), probes):
                 faults += found
-        return [*faults, *map(Fault, self._cleartext(capture))]
+        # between isolated nodes, there is no packet to encrypt. Nothing explains cleartext
+        isolated = tuple(sorted({node for fault in faults for node in fault.nodes}))
+        return [*faults, *(Fault(text, isolated if text == NO_ESP else ()) for text in self._cleartext(capture))]
 
     def _probes(self) -> Iterator[Callable[[], list[Fault]]]:
         yield partial(self._faults_from, OUTSIDE, "", self._of_outsiders())
@@ -106,7 +108,9 @@ class LifeJudge(Judge):
     def _faults_from(self, source: str, command: str, expected: Expected) -> list[Fault]:
         faults = []
         for question, answer in self._wrong_answers(source, command, expected).items():
-            nodes = [node for node in (source, self._owners.get(question[1])) if node in self._world.running]
+            # the answer for a name lacks the addresses of some tasks
+            addresses = [question[1], *sorted(set(expected[question].split()) - set(answer.split()))]
+            nodes = [node for node in (source, *map(self._owners.get, addresses)) if node in self._world.running]
             faults.append(Fault(f"from {source}, {question}: {answer}, instead of {expected[question]}", tuple(nodes)))
         return faults
 
