@@ -62,6 +62,8 @@ import shutil, subprocess, sys
 uv = shutil.which("uv")
 if uv and sys.argv[1] == "install":
     arguments = [a for a in sys.argv[2:] if a != "--disable-pip-version-check"]
+    # As pip does. Otherwise a SyntaxWarning of the old docutils fails the first run of this test on a new Python.
+    arguments += ["--compile-bytecode"] if "sanity.changelog" in sys.executable else []
     if subprocess.run([uv, "pip", "install", "--quiet", "--python", sys.executable, *arguments]).returncode == 0:
         sys.exit(0)
 from pip._internal.cli.main import main
