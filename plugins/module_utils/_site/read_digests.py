@@ -60,10 +60,10 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
         hidden = _hides(objects) or _has_content(call) or bool(options.get("registries")) or _text(hide(unshown)) != _text(unshown)
         digests = {"digest": _digest(key, [*values, unshown]), "hidden": hidden}
         if registries:
-            digests["digest_with_passwords"] = _digest(key, [*values, {"registries": registries}])
+            digests["earlier_digest"] = _digest(key, [*values, {"registries": registries}])
             digests["only_credentials"] = isinstance(step.call, NewCredentials) and not step.impact
         elif "_role" in unshown:
-            digests["digest_with_passwords"] = _digest(key, [*values, without_fields(unshown, SINCE_1_10)])
+            digests["earlier_digest"] = _digest(key, [*values, without_fields(unshown, SINCE_1_10)])
         found.append(digests)
     return found
 

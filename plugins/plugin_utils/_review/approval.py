@@ -71,7 +71,7 @@ def _is_change(value: Any) -> bool:
 
 def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
     """Return the differences, one for each line. Their order does not count, since Docker lists its objects in any order."""
-    approved = _without_passwords(approved, plan)
+    approved = _with_todays_digests(approved, plan)
     # the outcome and the options are in all plans after 1.2.1
     shown = plan.shown()
     earlier = "outcome" not in approved
@@ -106,9 +106,9 @@ def _options_text(options: set[str]) -> str:
     return ", ".join(sorted(options)) or "the default options"
 
 
-def _without_passwords(approved: Json, plan: SitePlan) -> Json:
-    """Return an approved plan with today's digests. Before 1.4.0, they also covered the passwords of registries."""
-    today = {change.digest_with_passwords: change.digest for change in plan.changes if change.digest_with_passwords}
+def _with_todays_digests(approved: Json, plan: SitePlan) -> Json:
+    """Return an approved plan with today's digests. Before 1.4.0, they covered passwords, and before 1.10.0 one option less."""
+    today = {change.earlier_digest: change.digest for change in plan.changes if change.earlier_digest}
     changes = []
     for change in approved["changes"]:
         digest = change.get("digest", "")

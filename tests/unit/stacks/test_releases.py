@@ -372,7 +372,7 @@ def test_approved_plan_whose_digests_cover_the_password_still_holds(shop: Shop) 
     shop.deploy()
     plan = shop.plan("2")
     approved = plan.shown()
-    approved["changes"][0]["digest"] = plan.changes[0].digest_with_passwords
+    approved["changes"][0]["digest"] = plan.changes[0].earlier_digest
     assert approved != plan.shown() and compare_plans(approved, plan).differences == []
 
 
