@@ -25,11 +25,12 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import with_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.read_dns import dns_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.isolated_manager import isolated_manager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, readable, show_result
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, leave_out, readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
 RECORD = {"role": "live_manager", "tasks": "applied"}
@@ -81,6 +82,7 @@ class ActionModule(ActionBase):
         if gate.note:
             Display().display(gate.note, color="green")
         unlisted = unlisted_nodes(run)
+        leave_out(isolated_manager(run))
         if not includes:
             # the playbook ends here, and the summary of the plan is its result
             show_result((), unlisted.open_ports, unlisted.removals)
