@@ -66,17 +66,18 @@ options:
             rolls back an update that Docker has paused before this run. New services are not rolled back.
           - V(pause) sets O(services[].update_config.failure_action=pause). Docker then pauses the update if a task fails. It cannot pause
             an update that is only slow.
-          - V(rollback_all), since version 1.4.0, then also rolls back the other services that the task has updated. It removes those
-            that the task has created, unless the task has updated none or removed one. One with a writable volume keeps running. Jobs
-            are not undone. With C(async), it is the same as V(rollback).
+          - V(rollback_all), since version 1.4.0, also rolls back the other services that the module has updated. If it has updated at least
+            one service and removed none, it also removes the services that it has created. A new service with a writable volume keeps
+            running. Jobs are not undone. With C(async), it is the same as V(rollback).
           - Jobs support only V(fail) and V(rollback_all), because they have no updates.
         type: str
         choices: [fail, pause, rollback, rollback_all]
         default: fail
       failure_timeout:
         description:
-          - The module gives up if a task fails again after no task of any service in the list has started to run for this many seconds.
-          - Without it, the module waits until O(wait_timeout), since a program can exit until another service is ready.
+          - How many seconds the module waits without progress. If no task of any listed service has started to run for this long, the next
+            failure of a task fails the module.
+          - Without it, the module waits until O(wait_timeout), since a program can keep exiting until another service is ready.
           - It is also the time in which the ports and checks of a running service must answer, 40 seconds if it is not set.
           - With V(0), the module waits until O(wait_timeout) in both cases.
         type: int
@@ -84,7 +85,8 @@ options:
       check_image:
         description:
           - Before it starts new tasks or changes credentials, the module asks the registry for the image. It changes nothing if the
-            registry refuses new credentials, or an image that the nodes must pull. A registry that is silent for 5 s is a warning.
+            registry refuses new credentials, or an image that the nodes must pull. If the registry does not answer within 5 s, the module
+            only warns.
           - V(false) turns this off, for example for an image that you have loaded on the workers.
         type: bool
         version_added: 1.4.0
@@ -141,8 +143,9 @@ options:
       pinned:
         description:
           - Keep the service on the node that has its data, also if this node fails. The module adds a constraint on the hostname.
-          - This is the node on which its tasks run, else the one to which a service of this name was pinned, else that of the services
-            with the same volume or folder, else the one with the fewest pinned services.
+          - The module chooses the node on which the tasks run. Without tasks, it prefers the node to which a service of this name was
+            pinned, and then the node of the services with the same volume or folder. Otherwise, it takes the node with the fewest pinned
+            services.
           - A change restarts no task. A pinned service stays pinned until this option is V(false), also with O(services[].exact).
           - The automatic pin of a database stays even with V(false).
         type: bool
