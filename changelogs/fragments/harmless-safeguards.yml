@@ -10,3 +10,4 @@ bugfixes:
   - A service with one bad task no longer fails the deploys of other services.
   - A container can wait for a later container before it listens, and in ``site`` for a service or a stack.
   - A restore or a deploy no longer demands the URL of a stack that already failed while one of its services is stopped.
+  - A release whose ports answered only after some seconds stayed unverified, so a later rollback could return to the release before it.

@@ -46,6 +46,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     SilentPort,
     read_silent_ports,
     silent_lines,
+    with_rollback,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.urls import url_targets, with_owners
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
@@ -62,6 +63,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.
     release_of_role,
     released_services,
     services_to_verify,
+    stopped_by_rollback,
     unchecked_services,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switch_baseline import with_stored_baseline
@@ -293,7 +295,8 @@ class ActionModule(ActionBase):
             return self._fail(request, failed, replace(now, answers=answers, silent_ports=silent_ports))
         dead = released_ports.failing_ports(request, silent_ports)
         if dead:
-            return self._end_release(released_ports.failure_message(dead), released_ports.broken_services(before, dead))
+            broken = released_ports.broken_services(before, dead)
+            return self._end_release(released_ports.failure_message(with_rollback(dead, stopped_by_rollback(self._run, broken))), broken)
         if not verified and self._services_to_verify():
             self._ask_services(CheckRequest(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
         return {SILENT_PORTS: silent_lines(silent_ports)}
@@ -302,17 +305,18 @@ class ActionModule(ActionBase):
         """Return the failure of the task, after the rollback of the services whose checks or ports this release has broken."""
         _show_logs(now)
         baseline = self._baseline()
-        message = rules.failure_message(failed, baseline, request.seconds)
         worse = rules.worse_answers(baseline, failed)
         if not self._judges_release:
-            return {**refusal(self, [message]), "failed_before": not worse}
+            return {**refusal(self, [rules.failure_message(failed, baseline, request.seconds)]), "failed_before": not worse}
         urls = rules.url_checks(self._run)
-        if any(answer.name in urls and not urls[answer.name].owner for answer in worse):
-            message += " " + rules.unowned_url_advice(request.changed_by_others(now))
         failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
         failing |= rules.without_answer(worse, now.answers)
+        stopped = stopped_by_rollback(self._run, failing)
+        message = rules.failure_message(failed, baseline, request.seconds, can_wait=not stopped)
+        if any(answer.name in urls and not urls[answer.name].owner for answer in worse):
+            message += " " + rules.unowned_url_advice(request.changed_by_others(now))
         self._note_broken(worse)
-        causes = silent_lines([port for port in now.silent_ports if port.cause])
+        causes = silent_lines([port for port in with_rollback(now.silent_ports, stopped) if port.cause])
         return self._end_release("\n".join([message, *causes]), failing)
 
     def _end_release(self, message: str, failing: Collection[str]) -> Json:
@@ -370,7 +374,7 @@ class ActionModule(ActionBase):
         def ask(seconds: float) -> Sequence[Answer]:
             if rounds:
                 # after a failure, one run of the module does not verify a release
-                rounds.append(self._ask_services(replace(request, seconds=seconds, verifies=[])))
+                rounds.append(replace(self._ask_services(replace(request, seconds=seconds, verifies=[])), verified=False))
             else:
                 rounds.append(early or self._ask_services(replace(request, seconds=seconds), is_last))
             return rounds[-1].answers

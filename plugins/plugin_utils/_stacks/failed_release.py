@@ -121,7 +121,7 @@ def _outcome_lines(release: Release, reverted: Release, staying: Sequence[str]) 
 def _data_lines(release: Release, reverted: Release, returning: Collection[str]) -> list[str]:
     """Say what has become of the new services with data, among those that are `returning`."""
     lines = []
-    for new in release.new_data:
+    for new in (new for new in release.holdings if new["data"]):
         name, data = new["service"], list_names(new["data"])
         if name in reverted.removed:
             lines.append(
@@ -155,6 +155,12 @@ def _reach_of_rollback_all(release: Release, stacks: Sequence[Collection[str]], 
     return reach
 
 
+def undone_services(release: Release, groups: Mapping[str, Collection[str]]) -> set[str]:
+    """Return the services whose new tasks the rollback of these groups stops."""
+    runs = [_rollback_options(release, stack, group) for stack, group in groups.items()]
+    return {name for run in runs for name in (*run["_roll_back"], *(removal["name"] for removal in run["services"]))}
+
+
 def _job_options(release: Release, stack: str, group: Collection[str]) -> Json:
     """Return the options of the module `services` that undo the release for the jobs with a schedule in a group.
 
@@ -170,7 +176,9 @@ def _rollback_options(release: Release, stack: str, group: Collection[str]) -> J
     removals = []
     # A first release has nothing to return to, and a new service can be the successor of a removed one.
     if updated and not release.removed:
-        # a database that is stopped in its first start later runs with a part of its data, and without an error
-        kept = {new["service"] for new in release.new_data if not _needed_again(new, release, group)}
+        # A database that is stopped in its first start later runs with a part of its data, and without an error.
+        # So does one that loses the service from which it imports.
+        can_stay = [new for new in release.holdings if new["service"] in group and not _needed_again(new, release, group)]
+        kept = {new["service"] for new in can_stay} if any(new["data"] for new in can_stay) else set()
         removals = [{"name": name, "state": "absent", "stack": stack} for name in release.created if name in group and name not in kept]
     return {"services": removals, "_roll_back": [name for name in updated if name not in release.returned]}

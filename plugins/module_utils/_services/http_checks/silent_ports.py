@@ -9,12 +9,12 @@ The comparison judges what has answered before. These ports are new, or were dea
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
-from ..._networks.connectivity.programs import Sockets, why_closed
+from ..._networks.connectivity.programs import NO_PORT, Sockets, why_closed
 from ..._networks.connectivity.results import REFUSED
 from ..._networks.connectivity.untested_ports import LABEL, tcp_endpoints
 from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer
@@ -57,6 +57,7 @@ class SilentPort:
     has_health_check: bool = False
     data: Sequence[str] = ()
     """The mounts to which the service writes."""
+    is_rolled_back: bool = False
 
     @property
     def is_dead(self) -> bool:
@@ -72,6 +73,9 @@ class SilentPort:
     def line(self) -> str:
         """The port for the user; "" if nothing is known against it."""
         name = self.name if self.published_port else f"target {self.name}"
+        if self.is_rolled_back and self.may_be_starting and self.fix in ("", NO_PORT.fix) and self.is_dead:
+            problem = f": {self.cause}" if self.cause else f" {self.symptom}"
+            return f"{name} does not answer{problem}. The rollback stops the program, even if it is only starting."
         if self.cause:
             place = f" in task {self.task}" if self.task else ""
             return f"{name} does not answer{place}: {self.cause}. {self.fix}."
@@ -145,6 +149,11 @@ def _task_name(swarm: Swarm, service: Document, task: Document) -> str:
     return f"{service['Spec']['Name']}{slot} on {swarm.nodes[task['NodeID']].name}"
 
 
+def with_rollback(ports: Iterable[SilentPort], services: Collection[str]) -> list[SilentPort]:
+    """Return the ports of a run that rolls back these services."""
+    return [replace(port, is_rolled_back=port.service in services) for port in ports]
+
+
 def silent_lines(ports: Sequence[SilentPort]) -> list[str]:
     """Return one line for each port that is worth one."""
     explained = {port.name for port in ports if port.cause}
@@ -158,6 +167,8 @@ def _notes(port: SilentPort, ports: Sequence[SilentPort]) -> Iterator[str]:
         numbers = sorted({each.published_port or each.target_port for each in ports if each.owner == port.owner and each.can_be_unused})
         value = ",".join(filter(None, [port.untested, *map(str, numbers)]))
         yield f'If the port is not meant to answer the test, give {port.owner} the label {LABEL}: "{value}".'
+    elif port.data and port.is_dead and not port.listens and port.is_rolled_back:
+        yield f"Check {list_names(port.data)}, which can hold an incomplete migration."
     # some databases listen on 127.0.0.1 during their initialization
     elif port.data and port.is_dead and not port.listens:
         yield f"A change restarts the program, so let it complete its first start, or {list_names(port.data)} can stay incomplete."

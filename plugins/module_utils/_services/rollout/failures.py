@@ -156,6 +156,8 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs
         return ["correct the constraints, or the labels of the nodes. To stop the service on purpose, set swarm_compare=false"]
     if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
         steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
+    elif found.fails_check and rolled_back:
+        steps = [logs, "if it only starts slowly, the rollback has interrupted it. Check its data, and raise failure_timeout in its entry"]
     elif found.fails_check:
         steps = [logs, "if it only starts slowly, wait, and run again. For a longer wait, raise failure_timeout in its entry"]
     elif found.closed:

@@ -69,8 +69,8 @@ class Release:
     overruled: list[str] = field(default_factory=list)
     baselines: list[ReleaseBaseline] = field(default_factory=list)
     """For the comparison in a role, which has no plan to take them from."""
-    new_data: list[Holding] = field(default_factory=list)
-    """The created services that can have written data."""
+    holdings: list[Holding] = field(default_factory=list)
+    """Those of the created services."""
     given_up: list[Holding] = field(default_factory=list)
     """What the updated services no longer have, and need again for a rollback."""
 
@@ -89,8 +89,7 @@ class Release:
                 self.scheduled.append(step.name)
         elif step.action == "create":
             self.created.append(step.name)
-            if written_data(step.call.body):
-                self.new_data.append(_holding(step.call.body))
+            self.holdings.append(_holding(step.call.body))
         elif not isinstance(step.call, NewCredentials):
             self.updated.append(step.name)
             if old_spec:

@@ -290,14 +290,15 @@ def without_answer(failed: Iterable[Answer], answers: Iterable[Answer]) -> set[s
     return {answer.service for answer in failed if not answer.is_check and answer.state == FAILED and answer.name not in passing}
 
 
-def failure_message(failed: Sequence[Answer], note: CheckResults, seconds: float) -> str:
-    """Return the message of a run whose comparison has `failed` answers."""
+def failure_message(failed: Sequence[Answer], note: CheckResults, seconds: float, can_wait: bool = True) -> str:
+    """Return the message of a run whose comparison has `failed` answers. The user cannot wait for what a rollback stops."""
     worse = worse_answers(note, failed)
     problem = "The swarm is worse than before this run" if worse else "The application does not work"
     parts = [f"{problem}, also after {seconds:g} s: {'; '.join(describe(failed))}."]
     if not worse:
         parts.append("It already failed before this run, so nothing is rolled back.")
-    parts.append("If a service only starts slowly, wait, or raise swarm_compare_timeout. Otherwise, run the playbook doctor.")
+    slow = "wait, or raise swarm_compare_timeout" if can_wait else "raise swarm_compare_timeout before you deploy it again"
+    parts.append(f"If a service only starts slowly, {slow}. Otherwise, run the playbook doctor.")
     parts.append("For a change that is meant to do this, set swarm_compare=false." if worse else "To accept it, set swarm_compare=false.")
     return " ".join(parts)
 

@@ -16,7 +16,7 @@ from ....module_utils._services.rollout.release import Release
 from ..._model.run import Run
 from ..._results.common import SITE_PHASE, SITE_PLAN
 from ..._results.objects import SERVICES_RESULT, STACKS_RESULT
-from ..._stacks.failed_release import RunServices, end_failed_release, end_restart_or_rollback, read_release
+from ..._stacks.failed_release import RunServices, end_failed_release, end_restart_or_rollback, read_release, undone_services
 from .answers import compares, is_role_release, settings
 
 SERVICES = {"role": "services", "tasks": "update"}
@@ -74,12 +74,22 @@ def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run
     ended = end_restart_or_rollback(failure, variables.services_list)
     if ended and not variables.stacks:
         return ended
-    entries: dict[str, Sequence[Document]] = {"": variables.services_list}
-    for stack in variables.stacks:
-        entries[stack.name] = stack.services
+    entries = _entries(run)
     groups = rollback_groups(entries, release, failing)
     members = [[service["name"] for service in services] for services in entries.values()]
     return end_failed_release(failure, groups, run_services, members, failing)
+
+
+def stopped_by_rollback(run: Run, failing: Collection[str]) -> set[str]:
+    """Return those of the `failing` services that `end_with_failed_checks` stops. To wait for them is no advice."""
+    release = _release_of(run)
+    return undone_services(release, rollback_groups(_entries(run), release, failing)).intersection(failing)
+
+
+def _entries(run: Run) -> dict[str, Sequence[Document]]:
+    """Return the services by stack, "" for `swarm_services`."""
+    variables = settings(run)
+    return {"": variables.services_list, **{stack.name: stack.services for stack in variables.stacks}}
 
 
 def _release_of(run: Run) -> Release:

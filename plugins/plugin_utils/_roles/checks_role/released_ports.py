@@ -57,8 +57,9 @@ def failure_message(ports: Sequence[SilentPort]) -> str:
     """Return the message of a run that fails because of these ports."""
     advice = ["swarm_require_answer fails the run for this."]
     starting = [port for port in ports if port.may_be_starting]
-    if starting:
+    if any(not port.is_rolled_back for port in starting):
         advice.append("If a program is still starting, wait, and run again without a change.")
+    if starting:
         advice.append("For a longer wait, raise failure_timeout in the entry of its service or stack.")
     if any(not port.has_health_check and not port.other_port_answers for port in starting):
         advice.append("Runs also wait for a health check with a long start_period, but adding one restarts the tasks.")

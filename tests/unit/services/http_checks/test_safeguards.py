@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import UNVERIFIED_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED
@@ -39,9 +40,10 @@ def test_rollback_all_leaves_a_new_database_in_its_first_start(swarm):
     swarm.listens_at = swarm.run_module.clock.now + 180
     release = ({**ALL, "image": "web:2"}, {**DB, **ALL}, {**ALL, "name": "worker", "image": "worker:1"})
     result, _seconds = swarm.deploy(*release, **REQUIRED)
-    assert result["failed"] and sorted(swarm.images()) == ["db:1", "web:1"]
+    assert result["failed"] and sorted(swarm.images()) == ["db:1", "web:1", "worker:1"]
     assert "Service db is new and is left running, because its first start may still write to volume data." in result["msg"]
-    assert "New, and removed again: worker." in result["msg"]
+    assert "These services stay on the new release: db, worker." in result["msg"], "the database can import from the worker"
+    assert "wait, and run again without a change" in result["msg"]
 
     first_task = tasks_of(swarm, "db")
     swarm.listens_at = 0
@@ -66,6 +68,34 @@ def test_a_new_service_that_has_the_port_of_the_earlier_release_is_removed_with_
     result, _seconds = swarm.deploy({**ALL, "image": "web:2", "publish": []}, {**DB, **ALL, "publish": [port(8911, 80)]})
     assert swarm.images() == ["web:1"], result["msg"]
     assert "needed its port 8911/tcp. Its data stays in volume data, and can be an incomplete initialization." in result["msg"]
+
+
+def test_a_new_service_without_data_that_has_the_port_of_the_earlier_release_goes_although_a_database_stays(swarm):
+    swarm.deploy({**ALL, "publish": [port(8000, 8080)]})
+    proxy = {**ALL, "name": "proxy", "image": "proxy:1", "publish": [port(8000, 80)]}
+    swarm.deploy({**ALL, "image": "web:2", "publish": []}, {**DB, **ALL}, proxy)
+    assert sorted(swarm.images()) == ["db:1", "web:1"]
+
+
+def let_start_slowly(swarm, image, seconds):
+    listens_at = swarm.run_module.clock.now + seconds
+    swarm._listening = lambda: {} if image in swarm.images() and swarm.run_module.clock.now < listens_at else ON_8080
+
+
+def test_no_message_advises_to_wait_for_a_program_that_the_rollback_has_stopped(swarm):
+    swarm.deploy({**DB, **ALL})
+    let_start_slowly(swarm, "db:2", 600)
+    message = swarm.deploy({**DB, **ALL, "image": "db:2"})[0]["msg"]
+    assert swarm.images() == ["db:1"] and "wait" not in message
+    assert "raise swarm_compare_timeout before you deploy it again" in message
+    assert "The rollback stops the program, even if it is only starting. Check volume data" in message
+
+
+def test_a_release_that_answers_only_during_the_wait_is_verified(swarm):
+    swarm.deploy({**DB, **ALL})
+    let_start_slowly(swarm, "db:2", 70)
+    assert not swarm.deploy({**DB, **ALL, "image": "db:2"})[0].get("failed")
+    assert not [config for config in swarm.engine.get("/configs") if UNVERIFIED_LABEL in config["Spec"]["Labels"]]
 
 
 def test_the_first_advice_for_a_slow_database_is_to_wait(swarm):
