@@ -74,6 +74,7 @@ def test_a_wrong_port_shows_the_health_check_and_its_output(shop: Shop, health):
         f"  Output:  exit code 1: {REFUSED}",
     ]
     assert "earlier release" not in result["msg"]
+    assert "wait, and run again without a change. A change restarts it" in " ".join(result["failures"]["shop_web"])
 
 
 def test_the_progress_shows_the_output_of_the_health_check(shop: Shop, health):

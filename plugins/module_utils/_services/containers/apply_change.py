@@ -32,6 +32,8 @@ MONITOR_SECONDS = 2.0
 """A container that is still running after this time has started. Most mistakes in a command end it sooner."""
 SEVERAL_ENDPOINTS = (1, 44)
 """Before this API version, a new container can have only one network."""
+KEEPS_STARTING = "It keeps running, so wait, and run again without a change. A change recreates it, which can leave its data incomplete."
+LONGER_WAIT = "For a longer wait, raise containers_wait_timeout."
 
 
 class _StillStarting(NotReady):
@@ -135,11 +137,13 @@ class Changes:
                 trial.previous = replace(old, name=other_name)
             try:
                 self._create(change, trial)
-            except _StillStarting:
+            except _StillStarting as error:
                 # a return to a container that did not work either would only cut the first start of this one
                 if old and old.name == entry.name and unready(old) and not trial.involves_displaced:
                     self._accept([trial])
-                raise
+                elif old or trial.involves_displaced:
+                    raise _StillStarting(f"{error} {LONGER_WAIT}") from None
+                raise _StillStarting(f"{error} {KEEPS_STARTING} {LONGER_WAIT}") from None
             if entry.state == "present":
                 self._await_ports(trial)
 

@@ -149,6 +149,12 @@ def _serving(found: Progress, rolled_back: bool) -> str:
     return "the previous version, after a rollback"
 
 
+def _slow_start(timeout: str, rolled_back: bool) -> str:
+    if rolled_back:
+        return f"if it only starts slowly, the rollback has interrupted it. Check its data, and raise {timeout}"
+    return f"if it only starts slowly, wait, and run again without a change. A change restarts it. For a longer wait, raise {timeout}"
+
+
 def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs: bool) -> list[str]:
     steps = [f"docker service ps --no-trunc {found.name}"]
     logs = f"docker service logs --tail 20 {found.name}" + ("" if shows_logs else "   (or run again with -e swarm_task_logs=true)")
@@ -156,14 +162,14 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs
         return ["correct the constraints, or the labels of the nodes. To stop the service on purpose, set swarm_compare=false"]
     if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
         steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
-    elif found.fails_check and rolled_back:
-        steps = [logs, "if it only starts slowly, the rollback has interrupted it. Check its data, and raise failure_timeout in its entry"]
     elif found.fails_check:
-        steps = [logs, "if it only starts slowly, wait, and run again. For a longer wait, raise failure_timeout in its entry"]
+        steps = [logs, _slow_start("failure_timeout in its entry", rolled_back)]
     elif found.closed:
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
-    elif found.exited or found.health:
+    elif found.exited:
         steps = [logs]
+    elif found.health:
+        steps = [logs, _slow_start("the wait timeout", rolled_back)]
     if found.health and not has_health and not rolled_back:
         container = str(dig(found.starting[0], ("Status", "ContainerStatus", "ContainerID")) or "")[:SHORT_ID]
         steps.append(f"on the node of the task, `docker inspect {container}` has the output of the check in State.Health")
