@@ -307,8 +307,9 @@ def compared(module: str, options: Mapping[str, Any], member: bool) -> tuple[str
     """The options that matter for a plan. The comparison of all hosts covers the addresses of members.
 
     Only `site` knows the networks of its earlier phases and the bind sources of all services, in its plan and in its run.
+    Only its plan needs the swarm that the module cluster will create.
     """
-    ignored = (*NOT_PLANNED, *(ADDRESSES if member else ()), *(("_site",) if module in ("networks", "ingress_network") else ()))
+    ignored = (*NOT_PLANNED, *(ADDRESSES if member else ()), *(("_site",) if module in ("cluster", "networks", "ingress_network") else ()))
     if "_needs" in options:
         options = {**options, "_needs": {name: value for name, value in options["_needs"].items() if name != "sources"}}
     return module, {name: value for name, value in options.items() if name not in ignored}

@@ -57,7 +57,7 @@ def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play, tmp_pa
         *PLANNED,
         *("swarm note", "host save", "nodes", "swarm services", "cluster_info unlock_key", "daemon_config", "membership manager"),
         *("swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false"),
-        *("swarm services", "cluster_info", "cluster_info"),
+        *("swarm services", "host overlays", "cluster_info", "cluster_info"),
     ], output
     assert (tmp_path / "unrepaired").read_text().splitlines() == ["cluster", 'cluster faults=["routing mesh"]']
     text = " ".join(output.split())

@@ -14,7 +14,10 @@ Play = Callable[..., tuple[list[str], str]]
 MAIN = Path(__file__).resolve().parents[3] / "roles" / "firewall" / "tasks" / "main.yml"
 TASKS = [{"ansible.builtin.import_tasks": str(MAIN.with_name("docker.yml"))}]
 DRAINED = ["host read", "swarm note", "swarm note", "host save", "nodes drain", "swarm services"]
-BACK = ["swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false", "swarm services"]
+BACK = [
+    *("swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false"),
+    *("swarm services", "host overlays", "host overlays"),
+]
 RESTART = ["reset-failed docker", "restart docker"]
 
 
