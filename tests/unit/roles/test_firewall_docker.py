@@ -16,7 +16,7 @@ TASKS = [{"ansible.builtin.import_tasks": str(MAIN.with_name("docker.yml"))}]
 DRAINED = ["host read", "swarm note", "swarm note", "host save", "nodes drain", "swarm services"]
 BACK = [
     *("swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false"),
-    *("swarm services", "host overlays", "host overlays"),
+    *("swarm services", "host overlays"),
 ]
 RESTART = ["reset-failed docker", "restart docker"]
 
