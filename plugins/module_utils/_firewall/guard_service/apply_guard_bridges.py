@@ -24,7 +24,7 @@ from ..rules.guard import SEEN_BRIDGES
 from ..ruleset.iptables import split_table
 from ..ruleset.model import NFT
 from .apply_guard_overlay_table import IS_ACTIVE
-from .bridge_rules import CHAIN, JUMP, TABLE, BridgeRules, iptables_copy, nftables_copy, of_iptables, of_nftables
+from .bridge_rules import CHAIN, JUMP, TABLE, BridgeRules, iptables_copy, needs_policy, nftables_copy, of_iptables, of_nftables
 from .read_lost_rules import StoredRules
 
 FAMILIES = {4: "ip", 6: "ip6"}
@@ -52,9 +52,14 @@ class Bridges:
         lost = [name for name in existing if not set(self._rules.closing[name]) <= set(current.closing.get(name, ()))]
         # another Docker can have other networks, another backend, or none
         is_replaced = process != self._process and (current.closing or not writes_rules(host, process, self._family))
+        if is_replaced and needs_policy(self._rules, current):
+            host.output(restore_command(self._family, "*filter\n:FORWARD DROP [0:0]\nCOMMIT\n"))
+            current = current._replace(drops=True)
         if is_replaced or not any(map(_ENDS_WITH_NETWORK.fullmatch, lost)):
             lost, self._rules = [], current
             self._indexes = {name: indexes[name] for name in current.closing if name in indexes}
+        elif self._rules.drops and not current.program:
+            self._rules = self._rules._replace(lost_policy=True)
         if process != self._process and host.run(IS_ACTIVE).output.strip() == "active":
             self._process = process
         text = json.dumps({"process": self._process, "indexes": self._indexes, "rules": self._rules._asdict()})

@@ -26,12 +26,16 @@ _BAN = re.compile(r"(?!.* -o ).* -j (DROP|REJECT --reject-with \S+)$")
 
 
 class BridgeRules(NamedTuple):
-    """The rules of one address family. `closing` has the kinds of rules that close each bridge. `drops`: the policy of FORWARD is DROP."""
+    """The rules of one address family. `closing` has the kinds of rules that close each bridge. `drops`: the policy of FORWARD is DROP.
+
+    With `lost_policy`, a flush has since removed this chain with its policy, so ACCEPT is not the choice of the user.
+    """
 
     program: str = ""
     closing: Mapping[str, Sequence[str]] = {}
     chains: Mapping[str, Sequence[str]] = {}
     drops: bool = False
+    lost_policy: bool = False
 
 
 def of_nftables(listed: str) -> BridgeRules:
@@ -95,9 +99,12 @@ def iptables_copy(rules: BridgeRules, bridges: Sequence[str], saved: str, sets: 
     targets = [names[DIRECT_ACCESS_CHAIN], names["FORWARD"], *["DROP"] * rules.drops]
     copy = {CHAIN: ["-m conntrack --ctstate RELATED,ESTABLISHED,DNAT -j RETURN"]}
     copy[CHAIN] += [f"-o {bridge} -j {target}" for bridge in bridges for target in targets]
+    if rules.lost_policy and not ("FORWARD" in current and current["FORWARD"].policy == "DROP"):
+        # without the policy, the host would route between all of its networks
+        copy[CHAIN] += [f"-j {names['FORWARD']}", "-j DROP"]
     for name, lines in rules.chains.items():
         # Docker and the user can still open ports in a chain that no packet reaches
-        opened = current[name].lines if name in (PREFIX, USER_CHAIN) and name in current else ()
+        opened = current[name].lines if name in (PREFIX, USER_CHAIN, "FORWARD") and name in current else ()
         added = [line for line in opened if line.endswith(" -j ACCEPT") and line not in lines]
         copy[names[name]] = []
         for rule in map(parse_rule, (*added, *lines)):
@@ -105,6 +112,19 @@ def iptables_copy(rules: BridgeRules, bridges: Sequence[str], saved: str, sets: 
             if all(used in sets for used in re.findall(r"--match-set (\S+)", text)):
                 copy[names[name]].append(text.removesuffix(rule.calls) + names.get(rule.calls, ""))
     return copy
+
+
+def needs_policy(old: BridgeRules, new: BridgeRules) -> bool:
+    """Return whether the policy DROP must return with the rules of a new Docker, which sets it only if it turns forwarding on.
+
+    It must not while a rule of another program is missing, whose packets pass only because the policy is ACCEPT.
+    """
+    if not (old.lost_policy and new.closing and new.program == old.program) or new.drops:
+        return False
+    others = [name for name in old.chains if name == USER_CHAIN or not name.startswith((PREFIX, DIRECT_ACCESS_CHAIN))]
+    missing = [parse_rule(line) for name in others for line in old.chains[name] if line not in new.chains.get(name, ())]
+    accepting = [rule for rule in missing if rule.target == "ACCEPT"]
+    return all({rule.value("incoming"), rule.value("outgoing")}.intersection(old.closing) for rule in accepting)
 
 
 def nftables_copy(rules: BridgeRules, bridges: Sequence[str], table: str) -> str:

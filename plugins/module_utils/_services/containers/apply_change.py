@@ -33,6 +33,7 @@ MONITOR_SECONDS = 2.0
 SEVERAL_ENDPOINTS = (1, 44)
 """Before this API version, a new container can have only one network."""
 KEEPS_STARTING = "It keeps running, so wait, and run again without a change. A change recreates it, which can leave its data incomplete."
+INTERRUPTED = "The rollback stops it, so check its volumes for an incomplete migration."
 LONGER_WAIT = "For a longer wait, raise containers_wait_timeout."
 
 
@@ -142,7 +143,7 @@ class Changes:
                 if old and old.name == entry.name and unready(old) and not trial.involves_displaced:
                     self._accept([trial])
                 elif old or trial.involves_displaced:
-                    raise _StillStarting(f"{error} {LONGER_WAIT}") from None
+                    raise _StillStarting(f"{error} {INTERRUPTED} {LONGER_WAIT}") from None
                 raise _StillStarting(f"{error} {KEEPS_STARTING} {LONGER_WAIT}") from None
             if entry.state == "present":
                 self._await_ports(trial)

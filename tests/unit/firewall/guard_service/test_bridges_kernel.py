@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import os
 import socket
 import subprocess
 from collections.abc import Iterator
@@ -270,3 +271,54 @@ def test_a_file_that_does_not_open_is_replaced(guarded: Guarded, text: str) -> N
     guarded.files[guard.SEEN_BRIDGES[4]] = text
     guarded.start()
     assert flush(guarded) and guarded.blocks(UNPUBLISHED)
+
+
+MACHINE = "172.29.8.2"
+ROUTED = (STRANGER, MACHINE, 8087)
+OF_VPN = f"iptables -N vpn; iptables -A vpn -d {MACHINE} -j ACCEPT; iptables -A vpn -s {MACHINE} -j ACCEPT; iptables -A FORWARD -j vpn"
+
+
+@pytest.fixture
+def machine(guarded: Guarded) -> Iterator[None]:
+    """Put a virtual machine behind an interface that is not Docker's. The neighbor has a route to it."""
+    shell("ip link add tap0 type veth peer name tap1; ip address add 172.29.8.1/24 dev tap0; ip link set tap0 up")
+    with guarded.node.inside(), open("/proc/thread-self/ns/net", "rb") as namespace:
+        inside = os.dup(namespace.fileno())
+    shell(f"ip link set tap1 netns /proc/self/fd/{inside}", descriptors=(inside,))
+    os.close(inside)
+    with guarded.node.inside():
+        shell(f"ip address add {MACHINE}/24 dev tap1; ip link set tap1 up")
+        shell("sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.tap1.rp_filter=0")
+        shell(f"ip rule add from {MACHINE} lookup 8; ip route add default via 172.29.8.1 table 8")
+        server = socket.create_server((MACHINE, ROUTED[2]))
+    with guarded.node.outside():
+        shell(f"ip route add {MACHINE} via {ADDRESS}")
+    with server:
+        yield
+
+
+@pytest.mark.usefixtures("machine")
+@pytest.mark.parametrize(
+    ("rules", "is_routed"), [("", False), (OF_VPN, True), ("iptables -P FORWARD ACCEPT", True)], ids=["DROP", "VPN", "ACCEPT"]
+)
+def test_a_flush_and_a_restart_of_docker_do_not_change_what_the_host_routes(
+    guarded: Guarded, rules: str, is_routed: bool, tmp_path: Path
+) -> None:
+    shell(f"iptables-save -t filter | sed 's/^:FORWARD DROP/:FORWARD ACCEPT/' >{tmp_path}/docker\n{rules}")
+    expected = {ROUTED: is_routed}
+    assert guarded.connections(expected) == expected
+    flush(guarded)
+    guarded.start()
+    guarded.check()
+    assert guarded.connections(expected) == expected
+    guarded.files[PID_FILE] = "8"
+    shell(f"iptables-restore <{tmp_path}/docker")
+    guarded.check()
+    assert guarded.connections(expected) == expected
+    assert "MESHWORK-BRIDGES" not in listed() and "-j DOCKER-FORWARD" in listed("iptables -S FORWARD")
+
+
+@pytest.mark.usefixtures("machine")
+def test_a_policy_accept_of_the_user_stays(guarded: Guarded) -> None:
+    flush(guarded, "iptables -F; iptables -P FORWARD ACCEPT")
+    assert guarded.reaches(ROUTED) and guarded.blocks(UNPUBLISHED)
