@@ -68,7 +68,7 @@ options:
             an update that is only slow.
           - V(rollback_all), since version 1.4.0, also rolls back the other services that the module has updated. If it has updated at least
             one service and removed none, it also removes the services that it has created. A new service with a writable volume keeps
-            running. Jobs are not undone. With C(async), it is the same as V(rollback).
+            running, and usually the other new ones with it. Jobs are not undone. With C(async), it is the same as V(rollback).
           - Jobs support only V(fail) and V(rollback_all), because they have no updates.
         type: str
         choices: [fail, pause, rollback, rollback_all]

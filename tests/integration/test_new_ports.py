@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 
@@ -53,7 +54,10 @@ def test_the_last_lines_name_the_ports_that_curl_cannot_reach(cluster, ansible):
     ports = range(8001, 8008)
     dead = [port for port in ports if not answers(cluster, worker, port)]
     assert [port for port in ports if f"port {port}/tcp" in last_lines] == dead == [8002, 8003, 8005, 8006], output
-    assert last_lines.count(WRONG_TARGET) == 3 and "Docker binds only one port" in last_lines and "untested" not in output
+    assert last_lines.count(WRONG_TARGET) == 3 and "Docker binds only one port" in last_lines
+    # only where another port answers
+    offered = re.findall(r'give \w+ (\S+) the label meshwork.swarm.untested-ports: "(\d+)"', last_lines)
+    assert offered == [("new-single", "8006"), ("new-twice", "8003")]
 
 
 def test_a_required_port_is_rolled_back_and_a_new_service_fails_until_it_answers(cluster, ansible):

@@ -170,15 +170,25 @@ def _job_options(release: Release, stack: str, group: Collection[str]) -> Json:
     return {"services": [{"name": name, "stack": stack, "_earlier_release": True} for name in names], "_roll_back": [], "_warned": True}
 
 
+def _kept(release: Release, group: Collection[str]) -> set[str]:
+    """Return the new services that a rollback of their group leaves running.
+
+    A database that is stopped in its first start later runs with a part of its data, and without an error. So does one that loses the
+    service from which it imports. But a service without data can be the successor of a stopped one, and would do its work a second time.
+    """
+    can_stay = [new for new in release.holdings if new["service"] in group and not _needed_again(new, release, group)]
+    with_data = {new["service"] for new in can_stay if new["data"]}
+    if not with_data or set(release.stopped).intersection(group):
+        return with_data
+    return with_data | {new["service"] for new in can_stay}.difference(release.failed)
+
+
 def _rollback_options(release: Release, stack: str, group: Collection[str]) -> Json:
     """Return the options of the module `services` that undo the release for a group, the last change first."""
     updated = [name for name in dict.fromkeys(reversed(release.updated)) if name in group]
     removals = []
     # A first release has nothing to return to, and a new service can be the successor of a removed one.
     if updated and not release.removed:
-        # A database that is stopped in its first start later runs with a part of its data, and without an error.
-        # So does one that loses the service from which it imports.
-        can_stay = [new for new in release.holdings if new["service"] in group and not _needed_again(new, release, group)]
-        kept = {new["service"] for new in can_stay} if any(new["data"] for new in can_stay) else set()
+        kept = _kept(release, group)
         removals = [{"name": name, "state": "absent", "stack": stack} for name in release.created if name in group and name not in kept]
     return {"services": removals, "_roll_back": [name for name in updated if name not in release.returned]}

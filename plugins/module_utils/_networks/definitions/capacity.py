@@ -235,7 +235,7 @@ def _shared_networks(item: Item, networks: Mapping[str, NetworkSpace]) -> list[s
     """Return the networks on which a service needs addresses. Unknown networks, such as host, are left out."""
     names = []
     if _uses_ingress(item.values):
-        names += [name for name, space in networks.items() if space.nodes]
+        names += [name for name, space in networks.items() if space.nodes and space.pools]
     attached = [entry["name"] for entry in item.values.get("networks") or ()]
     names += [name for name in attached if name in networks and networks[name].pools]
     return names

@@ -72,6 +72,8 @@ class Changes:
         self._deadline = deadline
         self.displaced: dict[str, Item] = {}
         self._trials: list[_Trial] = []
+        self._has_waited = False
+        """Whether the last change has already waited for its ports, so nothing that they can need has started since."""
 
     def apply(self, step: Step) -> None:
         """Apply a step whose call is a Change. Raises SwarmError, with the result of the rollback."""
@@ -92,7 +94,7 @@ class Changes:
 
     def judge_ports(self) -> None:
         """Wait for the ports of the `waiting` containers, and restore the previous ones where they stay dead. Raises NotReady."""
-        lost = self._accept_serving(self._deadline)
+        lost = self._accept_serving(0 if self._has_waited else self._deadline)
         if lost:
             raise NotReady(" ".join([self._loss(lost), *self._roll_back(self._trials[0].entry.name)]))
 
@@ -104,7 +106,7 @@ class Changes:
         return [port for ports in lost.values() for port in ports]
 
     def _change(self, action: str, change: Change) -> None:
-        old = change.old
+        old, self._has_waited = change.old, False
         if old and self._compares and action in ("replace", "stop") and is_running(old):
             self.served |= served_ports(self._engine, old)
         if old and action not in ("start", "wait"):
@@ -140,7 +142,7 @@ class Changes:
                 self._create(change, trial)
             except _StillStarting as error:
                 # a return to a container that did not work either would only cut the first start of this one
-                if old and old.name == entry.name and unready(old) and not trial.involves_displaced:
+                if old and old.name == entry.name and _is_broken(old) and not trial.involves_displaced:
                     self._accept([trial])
                 elif old or trial.involves_displaced:
                     raise _StillStarting(f"{error} {INTERRUPTED} {LONGER_WAIT}") from None
@@ -282,7 +284,7 @@ class Changes:
         new = self._containers.one(trial.started, trial.entry)
         if not trial.previous or trial.involves_displaced or not _keeps_places(trial.previous, new):
             raise NotReady(self._loss(lost))
-        trial.is_open = True
+        trial.is_open = self._has_waited = True
 
     def _lost_ports(self, trial: _Trial, seconds: float) -> list[SilentPort]:
         return lost_ports(self._engine, self._containers.one(trial.started, trial.entry), self.served, seconds) if self.served else []
@@ -310,6 +312,12 @@ class Changes:
         # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
         if errors and not look_until(lambda: attempt("restart"), bool, self._deadline):
             raise errors[-1]
+
+
+def _is_broken(container: Item) -> bool:
+    """Return whether a container certainly did not work. One that is stopped or starting can."""
+    state = container.document["State"]
+    return bool(state.get("Restarting") or (state.get("Running") and dig(state, ("Health", "Status")) == "unhealthy"))
 
 
 def _keeps_places(old: Item, new: Item) -> bool:

@@ -37,10 +37,14 @@ class Holding(TypedDict):
 
 def _holding(spec: Document) -> Holding:
     ports = [f"port {port.published}/{port.protocol}" for port in read_ports(dig(spec, ("EndpointSpec", "Ports")) or ()) if port.published]
-    aliases = [f"alias {alias}" for network in networks_of(spec) for alias in network.get("Aliases") or ()]
+    names = [spec["Name"], *(alias for network in networks_of(spec) for alias in network.get("Aliases") or ())]
+    aliases = [f"alias {name}" for name in names]
     data = [str(mount) for mount in written_data(spec)]
-    is_stopped = dig(spec, ("Mode", "Replicated", "Replicas")) == 0
-    return {"service": spec["Name"], "data": data, "in_use": ports if is_stopped else [*ports, *aliases, *data]}
+    return {"service": spec["Name"], "data": data, "in_use": ports if _is_stopped(spec) else [*ports, *aliases, *data]}
+
+
+def _is_stopped(spec: Document) -> bool:
+    return bool(dig(spec, ("Mode", "Replicated", "Replicas")) == 0)
 
 
 @dataclass
@@ -71,6 +75,8 @@ class Release:
     """For the comparison in a role, which has no plan to take them from."""
     holdings: list[Holding] = field(default_factory=list)
     """Those of the created services."""
+    stopped: list[str] = field(default_factory=list)
+    """The updated services that no longer have replicas. A new one can be their successor."""
     given_up: list[Holding] = field(default_factory=list)
     """What the updated services no longer have, and need again for a rollback."""
 
@@ -94,6 +100,8 @@ class Release:
             self.updated.append(step.name)
             if old_spec:
                 self._note_given_up(_holding(old_spec), _holding(step.call.body))
+            if old_spec and _is_stopped(step.call.body) and not _is_stopped(old_spec):
+                self.stopped.append(step.name)
 
     def _note_given_up(self, old: Holding, new: Holding) -> None:
         if lost := [part for part in old["in_use"] if part not in new["in_use"]]:

@@ -14,6 +14,7 @@ from ....module_utils._networks.definitions.traits import planned_traits
 from ..._inventory.variables import locate
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import SITE_PLAN
 from ..._runtime.output import remember, take
 from ..attachments_role.tasks import usable_networks
 from ..earlier_roles import with_planned
@@ -78,7 +79,13 @@ def _options(run: Run, late: bool) -> Json | None:
         if set(networks) & set(run.hosts.of_stacks):
             waiting.append(str(container["name"]))
     entries = [container for container in own.containers_list if (container["name"] in waiting) == late]
-    return _options_for(run, entries, {"_defers_ports": True} if run.in_site and not run.planning else {}, late)
+    return _options_for(run, entries, {"_defers_ports": True} if not late and _starts_more(run) else {}, late)
+
+
+def _starts_more(run: Run) -> bool:
+    """Return whether the run starts objects for which a container can wait. Otherwise, a later test would only delay a rollback."""
+    files = run.result(SITE_PLAN).get("_includes", ()) if run.in_site and not run.planning else ()
+    return any(file["role"] in ("services", "stacks") or file["tasks"] == "after_stacks" for file in files)
 
 
 def _options_for(run: Run, entries: list[Json], context: Json, late: bool) -> Json | None:
