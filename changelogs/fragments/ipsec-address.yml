@@ -1,3 +1,4 @@
+---
 bugfixes:
   - >-
     readdress - after a move to another network, encrypted networks could stay dead, because Docker kept the old address for IPsec.
