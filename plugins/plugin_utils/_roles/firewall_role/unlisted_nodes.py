@@ -74,6 +74,8 @@ def _warning(node: Document) -> str:
     impact = "The firewalls still allow it."
     if node.get("reachability") == "unreachable":
         impact = "It is down and still has a vote, so the swarm tolerates fewer failures of managers."
+    elif is_down(node):
+        impact = "It is down, and the firewalls still allow it."
     fix = f"Add its host, or run the playbook remove_node with `{_options(node)}`."
     return f"{node['hostname']} ({node['role']}, {node['address']}): this node is in the swarm, but not in the inventory. {impact} {fix}"
 
@@ -90,7 +92,7 @@ def _open_ports(run: Run, node: Document) -> Iterator[str]:
     ports = [requested.get(name, port) for name, port in swarm_ports(report).items()]
     subjects = sorted({limit.subject for limit in cut_to(limits, opening_on(run, "", [node], services, ports))})
     if subjects:
-        state = "Open after its next start" if is_down(node) else "Still open on this node"
+        state = "Open whenever its Docker runs" if is_down(node) else "Still open on this node"
         yield f"{node['hostname']}: site cannot set a limit there. {state}, unless it already had the limit: {list_names(subjects)}."
 
 

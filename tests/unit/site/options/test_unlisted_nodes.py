@@ -87,3 +87,9 @@ def test_a_node_whose_host_has_just_left_is_removed_without_force() -> None:
     assert check("down") == {}
     with pytest.raises(SwarmError, match="other: this node is ready"):
         check("ready")
+
+
+def test_a_manager_that_is_down_without_a_vote_is_called_down() -> None:
+    found = unlisted_nodes(swarm([WORKER, {**OTHER, "role": "manager", "state": "down"}], swarm_published=[LIMIT]))
+    assert "other (manager, 10.0.0.9)" in found.warnings[0] and "It is down" in found.warnings[0]
+    assert "Open whenever its Docker runs" in found.open_ports[0]
