@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, fields
 from typing import TypedDict
 
 from ..._base.core.plan import Step
+from ..._base.core.sensitive import without_secrets
 from ..._base.core.table import Document, dig
 from ..._networks.definitions.traits import networks_of
 from ..registries.logins import NewCredentials
@@ -38,7 +39,8 @@ class Holding(TypedDict):
 def _holding(spec: Document) -> Holding:
     ports = [f"port {port.published}/{port.protocol}" for port in read_ports(dig(spec, ("EndpointSpec", "Ports")) or ()) if port.published]
     names = [spec["Name"], *(alias for network in networks_of(spec) for alias in network.get("Aliases") or ())]
-    aliases = [f"alias {name}" for name in names]
+    # the record leaves the module, and an alias can come from the vault
+    aliases = [f"alias {without_secrets(name)}" for name in names]
     data = [str(mount) for mount in written_data(spec)]
     return {"service": spec["Name"], "data": data, "in_use": ports if _is_stopped(spec) else [*ports, *aliases, *data]}
 

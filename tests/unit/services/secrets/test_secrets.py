@@ -149,13 +149,15 @@ def test_credentials_are_sent_with_services_that_need_them(run_module: Runner, e
     services[0]["env"] = {"A": "1"}
     results.append(run_module("services", engine, {"services": services, "registries": registries}))
     sent = [
-        (call.path.rpartition("/")[2], json.loads(base64.urlsafe_b64decode(call.auth)) if call.auth else None)
+        (call.path.rpartition("/")[2], call.body["Name"], json.loads(base64.urlsafe_b64decode(call.auth)) if call.auth else None)
         for call in engine.done[before:]
         if call.path.startswith("/services/")
     ]
     auth = {"serveraddress": "registry.lab:5000", "username": "deploy", "password": "nobody-sees-this"}
-    assert sent == [("create", auth), ("create", None), ("update", auth)]
-    assert not [each for each in ("nobody-sees-this", engine.done[before].auth) if each in json.dumps(results) + repr(engine.done)]
+    # the two services are created in parallel
+    assert sorted(sent, key=lambda call: call[:2]) == [("create", "a", auth), ("create", "b", None), ("update", "a", auth)]
+    header = next(call.auth for call in engine.done[before:] if call.auth)
+    assert not [each for each in ("nobody-sees-this", header) if each in json.dumps(results) + repr(engine.done)]
 
 
 def test_credentials_are_sent_as_a_header(monkeypatch: pytest.MonkeyPatch) -> None:
