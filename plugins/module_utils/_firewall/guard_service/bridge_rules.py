@@ -58,7 +58,7 @@ def of_iptables(saved: str) -> BridgeRules:
         chains[name] = list(_deciding(name, table))
         for rule in map(parse_rule, chains[name]):
             if rule.calls and rule.calls not in names:
-                names.append(rule.calls)
+                names.append(rule.calls)  # pylint: disable=modified-iterating-list
             bridge = rule.value("outgoing")
             if bridge and bridge != rule.value("incoming") and (rule.calls == PREFIX or rule.target == "DROP"):
                 closing.setdefault(bridge, []).append(rule.target)
