@@ -139,7 +139,13 @@ def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines
     assert ansible.playbook("site.yml").succeeded().shows("restart Docker on one worker")
 
     backup = ("backup.yml", "-e", json.dumps({"backup_folder": str(tmp_path), "backup_allow_interruption": True}))
-    assert "it has no gossip with any other node" in ansible.playbook(*backup, timeout=600).refused()
+    ansible.playbook(*backup, timeout=600).succeeded()
+    assert peers() == set(cluster.addresses.values())
+
+    # only a restart of the collection lets the manager call the workers
+    cluster.shell(cluster.manager, "systemctl restart docker", timeout=180)
+    listing = "docker network inspect ingress --format '{{len .Peers}}'"
+    eventually(partial(cluster.shell, cluster.manager, listing, check=False), "1\n".__eq__, 120, "the manager has its ingress network")
     assert peers() == {cluster.addresses[cluster.manager]}
     doctor = ansible.playbook("doctor.yml")
     assert doctor.shows(f"F46 {cluster.manager}") and doctor.shows("restart Docker on the workers, one at a time"), doctor.output
