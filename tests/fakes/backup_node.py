@@ -21,7 +21,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_backup, apply_state, apply_timer
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.mounts import Mount
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import apply_restore, apply_switch
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import Location, Member, RestoreRequest
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import DataNode, Location, RestoreRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.model import parse_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.report import backup_states
@@ -34,7 +34,7 @@ from cryptography.hazmat.primitives.poly1305 import Poly1305
 from cryptography.hazmat.primitives.serialization import Encoding
 
 ENTRY = {"name": "db", "service": "db", "folders": ["/srv/db"], "repository": "rest:http://me:letmein@store/", "password": "hunter22"}
-HERE = Member("n1", "node1", True)
+HERE = DataNode("n1", "node1", True)
 # A container is a file with its document, and its commands run in the folder NAME.data.
 DOCKER = """#!/bin/sh
 cd "$(dirname "$0")"

@@ -23,7 +23,7 @@ _RESET = object()
 
 
 @dataclass
-class Node:
+class YamlNode:
     """A scalar with its text, or a sequence or mapping with its `children`. In a mapping, each name is followed by its value.
 
     `size` is the number of values and `height` the number of levels, with aliases expanded.
@@ -34,11 +34,11 @@ class Node:
     tag: str = ""
     text: str = ""
     quoted: bool = False
-    children: tuple[Node, ...] = ()
+    children: tuple[YamlNode, ...] = ()
     size: int = 1
     height: int = 0
 
-    def items(self) -> Iterator[tuple[Node, Node]]:
+    def items(self) -> Iterator[tuple[YamlNode, YamlNode]]:
         """Return the names and values of a mapping."""
         return zip(self.children[::2], self.children[1::2]) if self.kind == "mapping" else iter(())
 
@@ -52,7 +52,7 @@ class YamlDocument:
     replaced: Json
 
 
-def read_document(node: Node, place: Place, variables: Mapping[str, str]) -> YamlDocument:
+def read_document(node: YamlNode, place: Place, variables: Mapping[str, str]) -> YamlDocument:
     """Return the document with this root node. Raises InvalidFile."""
     if node.tag in ("!reset", "!override"):
         raise place.error(f"{node.tag} is not valid for a whole file. Put it before the value of an option.")
@@ -60,7 +60,7 @@ def read_document(node: Node, place: Place, variables: Mapping[str, str]) -> Yam
     return YamlDocument(place, reader.value(node, place, ()), reader.replaced)
 
 
-def name_in(node: Node) -> str:
+def name_in(node: YamlNode) -> str:
     """Return the text of the top-level option `name`, which the other values can use as ${COMPOSE_PROJECT_NAME}."""
     return next((value.text for name, value in node.items() if name.text == "name"), "")
 
@@ -87,7 +87,7 @@ class _Reader:
         self._root = root
         self._variables = variables
 
-    def value(self, node: Node, place: Place, path: tuple[str, ...]) -> Any:
+    def value(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Any:
         if node.tag in ("!reset", "!override") and path:
             level = self.replaced
             for name in path[:-1]:
@@ -102,7 +102,7 @@ class _Reader:
         found = [self.value(child, place.entry(index), (*path, str(index))) for index, child in enumerate(node.children)]
         return [entry for entry in found if entry is not _RESET]
 
-    def _scalar(self, node: Node, place: Place) -> Any:
+    def _scalar(self, node: YamlNode, place: Place) -> Any:
         try:
             written = base64.b64decode(node.text).decode() if node.tag == _YAML + "binary" else node.text
         except ValueError:
@@ -126,7 +126,7 @@ class _Reader:
             )
         self._root.unset(name)
 
-    def _mapping(self, node: Node, place: Place, path: tuple[str, ...]) -> Json:
+    def _mapping(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Json:
         own: Json = {}
         inherited: Json = {}
         for key, child in node.items():
@@ -145,7 +145,7 @@ class _Reader:
         values = {**inherited, **own}
         return {name: value for name, value in values.items() if value is not _RESET}
 
-    def _merged(self, node: Node, place: Place, path: tuple[str, ...]) -> Iterator[Json]:
+    def _merged(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Iterator[Json]:
         """Yield the mappings of a merge key (`<<: *name` or `<<: [*first, *second]`)."""
         for child in node.children if node.kind == "sequence" else [node]:
             if child.kind != "mapping" or child.tag == "!reset":

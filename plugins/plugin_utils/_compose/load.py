@@ -15,7 +15,7 @@ import yaml
 from ...module_utils._base.core.errors import SwarmError
 from .._runtime.known_secrets import learn
 from .._runtime.vault import is_vault, plain_content
-from .document import Node
+from .document import YamlNode
 from .limits import MAX_NESTING, OverLimit, Tally
 from .lost_values import FOR_YAML, check_yaml
 from .merge_files import Texts
@@ -50,7 +50,7 @@ def load_project(
         raise SwarmError(str(error)) from None
 
 
-def _parse(text: str, place: Place) -> list[Node]:
+def _parse(text: str, place: Place) -> list[YamlNode]:
     """Return the root nodes of all YAML documents. Raises InvalidFile, without the text of the file: it can contain secrets."""
     if wrong := _NOT_YAML.search(text):
         line = text.count("\n", 0, wrong.start()) + 1
@@ -95,19 +95,19 @@ class _Composer:
     def __init__(self, events: Iterator[Any], place: Place) -> None:
         self.events = events
         self._place = place
-        self._anchors: dict[str, Node] = {}
+        self._anchors: dict[str, YamlNode] = {}
 
-    def node(self, event: Any, level: int) -> Node:
+    def node(self, event: Any, level: int) -> YamlNode:
         line = event.start_mark.line + 1
         if isinstance(event, yaml.AliasEvent):
             return self._alias(event.anchor or "", line, level)
         self._place.tally.count(self._place, 1, documents=level == 1)
         if isinstance(event, yaml.ScalarEvent) and event.tag == "!vault":
-            found = Node("scalar", line, "", self._decrypted(event.value, line), True)
+            found = YamlNode("scalar", line, "", self._decrypted(event.value, line), True)
         elif isinstance(event, yaml.ScalarEvent):
-            found = Node("scalar", line, event.tag or "", event.value, bool(event.style))
+            found = YamlNode("scalar", line, event.tag or "", event.value, bool(event.style))
         else:
-            found = Node("mapping" if isinstance(event, yaml.MappingStartEvent) else "sequence", line, event.tag or "", size=0)
+            found = YamlNode("mapping" if isinstance(event, yaml.MappingStartEvent) else "sequence", line, event.tag or "", size=0)
         if event.anchor:
             self._anchors[event.anchor] = found
         if found.kind != "scalar":
@@ -131,7 +131,7 @@ class _Composer:
         except UnicodeDecodeError:
             raise self._place.error(f"line {line}: the value of !vault is not text in UTF-8. Use an encrypted file for it.") from None
 
-    def _alias(self, anchor: str, line: int, level: int) -> Node:
+    def _alias(self, anchor: str, line: int, level: int) -> YamlNode:
         found = self._anchors.get(anchor)
         if found is None:
             # without the name, which can be a password that begins with an asterisk

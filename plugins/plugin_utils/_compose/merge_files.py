@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
 from .._runtime.known_secrets import learn, learn_definitions
-from .document import Node, YamlDocument, read_document, within, without
+from .document import YamlDocument, YamlNode, read_document, within, without
 from .env_file import parse_env_file, parse_raw_file, parse_short_file
 from .limits import MAX_LEVELS, OverLimit, Tally
 from .lost_values import check_env_file
@@ -30,11 +30,11 @@ class Texts:
     `read` returns the text of a file, or raises OSError. `parse` returns the root nodes of the YAML documents in a text.
     """
 
-    def __init__(self, read: Callable[[str], str], parse: Callable[[str, Place], list[Node]]) -> None:
+    def __init__(self, read: Callable[[str], str], parse: Callable[[str, Place], list[YamlNode]]) -> None:
         self._read = read
         self._parse = parse
         self._texts: dict[str, str] = {}
-        self._nodes: dict[str, list[Node]] = {}
+        self._nodes: dict[str, list[YamlNode]] = {}
 
     def text(self, path: str, place: Place, required: bool = True) -> str:
         """Return the text of a file that `place` refers to. It is empty if the file is not required, and is missing or a folder."""
@@ -50,7 +50,7 @@ class Texts:
             place.tally.count(place, characters=len(self._texts[path]))
         return self._texts[path]
 
-    def nodes(self, there: Place, place: Place) -> list[Node]:
+    def nodes(self, there: Place, place: Place) -> list[YamlNode]:
         """Return the root nodes of the Compose file `there`, which `place` refers to."""
         if there.file in self._nodes:
             place.tally.count(place, sum(node.size for node in self._nodes[there.file]), documents=len(self._nodes[there.file]))

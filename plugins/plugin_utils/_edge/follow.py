@@ -14,7 +14,7 @@ from ...module_utils._cluster.nodes.stale import without_stale
 from ...module_utils._hosts.haproxy.model import Configured, Server, endpoint, servers_in
 from .haproxy import backend_lines
 from .model import TCP, Route
-from .plan import Backend, Node, addresses_by_hostname, available, proxied_nodes, show_backend, valid_backends
+from .plan import Backend, BackendNode, addresses_by_hostname, available, proxied_nodes, show_backend, valid_backends
 from .swarm import Swarm
 
 
@@ -50,11 +50,11 @@ class Edge:
         return valid_backends(self.swarm, self.addresses, self.occupied)
 
     @cached_property
-    def _active(self) -> dict[str, Node]:
+    def _active(self) -> dict[str, BackendNode]:
         return {node.address: node for node in proxied_nodes(available(self.swarm.nodes), self.addresses)}
 
     @cached_property
-    def _nodes(self) -> dict[str, Node]:
+    def _nodes(self) -> dict[str, BackendNode]:
         """Return the nodes by address, also those that are drained or down."""
         nodes = proxied_nodes(without_stale(self.swarm.nodes), self.addresses)
         return {**{node.address: node for node in nodes}, **self._active}

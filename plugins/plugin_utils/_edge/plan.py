@@ -28,7 +28,7 @@ class PortNotChosen(SwarmError):
 
 
 @dataclass(frozen=True)
-class Node:
+class BackendNode:
     """A node, with the name and the address that HAProxy uses."""
 
     id: str
@@ -42,7 +42,7 @@ class Backend:
 
     route: Route
     published: int
-    nodes: tuple[Node, ...]
+    nodes: tuple[BackendNode, ...]
 
     @property
     def name(self) -> str:
@@ -220,13 +220,13 @@ def available(nodes: Sequence[Shown]) -> list[Shown]:
     return [node for node in nodes if node["state"] in ("ready", "unknown") and node["availability"] != "drain"]
 
 
-def proxied_nodes(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> tuple[Node, ...]:
+def proxied_nodes(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> tuple[BackendNode, ...]:
     """Return the nodes that have a valid ID and address, in the order of their names."""
     found = []
     for node in nodes:
         other = _other_address(node, addresses)
         if _NAME.fullmatch(node["id"]) and (other or _is_address(node["address"])):
-            found.append(Node(node["id"], _name(node), other or node["address"]))
+            found.append(BackendNode(node["id"], _name(node), other or node["address"]))
     return tuple(sorted(found, key=lambda node: (node.hostname, node.id)))
 
 
@@ -258,7 +258,7 @@ def _published(services: Sequence[Shown], with_tasks: Collection[str] | None) ->
     }
 
 
-def _backends(service: Shown, pool: Sequence[Node], swarm: Swarm, occupied: Collection[str]) -> list[Backend]:
+def _backends(service: Shown, pool: Sequence[BackendNode], swarm: Swarm, occupied: Collection[str]) -> list[Backend]:
     """Return the backends of a service. In host mode, each has the nodes that can get a task, and the health check chooses."""
     name = service["name"]
     backends = []
@@ -344,7 +344,7 @@ def show_backend(backend: Backend) -> dict[str, Any]:
     }
 
 
-def _unique_names(nodes: Sequence[Node]) -> list[Node]:
+def _unique_names(nodes: Sequence[BackendNode]) -> list[BackendNode]:
     """Return the nodes with unique names, as HAProxy needs them. Two nodes can have the same hostname."""
     seen: set[str] = set()
     unique = []

@@ -35,7 +35,7 @@ class Network:
     internal: bool
     ingress: bool
     capacity: Document
-    members: list[Member] = field(default_factory=list)
+    members: list[ShownWorkload] = field(default_factory=list)
     stops: Counter[int] = field(default_factory=Counter)
 
     @property
@@ -55,7 +55,7 @@ class Port:
 
 
 @dataclass(eq=False)
-class Member:
+class ShownWorkload:
     """A service, or a standalone container, which has no `mode`. `ended` tasks of a job or a one-shot service have exited with 0.
 
     A container has its `host`, and the `local` networks of this host on which it is.
@@ -90,7 +90,7 @@ class Member:
 
 
 @dataclass
-class Node:
+class ShownNode:
     """`notes` say what is unusual about it, such as "drain"."""
 
     id: str
@@ -102,7 +102,7 @@ class Node:
     address: str
     version: str
     labels: list[str]
-    tasks: Counter[Member] = field(default_factory=Counter)
+    tasks: Counter[ShownWorkload] = field(default_factory=Counter)
 
     @property
     def ports(self) -> list[Port]:
@@ -117,17 +117,17 @@ class Picture:
     `members` are the services, and those of the `containers` that are on a network of the swarm.
     """
 
-    nodes: list[Node]
+    nodes: list[ShownNode]
     networks: list[Network]
-    members: list[Member]
-    containers: list[Member]
+    members: list[ShownWorkload]
+    containers: list[ShownWorkload]
 
     @property
-    def zones(self) -> list[tuple[str, list[Node]]]:
+    def zones(self) -> list[tuple[str, list[ShownNode]]]:
         return [(zone, list(nodes)) for zone, nodes in groupby(self.nodes, lambda node: node.zone)]
 
     @property
-    def services(self) -> list[Member]:
+    def services(self) -> list[ShownWorkload]:
         """Return the services, first those that lack tasks."""
         return sorted((member for member in self.members if member.mode), key=lambda member: member.state not in (BAD, WARNING))
 
@@ -173,7 +173,7 @@ def draw(sources: Sources) -> Picture:
     return Picture(nodes, list(networks.values()), members, standalone)
 
 
-def _node(node: Document, sources: Sources) -> Node:
+def _node(node: Document, sources: Sources) -> ShownNode:
     labels = of_users(node["labels"])
     problems = [text for text in (node["state"], node["reachability"]) if text not in ("ready", "reachable", "")]
     paused = [node["availability"]] if node["availability"] != "active" else []
@@ -185,7 +185,7 @@ def _node(node: Document, sources: Sources) -> Node:
         state = GOOD
     shown_zone = labels.pop(sources.zone_label, "")
     shown_labels = [f"{name}={value}" if value else name for name, value in sorted(labels.items())]
-    return Node(
+    return ShownNode(
         id=node["id"],
         name=sources.hosts.get(node["id"]) or node["hostname"],
         zone=shown_zone,
@@ -198,7 +198,7 @@ def _node(node: Document, sources: Sources) -> Node:
     )
 
 
-def _hosts(sources: Sources) -> Iterator[Node]:
+def _hosts(sources: Sources) -> Iterator[ShownNode]:
     for host, evidence in sources.evidence.items():
         own = evidence.get("membership") or {}
         note = (
@@ -207,7 +207,7 @@ def _hosts(sources: Sources) -> Iterator[Node]:
             else "no answer"
         )
         state, notes = (BAD, [note]) if note else (UNKNOWN, [])
-        yield Node(
+        yield ShownNode(
             own.get("node_id", ""), host, "", own.get("role", ""), state, notes, own.get("node_addr", ""), own.get("engine_version", ""), []
         )
 
@@ -226,8 +226,8 @@ def _network(network: Document, number: int) -> Network:
     )
 
 
-def _service(service: Document, networks: dict[str, Network]) -> Member:
-    return Member(
+def _service(service: Document, networks: dict[str, Network]) -> ShownWorkload:
+    return ShownWorkload(
         name=service["name"],
         networks=[networks[network["name"]] for network in service.get("networks") or () if network["name"] in networks],
         ports=[_port(port, service["name"]) for port in service["ports"]],
@@ -245,14 +245,14 @@ def _port(port: Document, service: str) -> Port:
     return Port(published, str(port["target_port"]), service, port["mode"] == "ingress")
 
 
-def _containers(sources: Sources, networks: dict[str, Network]) -> Iterator[tuple[str, Member]]:
+def _containers(sources: Sources, networks: dict[str, Network]) -> Iterator[tuple[str, ShownWorkload]]:
     """Yield the running standalone containers, each with its node."""
     for node_id, host in sorted(sources.hosts.items(), key=lambda pair: natural(pair[1])):
         for container in sorted(sources.evidence[host].get("containers") or (), key=lambda container: natural(container["name"])):
             if not container["task"]:
                 attached = [networks[name] for name in container["networks"] if name in networks]
                 local = [name for name in container["networks"] if name not in networks]
-                yield node_id, Member(container["name"], attached, _bindings(container), host=host, local=local)
+                yield node_id, ShownWorkload(container["name"], attached, _bindings(container), host=host, local=local)
 
 
 def _bindings(container: Document) -> list[Port]:
@@ -270,19 +270,19 @@ def _bindings(container: Document) -> list[Port]:
     return sorted(found, key=lambda port: natural(port.published))
 
 
-def shared_networks(members: Sequence[Member]) -> list[tuple[Member, list[list[Network]]]]:
+def shared_networks(members: Sequence[ShownWorkload]) -> list[tuple[ShownWorkload, list[list[Network]]]]:
     """Return for each member the networks on which it reaches each of the members."""
     return [(one, [_common_networks(one, other) for other in members]) for one in members]
 
 
-def _common_networks(one: Member, other: Member) -> list[Network]:
+def _common_networks(one: ShownWorkload, other: ShownWorkload) -> list[Network]:
     return [network for network in one.networks if _joins(network, one, other)]
 
 
-def reached(member: Member) -> int:
+def reached(member: ShownWorkload) -> int:
     """Return how many others share a network with a member."""
     return len({other for network in member.networks for other in network.members if _joins(network, member, other)} - {member})
 
 
-def _joins(network: Network, one: Member, other: Member) -> bool:
+def _joins(network: Network, one: ShownWorkload, other: ShownWorkload) -> bool:
     return network in other.networks and (not network.local or bool(one.nodes & other.nodes))

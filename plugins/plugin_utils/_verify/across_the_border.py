@@ -15,7 +15,7 @@ from ...module_utils._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PO
 from ...module_utils._networks.connectivity.attempts import ICMP, TCP, UDP, Attempt
 from ...module_utils._networks.connectivity.model import CLOSED_PORTS, INTERNAL, Cluster
 from .between_containers import answers, label, one_of_each_kind
-from .members import GATEWAY, Host, Member
+from .members import GATEWAY, Host, Workload
 from .traffic_tests import Control, TrafficTest
 
 UNPUBLISHED, SWARM, LIMITED = "unpublished", "swarm", "limited"
@@ -59,7 +59,7 @@ class Border:
         attempt = Attempt(TCP, host.address, next(unlimited, host.ssh_port if client in self._outsiders else GOSSIP_PORT), expected=True)
         return Control(client, attempt, f"{client} reaches {attempt}")
 
-    def _internal(self, host: Host, other: Host, member: Member) -> Iterator[TrafficTest]:
+    def _internal(self, host: Host, other: Host, member: Workload) -> Iterator[TrafficTest]:
         """Yield the test that a member of internal networks does not reach another node.
 
         Docker lets a container on an internal bridge reach its own host, so that needs a second node.

@@ -13,7 +13,7 @@ from itertools import islice
 from ...module_utils._networks.connectivity.attempts import ICMP, NAME, TCP, Attempt
 from ...module_utils._networks.connectivity.model import CONTAINERS, ISOLATION
 from ...module_utils._networks.connectivity.plan import share
-from .members import GATEWAY, Address, Host, Member
+from .members import GATEWAY, Address, Host, Workload
 from .traffic_tests import Control, TrafficTest
 
 BY_NAME, BY_ADDRESS = "by name", "by address"
@@ -22,23 +22,23 @@ PAIRS = 24
 NAMES = 50
 
 
-def label(member: Member) -> str:
+def label(member: Workload) -> str:
     """Return the name of a member in a message."""
     return f"{member.label} on {member.host}"
 
 
-def answers(member: Member, address: Address, port: int = 0) -> Control:
+def answers(member: Workload, address: Address, port: int = 0) -> Control:
     """Return the control that a member answers on its own network. Its node has an address on each of them."""
     attempt = Attempt(TCP if port else ICMP, address.address, port, namespace=address.balancer, expected=True)
     return Control(member.host, attempt, f"{label(member)} answers {attempt} on {address.network}")
 
 
-def _resolves(member: Member) -> Control:
+def _resolves(member: Workload) -> Control:
     attempt = Attempt(NAME, member.name, container=member.id, addresses=member.records, contained=True, expected=True)
     return Control(member.host, attempt, f"{label(member)} resolves {member.name}")
 
 
-def one_of_each_kind(members: Iterable[Member]) -> list[Member]:
+def one_of_each_kind(members: Iterable[Workload]) -> list[Workload]:
     """Return one member for each set of networks, since these have the same rules. Foreign containers can have rules of their own."""
     return list({(member.networks, member.extra, member.internal): member for member in members if member.managed}.values())
 
@@ -46,7 +46,7 @@ def one_of_each_kind(members: Iterable[Member]) -> list[Member]:
 def isolation(hosts: Sequence[Host], mesh_ports: Collection[int]) -> Iterator[TrafficTest]:
     """Yield the tests that members without a common network reach each other neither by name nor by address."""
     kinds = {host.name: one_of_each_kind(host.members) for host in hosts}
-    on_overlays: dict[frozenset[str], list[Member]] = {}
+    on_overlays: dict[frozenset[str], list[Workload]] = {}
     for members in kinds.values():
         for member in members:
             if member.overlays:
@@ -61,7 +61,7 @@ def isolation(hosts: Sequence[Host], mesh_ports: Collection[int]) -> Iterator[Tr
                     yield from _by_address(source, target, address, mesh_ports)
 
 
-def _strangers(sources: Sequence[Member], targets: Sequence[Member], turn: int) -> Iterator[tuple[Member, Member]]:
+def _strangers(sources: Sequence[Workload], targets: Sequence[Workload], turn: int) -> Iterator[tuple[Workload, Workload]]:
     """Yield all pairs without a common network. Each source has one pair before any has two, and each node begins with others.
 
     A task that was connected manually is the most likely leak, so its pairs come first.
@@ -78,7 +78,7 @@ def _strangers(sources: Sequence[Member], targets: Sequence[Member], turn: int) 
                 yield source, target
 
 
-def _addresses(host: Host, target: Member, turn: int) -> list[Address]:
+def _addresses(host: Host, target: Workload, turn: int) -> list[Address]:
     """Return one address on a network of the target. On the same host also that on docker_gwbridge, which all overlay tasks share."""
     local = target.host == host.name
     own = [address for address in target.addresses if address.network != GATEWAY] if local else list(target.overlays)
@@ -86,7 +86,7 @@ def _addresses(host: Host, target: Member, turn: int) -> list[Address]:
     return [*share(own, 1, turn), *shared]
 
 
-def _by_name(source: Member, target: Member) -> Iterator[TrafficTest]:
+def _by_name(source: Workload, target: Workload) -> Iterator[TrafficTest]:
     if not (source.name and target.name):
         return
     # bridges have the same addresses on each host
@@ -97,7 +97,7 @@ def _by_name(source: Member, target: Member) -> Iterator[TrafficTest]:
     yield TrafficTest(ISOLATION, BY_NAME, source.host, label(source), label(target), (attempt,), controls, problem, _disconnect(source))
 
 
-def _by_address(source: Member, target: Member, address: Address, mesh_ports: Collection[int]) -> Iterator[TrafficTest]:
+def _by_address(source: Workload, target: Workload, address: Address, mesh_ports: Collection[int]) -> Iterator[TrafficTest]:
     """Yield the tests that the source does not reach an address of the target.
 
     The chain DOCKER-INGRESS accepts each forwarded packet to a port of the routing mesh, whatever its address is, before the rules
@@ -121,7 +121,7 @@ def _by_address(source: Member, target: Member, address: Address, mesh_ports: Co
         yield replace(planned, attempts=(ping._replace(kind=TCP, port=port),), known=known)
 
 
-def _disconnect(member: Member) -> str:
+def _disconnect(member: Workload) -> str:
     return f"Show its networks with `docker inspect {member.id}` on {member.host}, and run `docker network disconnect` for the extra one."
 
 

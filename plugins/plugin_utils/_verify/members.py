@@ -27,7 +27,7 @@ class Address(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Member:
+class Workload:
     """A task or a standalone container.
 
     `networks` are those that it should have, without the ingress network: a task that was connected manually also has `extra` ones.
@@ -64,7 +64,7 @@ class Host:
     name: str
     address: str
     manager: bool = False
-    members: tuple[Member, ...] = ()
+    members: tuple[Workload, ...] = ()
     ports: frozenset[int] = frozenset()
     limited: Mapping[tuple[str, int], tuple[str, ...]] = field(default_factory=dict)
     peers: tuple[str, ...] | None = None
@@ -73,7 +73,7 @@ class Host:
     """The inventory lets containers reach each other over docker_gwbridge."""
 
 
-class Members:
+class Workloads:
     """Finds the members on each host of one cluster."""
 
     def __init__(self, cluster: Cluster) -> None:
@@ -86,7 +86,7 @@ class Members:
             if task.service in self._services and self._services[task.service].endpoint_mode != "vip":
                 self._records[task.service].update(address for _network, address in task.addresses)
 
-    def of(self, host: str, endpoints: Document) -> tuple[Member, ...]:
+    def of(self, host: str, endpoints: Document) -> tuple[Workload, ...]:
         """Return the containers with an address, from the part `_endpoints` of cluster_info. Tasks that start or stop are left out."""
         known = [container for container in endpoints["containers"] if not container["service"] or self._is_running_task(container)]
         members = [self._member(host, container, endpoints["networks"]) for container in known]
@@ -95,7 +95,7 @@ class Members:
     def _is_running_task(self, container: Document) -> bool:
         return container["id"] in self._tasks and self._tasks[container["id"]].service in self._services
 
-    def _member(self, host: str, container: Document, networks: Mapping[str, Document]) -> Member:
+    def _member(self, host: str, container: Document, networks: Mapping[str, Document]) -> Workload:
         task, names = self._tasks.get(container["id"]), set(container["addresses"])
         if task:
             names &= {*task.networks, *self._services[task.service].networks} or {DEFAULT_BRIDGE}
@@ -110,7 +110,7 @@ class Members:
             has_dns = bool(set(own) - {DEFAULT_BRIDGE}) and _fits_dns(container["name"])
             dns_name = container["name"] if has_dns else ""
             records = sorted(filter(None, map(container["addresses"].get, own)))
-        return Member(
+        return Workload(
             host=host,
             id=container["id"][:SHORT_ID],
             label=task.label if task else container["name"],

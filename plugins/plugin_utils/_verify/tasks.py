@@ -27,7 +27,7 @@ from .._roles.firewall_role.tasks import rule_options
 from .across_the_border import SWARM, Border
 from .between_containers import container_names, isolation
 from .checks import check_results
-from .members import Host, Members
+from .members import Host, Workloads
 from .report import message, report
 from .traffic_tests import TrafficTest, attempts_by_host, judge
 
@@ -118,7 +118,7 @@ def _outsiders(run: Run) -> list[str]:
 
 def _traffic_tests(run: Run, outsiders: list[str]) -> Iterator[TrafficTest]:
     cluster = parse(run.info_of(run.live_manager))
-    members, ready = Members(cluster), {node.id for node in cluster.nodes if node.state == "ready"}
+    members, ready = Workloads(cluster), {node.id for node in cluster.nodes if node.state == "ready"}
     reports = {name: run.info_of(name) for name in run.targeted}
     hosts = [
         _host(run, name, info, members) for name, info in reports.items() if ENDPOINTS in info and info["membership"]["node_id"] in ready
@@ -134,7 +134,7 @@ def _traffic_tests(run: Run, outsiders: list[str]) -> Iterator[TrafficTest]:
     yield from border.traffic_tests()
 
 
-def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Host:
+def _host(run: Run, name: str, info: Mapping[str, Any], members: Workloads) -> Host:
     own, rules, membership = run.site[name], rule_options(replace(run, host=name)), info["membership"]
     peers, active = tuple(filter(is_address, rules["peers"])), rules.get("state") != "absent"
     published = parse_published(rules.get("published") or ()) if active else ()

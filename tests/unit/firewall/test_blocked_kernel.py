@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rol
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import apply_iptables_boot, firewalld_outgoing
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_firewalld_nftables import FirewalldOnNftables
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import SwarmStatus
 
 from .guard_service.test_guard import apply, planned, repaired
 from .guard_service.test_guard_kernel import CLOSED, node, pytestmark, shell
@@ -80,7 +80,7 @@ def test_the_guard_and_a_deploy_keep_the_output_open(node: Any, options: dict[st
 
 @each_backend
 def test_absent_waits_for_rules_that_open_the_output(node: Any, options: dict[str, Any], monkeypatch: Any, backend: str) -> None:
-    monkeypatch.setattr(read, "read_member", lambda _host: Member(["10.9.0.11", PEER], is_manager=True))
+    monkeypatch.setattr(read, "read_member", lambda _host: SwarmStatus(["10.9.0.11", PEER], is_manager=True))
     shell(NO_OUTPUT[backend])
     apply(node, options, backend=backend, peers=["10.9.0.11", PEER])
     work = FirewallWork({**options, "state": "absent"}, node)

@@ -27,7 +27,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import Holder
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import checksum, read_archive, write_archive
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import Manifest, Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply import MARKER, DaemonWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_start import previous_file, remove_previous
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_saved_availability import FILE, read_saved_availability
@@ -55,7 +55,7 @@ SAMPLES = {path.stem: yaml.safe_load(path.read_text()) for path in sorted(FOLDER
 VERSION = yaml.safe_load((FOLDER.parents[3] / "galaxy.yml").read_text())["version"]
 EACH = pytest.mark.parametrize("stored", SAMPLES.values(), ids=SAMPLES)
 MANIFEST = Manifest(
-    "c1", "n1", "node1", "10.0.0.11", "26.1.5", False, "2026-11-20T15:28:42Z", (Member("n1", "node1", "manager", "10.0.0.11"),)
+    "c1", "n1", "node1", "10.0.0.11", "26.1.5", False, "2026-11-20T15:28:42Z", (ArchivedNode("n1", "node1", "manager", "10.0.0.11"),)
 )
 ENDPOINT = {"Mode": "vip", "Ports": [{"Protocol": "tcp", "TargetPort": 80, "PublishedPort": 8080, "PublishMode": "ingress"}]}
 Stored = dict[str, Any]

@@ -25,7 +25,7 @@ from ..restic.job import DRILL
 from ..restic.mounts import TEMPORARY_LABEL, Mount, read_mounts
 from .first_start import awaits_restore
 from .history import last_stamp
-from .model import MOVE, NO_SINGLE_NODE, UNCHANGED, UNDO, Location, LocationRequest, Member, Undo, Use
+from .model import MOVE, NO_SINGLE_NODE, UNCHANGED, UNDO, DataNode, Location, LocationRequest, Undo, Use
 from .service import home, read_stopped, saved_replicas, user_constraints
 from .undo import choose_undo
 
@@ -62,7 +62,7 @@ def locate(request: LocationRequest, nodes: Sequence[Item], services: Sequence[S
     local = tuple(dict.fromkeys(data.source for data in local_data(service.spec)))
     return replace(
         location,
-        source=_member(request, source) if source else Member(),
+        source=_member(request, source) if source else DataNode(),
         hosts=tuple(request.hosts.values()),
         exists=True,
         is_global=not service.replicated,
@@ -122,8 +122,8 @@ def _check_in_run(request: LocationRequest, node: Item) -> None:
         raise SwarmError(f"{node_name(node)}: this node is not in the run. Add it to --limit, and check its SSH. {UNCHANGED}.")
 
 
-def _member(request: LocationRequest, node: Item) -> Member:
-    return Member(node.id, request.hosts.get(node.id, node_name(node)), ready(node))
+def _member(request: LocationRequest, node: Item) -> DataNode:
+    return DataNode(node.id, request.hosts.get(node.id, node_name(node)), ready(node))
 
 
 def _lost_host(request: LocationRequest, source: Item | None) -> str:

@@ -27,7 +27,7 @@ NO_SINGLE_NODE = f"restore_volume_node: no single running node has the service. 
 
 
 @dataclass(frozen=True)
-class Member:
+class DataNode:
     """A node, with its name in the inventory, or else its hostname. All is empty if it is not known."""
 
     id: str = ""
@@ -74,8 +74,8 @@ class Switch:
 
     name: str
     service: str
-    target: Member
-    source: Member = Member()
+    target: DataNode
+    source: DataNode = DataNode()
     sources: tuple[str, ...] = ()
     stops: bool = False
     pins: bool = False
@@ -91,7 +91,7 @@ class Switch:
     """The ports and checks that passed on earlier data, until a run has seen them pass on this data."""
 
 
-NO_SWITCH = Switch("", "", Member())
+NO_SWITCH = Switch("", "", DataNode())
 
 
 @dataclass(frozen=True)
@@ -147,8 +147,8 @@ class Location:
     """What a manager knows about a service and its data. `source` has the data, and `target` gets it."""
 
     service: str
-    target: Member
-    source: Member = Member()
+    target: DataNode
+    source: DataNode = DataNode()
     exists: bool = False
     is_global: bool = False
     is_pinned: bool = False

@@ -19,7 +19,7 @@ from ..nodes.model import hostname, manager
 
 
 @dataclass(frozen=True)
-class Member:
+class ArchivedNode:
     """A node of the swarm at the time of the backup."""
 
     id: str
@@ -43,7 +43,7 @@ class Manifest:
     engine_version: str
     autolock: bool
     created: str
-    nodes: tuple[Member, ...] = ()
+    nodes: tuple[ArchivedNode, ...] = ()
     availability: str = ""
 
 
@@ -62,12 +62,12 @@ def describe_state(membership: Membership, swarm: Item, nodes: Sequence[Item], c
     )
 
 
-def _member(node: Item) -> Member:
+def _member(node: Item) -> ArchivedNode:
     document = node.document
     # the Status of a manager can have 0.0.0.0, its ManagerStatus has the address for other managers
     raft = str((document.get("ManagerStatus") or {}).get("Addr") or "").rpartition(":")[0]
     address = raft or str((document.get("Status") or {}).get("Addr") or "")
-    return Member(node.id, hostname(node), "manager" if manager(node) else str(node.values["role"]), address)
+    return ArchivedNode(node.id, hostname(node), "manager" if manager(node) else str(node.values["role"]), address)
 
 
 def show_manifest(manifest: Manifest) -> dict[str, Any]:
@@ -80,7 +80,7 @@ def read_manifest(document: Any, path: str) -> Manifest:
     try:
         current_format, _old_names = renamed(readable("backup", document, path), MANIFEST)
         values = _known(Manifest, {"availability": "", **current_format})
-        values["nodes"] = tuple(Member(**_known(Member, node)) for node in values["nodes"])
+        values["nodes"] = tuple(ArchivedNode(**_known(ArchivedNode, node)) for node in values["nodes"])
         return Manifest(**values)
     except (TypeError, KeyError, AttributeError):
         raise SwarmError(f"{path}: its manifest is not valid. Use an archive that meshwork.swarm.backup has created.") from None

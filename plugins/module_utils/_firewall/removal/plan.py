@@ -37,7 +37,7 @@ class Way(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Member:
+class SwarmStatus:
     """What Docker reports on a node. `nodes` are the addresses of the live nodes, and empty if it cannot list them."""
 
     nodes: Collection[str] = ()
@@ -50,7 +50,7 @@ class Member:
 class Remaining:
     """The firewall of a node, with the `rulesets` of each address family. `unread` has the reason for a family without them."""
 
-    member: Member
+    member: SwarmStatus
     ways: Sequence[Way]
     rulesets: Mapping[int, Ruleset]
     unread: Mapping[int, str] = field(default_factory=dict)
@@ -99,7 +99,7 @@ def _opened_limits(found: Observed, published: Collection[tuple[int, str]]) -> I
         yield f"Port {limit.subject} opens: `absent` removes its limit, so any client can reach {service}."
 
 
-def _needed_rules(options: Mapping[str, Any], member: Member, outgoing: bool = False) -> list[Rule]:
+def _needed_rules(options: Mapping[str, Any], member: SwarmStatus, outgoing: bool = False) -> list[Rule]:
     is_manager = member.is_manager if member.nodes else options["role"] == "manager"
     # a worker lists only the networks that it uses now
     is_encrypted = member.has_encrypted or (options["encrypted"] and not member.is_manager)

@@ -24,7 +24,7 @@ from ..ruleset.iptables import from_iptables
 from ..ruleset.model import Ruleset
 from ..ruleset.nftables import from_nft
 from ..ruleset.nftables_parse import read_ruleset
-from .plan import Member, Remaining, Way
+from .plan import Remaining, SwarmStatus, Way
 from .verdicts import OWN_NAMES
 
 SAVE = {4: "iptables-save", 6: "ip6tables-save"}
@@ -46,7 +46,7 @@ def read_remaining(host: Host, found: Observed) -> Remaining | None:
     return Remaining(member, ways, rulesets, unread)
 
 
-def read_member(host: Host) -> Member | None:
+def read_member(host: Host) -> SwarmStatus | None:
     """Ask Docker for the swarm of this host. None if it has none."""
     if not host.has("dockerd") and not host.exists(SOCKET.removeprefix(UNIX)):
         return None
@@ -54,14 +54,14 @@ def read_member(host: Host) -> Member | None:
         with local_engine() as engine:
             return member_of(engine)
     except SwarmError:
-        return Member()
+        return SwarmStatus()
 
 
-def member_of(engine: Engine) -> Member | None:
+def member_of(engine: Engine) -> SwarmStatus | None:
     """Return what an Engine knows about its swarm. Raises SwarmError."""
     swarm = engine.get("/info")["Swarm"]
     if swarm["LocalNodeState"] != "active":
-        return None if swarm["LocalNodeState"] == "inactive" else Member()
+        return None if swarm["LocalNodeState"] == "inactive" else SwarmStatus()
     networks = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or []
     is_manager = bool(swarm.get("ControlAvailable"))
     nodes: set[str] = set()
@@ -71,7 +71,7 @@ def member_of(engine: Engine) -> Member | None:
     if is_manager:
         nodes.update(node["Status"].get("Addr", "") for node in engine.get("/nodes") if node["Status"]["State"] == "ready")
     encrypted = ["encrypted" in (network.get("Options") or {}) for network in networks]
-    return Member(nodes, is_manager, has_encrypted=any(encrypted), has_cleartext=not networks or not all(encrypted))
+    return SwarmStatus(nodes, is_manager, has_encrypted=any(encrypted), has_cleartext=not networks or not all(encrypted))
 
 
 def read_own_addresses() -> dict[str, str]:

@@ -27,7 +27,7 @@ USED: Mapping[str, tuple[str, ...]] = {
 
 
 @dataclass(frozen=True)
-class Node:
+class ProbedNode:
     """A node of the swarm. `address` is the address that the managers know, or empty."""
 
     id: str
@@ -112,12 +112,12 @@ class Cluster:
 
     manager_id: str
     data_path_port: int
-    nodes: tuple[Node, ...]
+    nodes: tuple[ProbedNode, ...]
     networks: tuple[Network, ...]
     services: tuple[Service, ...]
     tasks: tuple[Task, ...]
 
-    def node(self, node_id: str) -> Node | None:
+    def node(self, node_id: str) -> ProbedNode | None:
         return next((node for node in self.nodes if node.id == node_id), None)
 
     def hostname(self, node_id: str) -> str:
@@ -189,9 +189,9 @@ def _without_prefix(address: Any) -> str:
     return str(address).partition("/")[0]
 
 
-def _node(node: Mapping[str, Any]) -> Node:
+def _node(node: Mapping[str, Any]) -> ProbedNode:
     address = _without_prefix(node.get("address") or "")
-    return Node(node["id"], node["hostname"], address, _text(node, "state"), _text(node, "role"), node.get("os") == WINDOWS)
+    return ProbedNode(node["id"], node["hostname"], address, _text(node, "state"), _text(node, "role"), node.get("os") == WINDOWS)
 
 
 def _network(network: Mapping[str, Any]) -> Network:

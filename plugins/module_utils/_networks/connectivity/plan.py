@@ -24,8 +24,8 @@ from .model import (
     VIP,
     Cluster,
     Network,
-    Node,
     Port,
+    ProbedNode,
     Result,
     Service,
     Task,
@@ -146,7 +146,7 @@ class ProbePlan:
 
 
 def plan_probes(
-    cluster: Cluster, here: Node, tcp_ports: Mapping[str, Sequence[int]], limited_ports: Sequence[int] = (), own_ipv4: str = LOOPBACK
+    cluster: Cluster, here: ProbedNode, tcp_ports: Mapping[str, Sequence[int]], limited_ports: Sequence[int] = (), own_ipv4: str = LOOPBACK
 ) -> ProbePlan:
     """Return the probes of the node `here`. `tcp_ports` has additional ports of services, which they do not publish.
 
@@ -185,12 +185,12 @@ def share(items: Sequence[T], limit: int, turn: int) -> Sequence[T]:
     return [*items, *items][start : start + limit]
 
 
-def reachable(node: Node) -> bool:
+def reachable(node: ProbedNode) -> bool:
     """Return whether other nodes can use the address of this node. A manager can be listed as 0.0.0.0. Windows nodes are not tested."""
     return node.state == "ready" and not node.windows and node.address not in ("", "0.0.0.0", "::") and not node.address.startswith("127.")
 
 
-def _sources(cluster: Cluster, here: Node) -> dict[str, tuple[Source, Task]]:
+def _sources(cluster: Cluster, here: ProbedNode) -> dict[str, tuple[Source, Task]]:
     """Return one local task for each overlay network. A task on few networks is best, since fewer answers are correct for it."""
     overlays = {network.name for network in cluster.overlays if not network.ingress}
     local = [task for task in cluster.tasks if task.node_id == here.id and task.container_id]
@@ -278,7 +278,7 @@ def _is_tested(cluster: Cluster, service: Service, port: Port) -> bool:
     return port.protocol == "tcp" and port.published > 0 and not port.untested and bool(cluster.tasks_of(service.name))
 
 
-def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence[int], turn: int, own_ipv4: str) -> list[PortProbe]:
+def _ports_from(here: ProbedNode, probes: Sequence[PortProbe], limited_ports: Sequence[int], turn: int, own_ipv4: str) -> list[PortProbe]:
     """Return the ports that a node can reach, its own ones first.
 
     The routing mesh only forwards IPv4, so an IPv6 node tests its own one.
@@ -293,7 +293,7 @@ def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence
     return [*share(own, LIMIT, turn), *share(others, max(LIMIT - len(own), LIMIT // 2), turn)]
 
 
-def _pings(cluster: Cluster, here: Node, sources: Mapping[str, tuple[Source, Task]], turn: int) -> list[PingProbe]:
+def _pings(cluster: Cluster, here: ProbedNode, sources: Mapping[str, tuple[Source, Task]], turn: int) -> list[PingProbe]:
     """Return one probe for each network and each other node with a task on it."""
     probes = []
     left_out = {here.id, *(node.id for node in cluster.nodes if node.windows)}
@@ -356,7 +356,7 @@ def _skipped_encryption(cluster: Cluster, hostname: str) -> list[Result]:
     return [skip(ENCRYPTION, name, hostname, reason) for node_id, name in ready.items() if node_id not in tested]
 
 
-def _node_result(node: Node, hostname: str) -> Result:
+def _node_result(node: ProbedNode, hostname: str) -> Result:
     if node.is_stale:
         reason = f"a ready node has its hostname or its address. {removal_advice(node.id)}"
         return skip(NODES, stale_name(node.hostname, node.id), hostname, reason)

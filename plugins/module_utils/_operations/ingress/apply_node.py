@@ -28,7 +28,7 @@ from ..._networks.attachments.apply import clear_attempt, is_temporary
 from ..._networks.definitions.read_overlays import NOT_FOUND, read_endpoints
 from . import node
 from .names import CHAIN, COMMENT, NAME, TABLE
-from .node import Node, Route
+from .node import NodeBypass, Route
 
 CONNECT_SECONDS = 2.0
 TCP_SECONDS, UDP_SECONDS = 30.0, 2.0
@@ -36,7 +36,7 @@ TCP_SECONDS, UDP_SECONDS = 30.0, 2.0
 WITHOUT_BYPASS = "To replace the ingress network with a gap instead, set `ingress_bypass: false`."
 
 
-class BypassWork(Reconciliation[Node]):
+class BypassWork(Reconciliation[NodeBypass]):
     """The bypass on this node."""
 
     def __init__(self, module: Any) -> None:
@@ -48,7 +48,7 @@ class BypassWork(Reconciliation[Node]):
         routes = [Route(**route) for route in module.params["routes"]]
         self._routes = [route for route in routes if route.vip or not self._present]
 
-    def read(self) -> Node:
+    def read(self) -> NodeBypass:
         container = self._inspect(f"/containers/{NAME}/json")
         backend = str((self._engine.get("/info").get("FirewallBackend") or {}).get("Driver") or "")
         started = None
@@ -56,7 +56,7 @@ class BypassWork(Reconciliation[Node]):
         if container:
             started = container["State"]["StartedAt"] if container["State"]["Running"] else ""
             networks = frozenset(container["NetworkSettings"]["Networks"])
-        return Node(
+        return NodeBypass(
             image=bool(self._inspect(f"/images/{NAME}/json")),
             started=started,
             networks=networks,
@@ -66,7 +66,7 @@ class BypassWork(Reconciliation[Node]):
             nftables=backend.startswith("nftables"),
         )
 
-    def plan(self, found: Node) -> Plan[Node]:
+    def plan(self, found: NodeBypass) -> Plan[NodeBypass]:
         return node.plan_start(self._routes, found) if self._present else node.plan_removal(found)
 
     def apply(self, step: Step) -> None:
@@ -88,7 +88,7 @@ class BypassWork(Reconciliation[Node]):
                 message += f" {WITHOUT_BYPASS}"
             raise SwarmError(message.strip()) from None
 
-    def show(self, state: Node) -> Mapping[str, Any]:
+    def show(self, state: NodeBypass) -> Mapping[str, Any]:
         return {}
 
     def _inspect(self, path: str) -> Any:
@@ -113,7 +113,7 @@ class BypassWork(Reconciliation[Node]):
             raise NotReady(f"container {NAME} does not run on docker_gwbridge (exit code {container['State']['ExitCode']})")
         return container, str(endpoint["IPv4Address"]).partition("/")[0]
 
-    def _forward(self, found: Node) -> None:
+    def _forward(self, found: NodeBypass) -> None:
         container, address = self._container()
         namespace = container["NetworkSettings"]["SandboxKey"]
         with in_namespace(namespace):
@@ -173,7 +173,7 @@ class BypassWork(Reconciliation[Node]):
             script = f"tail --pid={process} --sleep-interval=0.2 -f /dev/null; ({remove}) 2>/dev/null; true"
             self._host.output(Command(("systemd-run", "--quiet", "--collect", f"--description={COMMENT}", "/bin/sh", "-c", script)))
 
-    def _release(self, found: Node) -> None:
+    def _release(self, found: NodeBypass) -> None:
         if found.started and f"-A {CHAIN} " in found.nat:
             silent = look_until(self._missing_in_mesh, _is_empty, self.deadline)
             if silent:

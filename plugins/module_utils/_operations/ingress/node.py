@@ -46,7 +46,7 @@ class Route:
 
 
 @dataclass(frozen=True)
-class Node:
+class NodeBypass:
     """The bypass on a node. `started` is the start time of its container: empty if it is stopped, None if it does not exist.
 
     `nat` and `filter` are the tables as iptables-save prints them. `folders` are those of PROGRAM_FOLDERS that the host has.
@@ -61,7 +61,7 @@ class Node:
     nftables: bool = False
 
 
-def plan_start(routes: Sequence[Route], found: Node) -> Plan[Node]:
+def plan_start(routes: Sequence[Route], found: NodeBypass) -> Plan[NodeBypass]:
     """Plan the start of the bypass. The ports move to the container in the last step, so a failure leaves them on the routing mesh."""
     if found.nftables:
         fix = "Set `ingress_bypass: false` to replace the ingress network with a gap"
@@ -85,15 +85,15 @@ def plan_start(routes: Sequence[Route], found: Node) -> Plan[Node]:
     return Plan(found, found, tuple(steps))
 
 
-def plan_removal(found: Node) -> Plan[Node]:
+def plan_removal(found: NodeBypass) -> Plan[NodeBypass]:
     """Plan the removal of the bypass. The ports return to the routing mesh before the container goes."""
     steps = _remove_steps(found)
     if found.image:
         steps.append(Step("remove", f"image {NAME}", f"remove image {NAME}", Call("DELETE", f"/images/{NAME}")))
-    return Plan(found, Node(), tuple(steps))
+    return Plan(found, NodeBypass(), tuple(steps))
 
 
-def _remove_steps(found: Node) -> list[Step]:
+def _remove_steps(found: NodeBypass) -> list[Step]:
     steps = []
     if f":{CHAIN} " in found.nat or COMMENT in found.filter:
         steps.append(Step(RELEASE, "published ports", "return the published ports to the routing mesh", "iptables-restore"))
@@ -108,7 +108,7 @@ def import_call(name: str) -> Call:
     return Call("POST", "/images/create", {"fromSrc": "-", "repo": name, "tag": "latest"})
 
 
-def _container(found: Node) -> Json:
+def _container(found: NodeBypass) -> Json:
     body = idle_container(NAME, NAME, found.folders, 2**31 - 1)
     return {**body, "Labels": {LABEL: "true"}, "HostConfig": {**body["HostConfig"], "Sysctls": {"net.ipv4.ip_forward": "1"}}}
 
@@ -127,7 +127,7 @@ def idle_container(image: str, network: str, folders: Sequence[str], seconds: in
     return {"Image": image, **command, "HostConfig": host}
 
 
-def _comment(routes: Sequence[Route], found: Node) -> str:
+def _comment(routes: Sequence[Route], found: NodeBypass) -> str:
     """Return a comment that shows for which routes and which namespace the rules were written. Those of the host are the last ones."""
     written = [found.started, [(route.protocol, route.published, route.vip, route.target) for route in routes]]
     return f"{COMMENT} {hashlib.sha256(repr(written).encode()).hexdigest()[:12]}"
@@ -156,7 +156,7 @@ def container_rules(routes: Sequence[Route], address: str, interface: str) -> st
     )
 
 
-def host_rules(routes: Sequence[Route], found: Node, address: str) -> str:
+def host_rules(routes: Sequence[Route], found: NodeBypass, address: str) -> str:
     """Return the changes that send the ports to the container. Rules of users in DOCKER-USER come first, as for the routing mesh."""
     comment = f'-m comment --comment "{_comment(routes, found)}"'
     others = [line for line in found.filter.splitlines() if line.startswith("-A FORWARD ") and COMMENT not in line]
@@ -196,12 +196,12 @@ def early_table(routes: Sequence[Route], address: str) -> str:
     return _text(*lines)
 
 
-def without_nat_rules(found: Node) -> str:
+def without_nat_rules(found: NodeBypass) -> str:
     """Return the changes that send new connections to the routing mesh again."""
     return _text("*nat", f":{CHAIN} - [0:0]", *_deletions(found.nat), f"-X {CHAIN}", "COMMIT")
 
 
-def without_filter_rules(found: Node) -> str:
+def without_filter_rules(found: NodeBypass) -> str:
     """Return the changes that remove the last rule."""
     return _text("*filter", *_deletions(found.filter), "COMMIT")
 

@@ -15,7 +15,7 @@ from ..._base.engine.client import Engine
 from ..._base.kernel.namespaces import has_namespace
 from ..._cluster.nodes.model import WINDOWS, node_name, platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
-from .targets import Node, Swarm, overlay_addresses
+from .targets import Swarm, TargetNode, overlay_addresses
 
 
 def read_swarm(engine: Engine, services: Sequence[Document]) -> Swarm:
@@ -23,7 +23,7 @@ def read_swarm(engine: Engine, services: Sequence[Document]) -> Swarm:
     nodes = {}
     for node in list_nodes(engine):
         address = show_node(node)["address"]
-        nodes[node.id] = Node(node.id, node_name(node), address, ready(node), platform(node) != WINDOWS)
+        nodes[node.id] = TargetNode(node.id, node_name(node), address, ready(node), platform(node) != WINDOWS)
     tasks: dict[str, list[Document]] = {}
     own_node = engine.get("/info")["Swarm"]["NodeID"]
     networks: set[str] = set()

@@ -25,7 +25,7 @@ which all clients of a node share in the routing mesh."""
 
 
 @dataclass(frozen=True)
-class Node:
+class TargetNode:
     """A node of the swarm."""
 
     id: str
@@ -40,7 +40,7 @@ class Swarm:
     """What a manager knows. `tasks` has those that should run, by the ID of their service."""
 
     manager_id: str
-    nodes: Mapping[str, Node]
+    nodes: Mapping[str, TargetNode]
     services: Sequence[Document]
     tasks: Mapping[str, Sequence[Document]]
     local_networks: Collection[str] = ()
@@ -111,7 +111,7 @@ def _known(subject: Answer, state: str, detail: str) -> Target:
     return Target(replace(subject, state=state, detail=detail))
 
 
-def _on_node(subject: Answer, node: Node, sender: str) -> Answer:
+def _on_node(subject: Answer, node: TargetNode, sender: str) -> Answer:
     return replace(subject, node=node.name, node_id=node.id, sender=sender)
 
 

@@ -51,7 +51,7 @@ class State:
 
 
 @dataclass(frozen=True)
-class Member:
+class DeployedService:
     """What the deploy did to a service. Only an updated one has `before`, to which `patch` leads."""
 
     after: State = State()
@@ -74,7 +74,7 @@ class Record:
     """The last deploy. `is_open` says that its later waves have not begun."""
 
     stack: str = ""
-    services: Mapping[str, Member] = field(default_factory=dict)
+    services: Mapping[str, DeployedService] = field(default_factory=dict)
     values_before: Mapping[str, str] = field(default_factory=dict)
     unverified: Mapping[str, Unverified] = field(default_factory=dict)
     is_open: bool = False
@@ -87,7 +87,7 @@ def parse_record(content: Document) -> Record:
     services = {}
     for name, member in content.get("services", {}).items():
         states = {key: _parsed(State, member.get(key)) for key in ("after", "before", "attempt")}
-        services[name] = _parsed(Member, {**member, **states})
+        services[name] = _parsed(DeployedService, {**member, **states})
     unverified = {}
     for name, release in content.get("unverified", {}).items():
         unverified[name] = _parsed(Unverified, {**release, "earlier": _parsed(Earlier, release.get("earlier"))})
@@ -120,9 +120,9 @@ class History:
         """Return the fingerprint of a spec. A restart, a scale and our own labels do not change it."""
         return self.digest(release_options(spec))
 
-    def member(self, name: str) -> Member:
+    def member(self, name: str) -> DeployedService:
         """Return what the deploy did to a service."""
-        return self.record.services.get(name, Member())
+        return self.record.services.get(name, DeployedService())
 
     def runs(self, name: str, state: State | None) -> bool:
         """Return whether a service has this release now."""
@@ -235,10 +235,10 @@ class History:
             if continues and self.runs(name, state):
                 members[name] = replace(members[name], after=state)
             else:
-                members[name] = Member(replace(state, fingerprints=[self.fingerprint(self.spec(name))]))
+                members[name] = DeployedService(replace(state, fingerprints=[self.fingerprint(self.spec(name))]))
         return replace(self, record=replace(record, services=members, time=""))
 
-    def deployed(self, name: str, spec: Document, deploy: Deploy | None, is_new: bool) -> Member:
+    def deployed(self, name: str, spec: Document, deploy: Deploy | None, is_new: bool) -> DeployedService:
         """Return the member for a service that the deploy which has `begun` gives this spec."""
         member = self.member(name)
         after = replace(member.after, fingerprints=[self.fingerprint(spec)])
@@ -248,7 +248,7 @@ class History:
             values = {variable: deploy.values[variable] for variable in deploy.places}
             after = State(after.fingerprints, values, deploy.used_by(name), digests)
         if is_new:
-            return Member(after, is_created=True)
+            return DeployedService(after, is_created=True)
         if self.runs(name, after):
             return replace(member, after=after)
         if member.is_created:
@@ -258,4 +258,4 @@ class History:
         before = replace(before, used=sorted({*before.used, *after.used}))
         target = self.spec_before(name) if member.before else self.spec(name)
         patch = patch_to(target, self.spec(name), spec) if target else member.patch
-        return Member(after, before, patch, member.after if member.before else None)
+        return DeployedService(after, before, patch, member.after if member.before else None)

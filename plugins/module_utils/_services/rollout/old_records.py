@@ -18,7 +18,7 @@ from ..._base.core.table import Document, Json, dig, read, write
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from .fingerprints import Earlier, changed_options, differing, patch_to, places, release_options
-from .history import History, Member, Record, State
+from .history import DeployedService, History, Record, State
 from .unverified import Unverified, was_rolled_back
 
 LABEL = OUR_LABELS + "last-release"
@@ -60,7 +60,7 @@ def record_of_labels(history: History) -> Record:
     return replace(history.record, services=members, values_before=values_before, is_rolled_back=is_rolled_back)
 
 
-def _member(history: History, name: str, first: int, kept: Document) -> Member:
+def _member(history: History, name: str, first: int, kept: Document) -> DeployedService:
     """Convert one service. `first` is the number of the first deploy of the last release."""
     service, spec = history.services[name], history.spec(name)
     label = _label(spec)
@@ -68,16 +68,16 @@ def _member(history: History, name: str, first: int, kept: Document) -> Member:
     newest = max(label["number"], _label(service.get("PreviousSpec"))["number"])
     foreign = _foreign_places(service, label)
     if foreign:
-        return Member(replace(state, fingerprints=[], places=dict.fromkeys(foreign, UNKNOWN)))
+        return DeployedService(replace(state, fingerprints=[], places=dict.fromkeys(foreign, UNKNOWN)))
     # `docker service update --image` leaves the label with the image of the file
     if dig(spec, ("Labels", IMAGE_LABEL)) != image_of(spec):
         state = replace(state, places={"image": UNKNOWN})
     if newest >= first and (label.get("is_rolled_back") or label["number"] < first):
-        return Member(replace(state, fingerprints=[]), state)
+        return DeployedService(replace(state, fingerprints=[]), state)
     if label["used"] or not is_job(service):
         state = replace(state, values={**state.values, **kept})
     if label["number"] < first or not label.get("result"):
-        return Member(state, is_created=label["number"] >= first)
+        return DeployedService(state, is_created=label["number"] >= first)
     texts = [label["values"].get(variable) or UNKNOWN for variable in label["used"]]
     inserted = {place: value for place, value in places(release_options(spec)).items() if any(text in str(value) for text in texts)}
     state = replace(state, places={**{place: history.digest(value) for place, value in inserted.items()}, **state.places})
@@ -92,7 +92,7 @@ def _member(history: History, name: str, first: int, kept: Document) -> Member:
     emptied = write(SERVICE, {option: () for option in parsed if ROWS[option].kind.rows}, {"Spec": spec})
     target = write(SERVICE, parsed, emptied)["Spec"]
     fingerprint = history.fingerprint(target) if set(label["private"]) <= set(earlier) else UNKNOWN
-    return Member(state, State([fingerprint], label["values_before"], label["used"]), patch_to(target, spec, spec))
+    return DeployedService(state, State([fingerprint], label["values_before"], label["used"]), patch_to(target, spec, spec))
 
 
 def _foreign_places(service: Document, label: Document) -> list[str]:

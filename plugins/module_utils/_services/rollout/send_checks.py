@@ -24,7 +24,7 @@ from ..http_checks.read_health import read_container_health
 from ..http_checks.send import Sender, await_answers, await_ports
 from ..http_checks.send_names import SenderWithNames, name_targets
 from ..http_checks.silent_ports import SilentPort, read_silent_ports
-from ..http_checks.targets import Node, Swarm, Target, check_targets, failing_task, port_targets
+from ..http_checks.targets import Swarm, Target, TargetNode, check_targets, failing_task, port_targets
 from .read_silent_ports import find_silent_ports
 
 MOST_LOGS = 5
@@ -138,7 +138,7 @@ class SwarmChecks:
 
         return await_ports(sender, find_targets, first, self._request.answer_seconds)
 
-    def _remote_check(self, node: Node, targets: Sequence[Target]) -> RemoteCheck:
+    def _remote_check(self, node: TargetNode, targets: Sequence[Target]) -> RemoteCheck:
         return RemoteCheck(node.id, node.name, node.address, targets, self._labels)
 
     def _read_logs(self) -> dict[str, list[str]]:

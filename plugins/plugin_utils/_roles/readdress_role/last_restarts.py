@@ -16,12 +16,12 @@ from ..._model.tasks import decision
 from ..._results.operations import READDRESS_PLAN
 from ..cluster_role.ipsec_addresses import REASON, needs_restart, wrong_ipsec_addresses
 from .moves import Move
-from .restarts_in_place import Member, Restart
+from .restarts_in_place import AddressedHost, Restart
 
 SHARED = "the gossip, in which another node still had its address"
 
 
-def early_hosts(members: Sequence[Member], work: Sequence[Restart | Move]) -> Mapping[str, str]:
+def early_hosts(members: Sequence[AddressedHost], work: Sequence[Restart | Move]) -> Mapping[str, str]:
     """Return the hosts that start with an address while a later one still advertises it, each with that other host.
 
     The gossip keeps only one node for each address, and can drop the new one for good (moby, networkdb/nodemgmt.go: purgeReincarnation).

@@ -25,7 +25,7 @@ from ....module_utils._cluster.membership.ipsec_address import ALL_INTERFACES
 from ....module_utils._cluster.membership.model import majority, read_shown_membership
 from ....module_utils._cluster.membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
 from ....module_utils._cluster.membership.quorum import arithmetic
-from .restarts_in_place import Member, Node, Restart, plan_restarts
+from .restarts_in_place import AddressedHost, Node, Restart, plan_restarts
 
 RECORD = "io.meshwork.swarm.readdress"
 """The label on a node that is being moved. Its value is a Record."""
@@ -100,7 +100,9 @@ class Moves:
     restarts: tuple[Restart, ...] = ()
 
 
-def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: Sequence[str] = (), interruption: bool = False) -> Moves:
+def plan_readdress(
+    members: Sequence[AddressedHost], nodes: Sequence[Node], encrypted: Sequence[str] = (), interruption: bool = False
+) -> Moves:
     """Return the work for all hosts whose addresses differ, and for those whose move was interrupted.
 
     `nodes` are the nodes of the swarm as cluster_info returns them, and empty without a live manager. `encrypted` are the names of networks
@@ -132,7 +134,7 @@ def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: 
     return Moves(problems=tuple(problems)) if problems else Moves(tuple(moves), restarts=tuple(restarts))
 
 
-def _rejoin_problem(member: Member, nodes: Sequence[Node], interruption: bool) -> Problem | None:
+def _rejoin_problem(member: AddressedHost, nodes: Sequence[Node], interruption: bool) -> Problem | None:
     """Return why a host cannot give up its state. The other managers must have a majority without it, and tolerate one more loss."""
     in_raft = [node["id"] for node in nodes if node["reachability"]]
     if not nodes:
@@ -147,14 +149,14 @@ def _rejoin_problem(member: Member, nodes: Sequence[Node], interruption: bool) -
     return None
 
 
-def _no_live_manager(members: Sequence[Member]) -> Problem:
+def _no_live_manager(members: Sequence[AddressedHost]) -> Problem:
     stranded = [member.host for member in members if member.stranded and member.membership.role == "manager"]
     if stranded:
         return Problem(SWARM, f"it has no leader, and these managers no longer have their addresses: {', '.join(stranded)}", RECOVER_FIRST)
     return Problem(SWARM, "no live manager is in this run", "Add the managers to the run, and check `docker info` on them")
 
 
-def _duplicate_addresses(members: Sequence[Member]) -> list[Problem]:
+def _duplicate_addresses(members: Sequence[AddressedHost]) -> list[Problem]:
     problems: list[Problem] = []
     owners: dict[str, str] = {}
     for member in members:
@@ -166,7 +168,7 @@ def _duplicate_addresses(members: Sequence[Member]) -> list[Problem]:
     return problems
 
 
-def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None:
+def _member_problem(member: AddressedHost, by_id: Mapping[str, Node]) -> Problem | None:
     """Return a problem if the host is in an error state or in another swarm."""
     membership = member.membership
     own = None if member.rejoins else own_problem(membership)
@@ -181,7 +183,7 @@ def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None
     return None
 
 
-def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
+def _move(member: AddressedHost, by_id: Mapping[str, Node]) -> Move | None:
     """Return the remaining work for a host; None if its addresses are correct and no move was interrupted."""
     membership = member.membership
     own = by_id[membership.node_id] if membership.state != "inactive" else None
@@ -225,14 +227,14 @@ def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
     )
 
 
-def _record(member: Member, node: Node) -> Record:
+def _record(member: AddressedHost, node: Node) -> Record:
     found = member.membership
     listen = "" if host_part(found.listen_addr) == found.node_addr else found.listen_addr
     data_path = "" if found.data_path_addr == found.node_addr else found.data_path_addr
     return Record(member.host, str(node["role"]), str(node["availability"]), listen, data_path)
 
 
-def _join_addresses(member: Member, record: Record) -> Addresses:
+def _join_addresses(member: AddressedHost, record: Record) -> Addresses:
     """Return the addresses for the join: the requested ones, and the old ones for options that are not set."""
     requested = member.requested
     addresses = Addresses(
@@ -243,7 +245,7 @@ def _join_addresses(member: Member, record: Record) -> Addresses:
     return without_interface_names(addresses, member.interfaces)
 
 
-def _describe(member: Member, record: Record, differences: Sequence[AddressDifference], has_left: bool, rejoins: bool) -> str:
+def _describe(member: AddressedHost, record: Record, differences: Sequence[AddressDifference], has_left: bool, rejoins: bool) -> str:
     node = f"{member.host} ({record.role}, {record.availability})"
     if differences:
         return f"{node}: " + ", ".join(f"{change.option} from {change.found} to {change.requested}" for change in differences)
@@ -255,7 +257,7 @@ def _describe(member: Member, record: Record, differences: Sequence[AddressDiffe
     return f"{node}: restore the role, availability and labels ({CONTINUED})"
 
 
-def _address_problems(member: Member, addresses: Addresses, encrypted: Sequence[str]) -> list[Problem]:
+def _address_problems(member: AddressedHost, addresses: Addresses, encrypted: Sequence[str]) -> list[Problem]:
     """Return everything that would prevent a host from working with these addresses. It must be known before the host leaves."""
     return [
         *address_problems(addresses, member.interfaces, member.membership.engine_version, member.host),
@@ -276,7 +278,9 @@ def _unencrypted_networks(host: str, addresses: Addresses, encrypted: Sequence[s
     return [Problem(host, reason, fix)]
 
 
-def _with_managers(moves: Sequence[Move], members: Sequence[Member], restarts: Sequence[Restart]) -> tuple[list[Move], list[Problem]]:
+def _with_managers(
+    moves: Sequence[Move], members: Sequence[AddressedHost], restarts: Sequence[Restart]
+) -> tuple[list[Move], list[Problem]]:
     """Return the moves, each with another host that is a live manager at that time, and is not moving then."""
     live = [member for member in members if member.membership.live_manager]
     moved = {restart.host: restart.addresses for restart in restarts}
@@ -292,7 +296,7 @@ def _with_managers(moves: Sequence[Move], members: Sequence[Member], restarts: S
     return result, []
 
 
-def _called_address(manager: Member, moves: Sequence[Move]) -> str:
+def _called_address(manager: AddressedHost, moves: Sequence[Move]) -> str:
     """Return the address at which a join calls a manager that has not moved: its new one, if it already listens there.
 
     The route to this address gives the joining node its address for IPsec, also after each later start of Docker.
@@ -339,10 +343,12 @@ def _unreachable_managers(moves: Sequence[Move], nodes: Sequence[Node]) -> list[
     return [Problem(SWARM, reason, "Start these nodes, or remove them with the playbook remove_node, then run again")]
 
 
-def read_members(hosts: Sequence[Mapping[str, Any]]) -> list[Member]:
+def read_members(hosts: Sequence[Mapping[str, Any]]) -> list[AddressedHost]:
     """Return the members from the results of cluster_info on each host, together with the requested addresses."""
     return [
-        Member(str(host["host"]), read_shown_membership(host["membership"]), read_interfaces(host.get("interfaces")), read_addresses(host))
+        AddressedHost(
+            str(host["host"]), read_shown_membership(host["membership"]), read_interfaces(host.get("interfaces")), read_addresses(host)
+        )
         for host in hosts
     ]
 

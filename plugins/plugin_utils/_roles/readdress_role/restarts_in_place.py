@@ -29,7 +29,7 @@ INTERRUPTION = "Docker restarts there, and its containers with it"
 
 
 @dataclass(frozen=True)
-class Member:
+class AddressedHost:
     """A host of the inventory: its membership, its interfaces, and its requested addresses.
 
     One that `rejoins` must become a new node, also if its addresses stay.
@@ -67,7 +67,7 @@ class Restart:
     manager_addr: str = ""
 
 
-def only_manager(members: Sequence[Member], nodes: Sequence[Node]) -> Member | None:
+def only_manager(members: Sequence[AddressedHost], nodes: Sequence[Node]) -> AddressedHost | None:
     """Return the only member of Raft. It is not live if it is locked, or if it listens on an address that is gone."""
     in_raft = [node["id"] for node in nodes if node["reachability"]]
     for member in members:
@@ -78,7 +78,7 @@ def only_manager(members: Sequence[Member], nodes: Sequence[Node]) -> Member | N
     return None
 
 
-def plan_restarts(members: Sequence[Member], nodes: Sequence[Node], allowed: bool) -> tuple[list[Restart], list[Problem]]:
+def plan_restarts(members: Sequence[AddressedHost], nodes: Sequence[Node], allowed: bool) -> tuple[list[Restart], list[Problem]]:
     """Return the restarts in their order, the manager first. A manager that still works restarts only if an interruption is `allowed`."""
     manager = only_manager(members, nodes)
     restart = _manager_restart(manager) if manager else None
@@ -102,7 +102,7 @@ def plan_restarts(members: Sequence[Member], nodes: Sequence[Node], allowed: boo
     return [planned for planned in restarts if planned], []
 
 
-def _raft_address(manager: Member) -> str:
+def _raft_address(manager: AddressedHost) -> str:
     """Return the address that the only manager will have in Raft. Its port stays, unless the inventory has one."""
     requested = without_interface_names(manager.requested, manager.interfaces).advertise_addr or manager.membership.node_addr
     address = with_port(requested, {})
@@ -110,7 +110,7 @@ def _raft_address(manager: Member) -> str:
     return f"{address.rpartition(':')[0]}:{ports[0]}" if ports else address
 
 
-def _manager_restart(manager: Member) -> Restart | None:
+def _manager_restart(manager: AddressedHost) -> Restart | None:
     if manager.differences:
         return _restart(manager, "only manager", [])
     old = [address for _id, address in manager.membership.managers if not manager.has(address)]
@@ -119,14 +119,14 @@ def _manager_restart(manager: Member) -> Restart | None:
     return Restart(manager.host, Addresses(), f"{manager.host} (only manager): Raft address from {old[0]} to {_raft_address(manager)}", "")
 
 
-def _worker_restart(worker: Member, managers: Sequence[str], manager_moves: bool) -> Restart | None:
+def _worker_restart(worker: AddressedHost, managers: Sequence[str], manager_moves: bool) -> Restart | None:
     known = [address for _id, address in worker.membership.managers]
     if manager_moves or not knows_a_manager(known, managers):
         return _restart(worker, "worker", [f"manager from {', '.join(known)} to {managers[0]}"], managers[0])
     return _restart(worker, "worker", []) if worker.stranded else None
 
 
-def _restart(member: Member, role: str, changes: Sequence[str], manager_addr: str = "") -> Restart:
+def _restart(member: AddressedHost, role: str, changes: Sequence[str], manager_addr: str = "") -> Restart:
     described = [f"{difference.option} from {difference.found} to {difference.requested}" for difference in member.differences]
     described += changes
     addresses = without_interface_names(member.requested, member.interfaces) if member.differences else Addresses()

@@ -23,7 +23,7 @@ from ..maintenance_role.turns import detached
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
 from .last_restarts import early_hosts, plan_ipsec_repairs
 from .moves import Move, Moves, plan_readdress, read_members, show_moves
-from .restarts_in_place import Member, Node, Restart
+from .restarts_in_place import AddressedHost, Node, Restart
 
 
 def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
@@ -34,7 +34,7 @@ def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
     return {name: address for name, address in addresses.items() if address}
 
 
-def _as_rejoining(member: Member, nodes: Sequence[Node]) -> Member:
+def _as_rejoining(member: AddressedHost, nodes: Sequence[Node]) -> AddressedHost:
     """Return the member that `readdress_rejoin` names. If its certificate is damaged, only the managers know its node."""
     own = member.membership
     named = [str(node["id"]) for node in nodes if node["hostname"] == member.host]
@@ -49,7 +49,7 @@ def _not_a_node(run: Run, host: str) -> str:
     return f"readdress_rejoin: {host} is not a host of this run that answers. Use one of: {', '.join(run.active)}."
 
 
-def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPath]:
+def _data_paths(run: Run, members: Sequence[AddressedHost], plan: Moves) -> list[DataPath]:
     """Return the data paths of all nodes, those that change in the order of the plan."""
     work: list[Restart | Move] = [*plan.restarts, *plan.moves]
     planned = {step.host: step.addresses for step in work}

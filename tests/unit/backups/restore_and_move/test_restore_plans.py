@@ -15,8 +15,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.mou
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.snapshots import Snapshot
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.first_start import due_backups, release_step
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import (
+    DataNode,
     Location,
-    Member,
     RestoreRequest,
     Use,
 )
@@ -24,11 +24,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_an
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.temporary import loading_spec, volumes_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import AWAITS_LABEL
 
-ONE, TWO = Member("n1", "node1", True), Member("n2", "node2", True)
+ONE, TWO = DataNode("n1", "node1", True), DataNode("n2", "node2", True)
 MOUNTS = (Mount("db", "/data", has_options=True),)
 IN_PLACE = Location("db", ONE, ONE, exists=True, is_movable=True, mounts=MOUNTS, local=("db",))
 ELSEWHERE = replace(IN_PLACE, target=TWO, moves=True)
-SPREAD = replace(IN_PLACE, is_movable=False, source=Member())
+SPREAD = replace(IN_PLACE, is_movable=False, source=DataNode())
 RUNNING = Target(has_task=True, is_healthy=True, sizes={"db": 5})
 ON_A_SHARE = replace(RUNNING, shared=frozenset({"db"}))
 COMMAND = Job("db", "restore", "empty", Snapshot("a" * 64, 0, "", "node1", (), {}), (Part("db"),), MOUNTS)

@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.app
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.model import Failed
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_archive import digest, pack, unpack
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_switch import Switcher
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import Member, Switch
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import DataNode, Switch
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="only root can set owners and trusted attributes")
 ACL = bytes.fromhex("02000000 01000700ffffffff 0200070021000000 04000500ffffffff 10000700ffffffff 20000500ffffffff")
@@ -39,7 +39,7 @@ def folders(request, tmp_path, monkeypatch):
 
 def switcher(*folders):
     """No container runs, and nothing is synced."""
-    made = Switcher(Switch("db", "db", Member(), sources=tuple(map(str, folders))), 60)
+    made = Switcher(Switch("db", "db", DataNode(), sources=tuple(map(str, folders))), 60)
     made.programs.run = lambda *_argv: ""
     return made
 

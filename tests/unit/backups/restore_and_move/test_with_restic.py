@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.mounts import Mount
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import apply_restore
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_switch import Journal
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import Location, Member, RestoreRequest
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import DataNode, Location, RestoreRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import waiting
 from fakes.backup_node import HERE, BackupNode, restic_programs
 
@@ -227,7 +227,9 @@ def test_site_restores_only_onto_a_node_without_data(node):
 def awaiting(*mounts):
     """The location of a service that site has created for a restore."""
     local = tuple(mount.source for mount in mounts)
-    return asdict(Location("db", HERE, Member(), exists=True, is_movable=True, moves=True, awaits_restore=True, mounts=mounts, local=local))
+    return asdict(
+        Location("db", HERE, DataNode(), exists=True, is_movable=True, moves=True, awaits_restore=True, mounts=mounts, local=local)
+    )
 
 
 def first_plan(node, location):

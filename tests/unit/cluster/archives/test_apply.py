@@ -12,10 +12,10 @@ from pathlib import Path
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import Manifest, Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest
 
 MANIFEST = Manifest(
-    "c1", "n1", "node1", "10.0.0.11", "20.10.24", False, "2026-11-20T15:28:42Z", (Member("n1", "node1", "manager", "10.0.0.11"),)
+    "c1", "n1", "node1", "10.0.0.11", "20.10.24", False, "2026-11-20T15:28:42Z", (ArchivedNode("n1", "node1", "manager", "10.0.0.11"),)
 )
 
 

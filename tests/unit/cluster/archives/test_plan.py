@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import Manifest, Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.plan import (
     RequestedState,
     Source,
@@ -37,7 +37,7 @@ def nodes(*states: str) -> tuple[object, ...]:
 
 
 def manifest(autolock: bool = False, managers: int = 1) -> Manifest:
-    members = tuple(Member(f"n{number}", f"node{number}", "manager", f"10.0.0.1{number}") for number in range(1, managers + 1))
+    members = tuple(ArchivedNode(f"n{number}", f"node{number}", "manager", f"10.0.0.1{number}") for number in range(1, managers + 1))
     return Manifest("c1", "n1", "node1", "10.0.0.11", "20.10.24", autolock, "2026-11-20T15:28:42Z", members)
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.commands import allow_commands
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import SwarmStatus
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.read import member_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.verdicts import End
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.packet import Packet
@@ -56,12 +56,15 @@ def test_a_rule_for_firewalld_is_in_the_zone_that_blocks(chain: str) -> None:
     ("swarm", "expected"),
     [
         ({"LocalNodeState": "inactive"}, None),
-        ({"LocalNodeState": "locked"}, Member()),
-        ({"LocalNodeState": "active"}, Member({"10.9.0.12"}, has_encrypted=True)),
-        ({"LocalNodeState": "active", "ControlAvailable": True}, Member({"10.9.0.12", "10.9.0.13"}, is_manager=True, has_encrypted=True)),
+        ({"LocalNodeState": "locked"}, SwarmStatus()),
+        ({"LocalNodeState": "active"}, SwarmStatus({"10.9.0.12"}, has_encrypted=True)),
+        (
+            {"LocalNodeState": "active", "ControlAvailable": True},
+            SwarmStatus({"10.9.0.12", "10.9.0.13"}, is_manager=True, has_encrypted=True),
+        ),
     ],
 )
-def test_only_live_nodes_count(swarm: dict[str, Any], expected: Member | None) -> None:
+def test_only_live_nodes_count(swarm: dict[str, Any], expected: SwarmStatus | None) -> None:
     answers = {
         "/info": {"Swarm": swarm},
         "/networks": [{"Id": "mesh", "Ingress": True}, {"Id": "back", "Options": {"encrypted": ""}}],

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import SwarmStatus
 
 from ..guard_service.test_guard import apply
 from ..guard_service.test_guard_kernel import CLOSED, node, pytestmark, shell
@@ -20,7 +20,7 @@ from ..guard_service.test_guard_kernel import CLOSED, node, pytestmark, shell
 __all__ = ["node", "pytestmark"]
 
 NODES = ["10.9.0.11", "10.9.0.12"]
-MANAGER = Member(NODES, is_manager=True, has_encrypted=True)
+MANAGER = SwarmStatus(NODES, is_manager=True, has_encrypted=True)
 DROP = "iptables -P INPUT DROP"
 ALL = "2377/tcp, 7946/tcp, 7946/udp, ESP and 4789/udp"
 
@@ -34,7 +34,7 @@ def removal(node: Any, options: dict[str, Any], monkeypatch: pytest.MonkeyPatch)
         work = FirewallWork({**options, "state": "absent", **more}, node)
         return work.plan(work.read())
 
-    def build(rules: str, member: Member | None = MANAGER, **changes: Any) -> Any:
+    def build(rules: str, member: SwarmStatus | None = MANAGER, **changes: Any) -> Any:
         monkeypatch.setattr(read, "read_member", lambda _host: member)
         shell(rules)
         apply(node, options, **{"peers": NODES, "published": [], **changes})
@@ -73,12 +73,12 @@ def test_the_printed_commands_end_the_refusal(removal: Any, rules: str, blocked:
         (f"{DROP}; iptables -A INPUT -m mark --mark 1 -j ACCEPT", MANAGER),
         (f"{DROP}; iptables -N OWN; iptables -A OWN -j ACCEPT; iptables -A INPUT -m mark --mark 1 -j OWN", MANAGER),
         (f"{CLOSED}; nft add rule inet own input ether saddr 02:00:00:00:00:01 accept", MANAGER),
-        (DROP, Member()),
-        (DROP, Member(NODES[:1], is_manager=True, has_encrypted=True)),
+        (DROP, SwarmStatus()),
+        (DROP, SwarmStatus(NODES[:1], is_manager=True, has_encrypted=True)),
     ],
     ids=["mark", "jump", "MAC address", "Docker does not answer", "no other live node"],
 )
-def test_an_uncertain_block_is_a_warning(removal: Any, rules: str, member: Member) -> None:
+def test_an_uncertain_block_is_a_warning(removal: Any, rules: str, member: SwarmStatus) -> None:
     plan = removal(rules, member)()
     assert not plan.problems
     assert f"may block {ALL} from 10.9.0.12" in plan.warnings[-1]
@@ -88,13 +88,13 @@ def test_an_uncertain_block_is_a_warning(removal: Any, rules: str, member: Membe
     ("rules", "member", "more"),
     [
         (f"{DROP}; iptables -A INPUT -i eth0 -s 10.9.0.0/24 -d 10.9.0.11 -j ACCEPT", MANAGER, {}),
-        (f"{DROP}; iptables -A INPUT -s 10.9.0.0/24 ! -p 50 -j ACCEPT", Member(NODES, is_manager=True), {}),
+        (f"{DROP}; iptables -A INPUT -s 10.9.0.0/24 ! -p 50 -j ACCEPT", SwarmStatus(NODES, is_manager=True), {}),
         (DROP, None, {}),
         (DROP, MANAGER, {"_without_swarm": True}),
     ],
     ids=["allowed", "no encrypted network", "in no swarm", "reset"],
 )
-def test_a_harmless_removal_has_no_message(removal: Any, rules: str, member: Member | None, more: dict[str, Any]) -> None:
+def test_a_harmless_removal_has_no_message(removal: Any, rules: str, member: SwarmStatus | None, more: dict[str, Any]) -> None:
     plan = removal(rules, member)(**more)
     assert plan.steps
     assert (plan.problems, plan.warnings) == ((), ())

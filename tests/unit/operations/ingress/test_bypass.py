@@ -18,7 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress import node
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.apply_node import attach
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.names import NAME
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.node import Node, Route
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.node import NodeBypass, Route
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 from fakes.published import REQUESTED, is_interrupted, published, specs, subnets
@@ -177,10 +177,10 @@ def test_the_plan_gives_the_reason_and_the_length_of_each_gap(run_module: Runner
 
 ROUTES = [Route("web", "tcp", 8080, 80, "front", "10.0.1.2", 2, True), Route("dns", "udp", 53, 5353, "front", "10.0.1.3", 1, True)]
 FILTER = "-A FORWARD -j USERS-OWN\n-A FORWARD -j DOCKER-USER\n-A FORWARD -j DOCKER-FORWARD\n"
-RUNNING = Node(True, "2026-12-26T10:00:00Z", frozenset({NAME, "front"}), filter=FILTER)
+RUNNING = NodeBypass(True, "2026-12-26T10:00:00Z", frozenset({NAME, "front"}), filter=FILTER)
 
 
-def forwarding() -> Node:
+def forwarding() -> NodeBypass:
     """The node after its last step."""
     filter_, nat = (part.replace("-I ", "-A ") for part in node.host_rules(ROUTES, RUNNING, "172.18.0.9").split("*nat"))
     return replace(RUNNING, nat=nat, filter=FILTER + filter_)
@@ -189,7 +189,7 @@ def forwarding() -> Node:
 @pytest.mark.parametrize(
     ("found", "actions"),
     [
-        (Node(), ["import", "create", "start", "connect", "forward"]),
+        (NodeBypass(), ["import", "create", "start", "connect", "forward"]),
         (RUNNING, ["forward"]),
         (forwarding(), []),
         (replace(forwarding(), started="2026-12-26T11:00:00Z"), ["forward"]),
@@ -197,7 +197,7 @@ def forwarding() -> Node:
     ],
     ids=["new", "without rules", "complete", "restarted", "stopped"],
 )
-def test_a_node_continues_from_its_current_state(found: Node, actions: list[str]) -> None:
+def test_a_node_continues_from_its_current_state(found: NodeBypass, actions: list[str]) -> None:
     assert [step.action for step in node.plan_start(ROUTES, found).steps] == actions
 
 
@@ -216,7 +216,7 @@ class Refusing:
 @pytest.mark.parametrize(("action", "undo"), [("start", "stop"), ("connect", "disconnect")])
 def test_an_attachment_that_has_timed_out_is_cleared_and_repeated(monkeypatch: pytest.MonkeyPatch, action: str, undo: str) -> None:
     monkeypatch.setattr(waiting, "time", SimpleNamespace(sleep=lambda _seconds: time.sleep(0.01)))
-    step = next(each for each in node.plan_start(ROUTES, Node()).steps if each.action == action)
+    step = next(each for each in node.plan_start(ROUTES, NodeBypass()).steps if each.action == action)
     engine = Refusing("attaching to network failed: context deadline exceeded", 1)
     attach(engine, step, 10)
     assert engine.calls == [action, action, undo, action]
@@ -230,7 +230,7 @@ def test_an_attachment_that_has_timed_out_is_cleared_and_repeated(monkeypatch: p
 
 def test_a_node_returns_its_ports_before_it_removes_the_container() -> None:
     assert [step.item for step in node.plan_removal(forwarding()).steps] == ["published ports", f"container {NAME}", f"image {NAME}"]
-    assert not node.plan_removal(Node(filter=FILTER)).steps
+    assert not node.plan_removal(NodeBypass(filter=FILTER)).steps
 
 
 def test_the_rules_of_users_come_before_the_bypass_and_no_rule_is_added_twice() -> None:
@@ -257,7 +257,7 @@ def test_the_table_of_nftables_comes_before_iptables_and_has_each_port() -> None
 
 
 def test_a_node_with_the_firewall_backend_nftables_is_not_changed() -> None:
-    plan = node.plan_start(ROUTES, Node(nftables=True))
+    plan = node.plan_start(ROUTES, NodeBypass(nftables=True))
     assert not plan.steps and "ingress_bypass: false" in str(plan.problems[0])
 
 

@@ -27,7 +27,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     list_services,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import collect_checks
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Node, Swarm, check_targets, port_targets
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import (
+    Swarm,
+    TargetNode,
+    check_targets,
+    port_targets,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import (
@@ -39,7 +44,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.checks import check_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
 
-NODES = {name: Node(name, name, f"address-{name}", ready=name != "lost") for name in ("m", "w", "lost")}
+NODES = {name: TargetNode(name, name, f"address-{name}", ready=name != "lost") for name in ("m", "w", "lost")}
 
 
 def service(mode="ingress", replicas=1, **container):

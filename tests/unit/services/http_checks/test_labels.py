@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.model import only_used, parse
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.plan import known_tcp_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.untested_ports import LABEL
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Node, Swarm, port_targets
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Swarm, TargetNode, port_targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.labels import KNOWN
 from fakes.engine import FakeEngine
 
@@ -36,7 +36,7 @@ FTP = {2121: 21, **{port: port for port in range(30000, 30020)}}
 def test_the_ports_of_the_comparison(ports, label, deployed, expected):
     endpoint = {"Ports": [{"PublishedPort": published, "TargetPort": target} for published, target in ports.items()]}
     service = {"ID": "s", "Spec": {"Name": "app", "Labels": {LABEL: label}}, "Endpoint": endpoint}
-    swarm = Swarm("m", {"m": Node("m", "m", "address")}, [service], {"s": [{"NodeID": "m", "Status": {"State": "running"}}]})
+    swarm = Swarm("m", {"m": TargetNode("m", "m", "address")}, [service], {"s": [{"NodeID": "m", "Status": {"State": "running"}}]})
     assert [target.port for target in port_targets(swarm, deployed)] == expected
 
 

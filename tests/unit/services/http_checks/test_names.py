@@ -16,10 +16,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     RemoteCheck,
     list_services,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Node, Swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Swarm, TargetNode
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.send_checks import run_remote_check
 
-NODES = {name: Node(name, name, name) for name in ("m", "w", "idle")}
+NODES = {name: TargetNode(name, name, name) for name in ("m", "w", "idle")}
 VIP = "10.0.1.2"
 
 
