@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of, split
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import ServicesContext, split
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
@@ -60,7 +60,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the result of all modules as one. Fails before the first change if a file or the plan has a problem."""
         arguments = self._validated(tmp, task_vars)
-        context = context_of(arguments)
+        context = ServicesContext.of(arguments)
         end_with_ansible()
         unread = [entry for entry in arguments["stacks"] if entry["keep_env"] and not entry[LAST_DEPLOY]]
         if unread:

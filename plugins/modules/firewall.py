@@ -344,7 +344,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import FirewallContext
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import build, options
@@ -361,7 +361,7 @@ def main() -> None:
     )
     if module.params["state"] == "confirmed":
         run(module, lambda _module: Confirmation(Host()))
-    elif not context_of(module.params).only_limits:
+    elif not FirewallContext.of(module.params).only_limits:
         run(module, build)
     elif can_limit(module.params, Host()):
         run(module, build_limits)

@@ -141,7 +141,7 @@ results:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import DiagnosisContext
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec, connect
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send import probe_from_outside, probe_node
 
@@ -160,7 +160,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    run_reading(module, lambda _module: probe_from_outside(params) if context_of(params).outside else probe_node(connect(params), params))
+    is_outside = DiagnosisContext.of(params).outside
+    run_reading(module, lambda _module: probe_from_outside(params) if is_outside else probe_node(connect(params), params))
 
 
 if __name__ == "__main__":

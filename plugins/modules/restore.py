@@ -110,7 +110,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import context_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import ClusterContext
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
@@ -175,7 +175,7 @@ class RestoreWork(Reconciliation[Target]):
             self.engine = client.connect(self._params)
 
     def _isolate(self) -> None:
-        isolation = context_of(self._params).isolation
+        isolation = ClusterContext.of(self._params).isolation
         if not isolation:
             return
         try:

@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Any, Callable, Protocol
 
 from .._base.core.commands import Commands
-from .._base.core.context import context_of
+from .._base.core.context import FirewallContext
 from .._base.core.errors import SwarmError
 from .._base.core.plan import Plan, Problem, Step
 from .._base.core.work import Reconciliation
@@ -105,7 +105,7 @@ class FirewallWork(Reconciliation[Observed]):
             self._problems = blocked + apply_rollback.rollback_problems(host, self._desired.confirm_within)
         self._backend: HostBackend = BACKENDS[self._name](host)
         if self._name == "firewalld" and uses_nftables(host):
-            self._backend = FirewalldOnNftables(host, context_of(options).only_limits, context_of(options).can_install)
+            self._backend = FirewalldOnNftables(host, FirewallContext.of(options).only_limits, FirewallContext.of(options).can_install)
         self._previous = self._previous_backends(self._active)
         self._file_warnings = nftables_file_warnings(host, self._active) if self._desired.present and options["role"] != "edge" else ()
         self._systemd = host.exists("/run/systemd/system")
@@ -140,11 +140,11 @@ class FirewallWork(Reconciliation[Observed]):
         if self._guard and self._docker.runs:
             installed = replace(installed, unprotected=read_unprotected(self._host))
         found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
-        is_edge = self._options.get("role") == "edge" and not context_of(self._options).only_limits
+        is_edge = self._options.get("role") == "edge" and not FirewallContext.of(self._options).only_limits
         has_unset = None in (self._options["encrypted"], self._options["data_path_port"])
         if self._desired.present and (is_edge or has_unset):
             found = replace(found, in_use=read_options_in_use())
-        if not self._desired.present and not context_of(self._options).without_swarm:
+        if not self._desired.present and not FirewallContext.of(self._options).without_swarm:
             from .removal.read import read_remaining
 
             found = replace(found, remaining=read_remaining(self._host, found))
@@ -153,7 +153,7 @@ class FirewallWork(Reconciliation[Observed]):
         # a firewalld that this run starts has no rules to read yet
         if self._desired.present and not (found.problems or self._starts):
             desired = parse_firewall(with_current(self._options, found))
-            uses = Uses(**context_of(self._options).site.get("uses", {}))
+            uses = Uses(**FirewallContext.of(self._options).site.get("uses", {}))
             found = replace(found, blocked=read_blocked(self._host, found, desired, self._docker, uses))
         return found
 
@@ -185,7 +185,7 @@ class FirewallWork(Reconciliation[Observed]):
         complete = replace(
             complete, warnings=(*self._file_warnings, *docker.warnings, *in_vain, *opened, *kept, *left_blocked, *self._warnings(found))
         )
-        if self._desired.present or context_of(self._options).without_swarm:
+        if self._desired.present or FirewallContext.of(self._options).without_swarm:
             return complete
         from .removal.plan import with_consequences
 
@@ -198,7 +198,7 @@ class FirewallWork(Reconciliation[Observed]):
             options["opens_output"] = options["opens_output"] or found.blocked.needs_outgoing_rules
             options["openings"] = found.blocked.outgoing.openings
         unlisted = without(parse_published(current_published(found)), parse_published(options["published"]))
-        self._kept_limits = kept_limits(unlisted, context_of(options).leaving)
+        self._kept_limits = kept_limits(unlisted, FirewallContext.of(options).leaving)
         self._removed_limits = without(unlisted, [limit for limit, _warning in self._kept_limits])
         kept = [limit.shown() for limit, _warning in self._kept_limits]
         self._desired = parse_firewall({**options, "published": [*options["published"], *kept]})

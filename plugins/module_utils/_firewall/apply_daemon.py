@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from .._base.core.commands import Command
-from .._base.core.context import context_of
+from .._base.core.context import HostContext
 from .._base.core.plan import Step
 from .._base.kernel import netlink
 from .._base.system.host import Host
@@ -27,7 +27,7 @@ class DaemonAndRules(DaemonWork):
 
     def __init__(self, module: Any, host: Host | None = None) -> None:
         super().__init__(module, host)
-        self._of_inventory = Needs(**(context_of(module.params).role or {}).get("_nftables", {}))
+        self._of_inventory = Needs(**(HostContext.of(module.params).role or {}).get("_nftables", {}))
 
     def _read_daemon(self) -> Daemon:
         found, host = super()._read_daemon(), self._host

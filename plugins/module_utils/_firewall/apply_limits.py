@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from .._base.core.context import context_of
+from .._base.core.context import FirewallContext
 from .._base.core.plan import Plan, Problem
 from .._base.system.host import Host
 from .._base.system.port_limits import read_limits
@@ -73,7 +73,7 @@ def _refused(found: Observed, reason: str) -> Plan[Observed]:
 
 def _opens_ports(options: Mapping[str, Any], host: Host) -> bool:
     """Return whether the ports open on this host. Those of services open only on a node."""
-    return context_of(options).without_swarm or host.exists(GWBRIDGE)
+    return FirewallContext.of(options).without_swarm or host.exists(GWBRIDGE)
 
 
 def can_limit(options: Mapping[str, Any], host: Host) -> bool:

@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from .._base.core.context import context_of, split
+from .._base.core.context import Context, split
 from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
 from .apply_modules import run_checks, run_modules
@@ -37,11 +37,11 @@ def serve_deploy(params: DeployRequest, module: Any) -> Mapping[str, Any]:
     if params["read"]:
         return _read(params["read"])
     if params["modules"]:
-        return run_modules(params["modules"], context_of(params).run, bool(params["unlock"]), module)
+        return run_modules(params["modules"], Context.of(params).run, bool(params["unlock"]), module)
     if params["unlock"]:
         from .apply_queue import unlock
 
-        unlock(reading_engine(LOCAL_ENGINE), context_of(params).run)
+        unlock(reading_engine(LOCAL_ENGINE), Context.of(params).run)
         return {}
     return _plan(params)
 

@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import Any
 
 from .._base.core import apply_module
-from .._base.core.context import context_of
+from .._base.core.context import ServicesContext
 from .._base.core.errors import SwarmError
 from .._base.core.progress import Watch
 from .._base.core.table import Document, Json
@@ -66,7 +66,7 @@ def _run_changes(name: str, options: Document, outer: Any) -> Json:
 
 def _with_shorter_pause(options: Document, elapsed: float) -> Document:
     """Count the time of the earlier modules toward the pause before the next progress."""
-    progress = context_of(options).progress
+    progress = ServicesContext.of(options).progress
     if not progress:
         return options
     pause = max(Watch.pause, progress["pause"] - elapsed)

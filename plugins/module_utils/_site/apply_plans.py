@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from .._base.core.context import context_of
+from .._base.core.context import Context
 from .._base.core.table import Json
 from .._base.engine.client import SOCKET
 from .._base.engine.plain import reading_engine
@@ -27,7 +27,7 @@ def plan_options() -> Json:
 
 def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> DeployReport:
     """Return the plans of this host. With the option `_run`, a deploy takes its locks for them."""
-    context = context_of(params)
+    context = Context.of(params)
     entries = params["plans"]
     if not context.run:
         return with_unlisted(plan(entries), entries, context.unlisted)

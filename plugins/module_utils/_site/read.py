@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from .._base.core.context import context_of
+from .._base.core.context import Context
 from .._base.core.work import Module
 from .read_plans import deploy_module, engine_of, plan_entries
 
@@ -19,7 +19,7 @@ def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, An
     engine = engine_of(entries)
     plans = plan_entries(entries, site_module, engine)
     for entry in entries:
-        plan, known = plans[entry["name"]], context_of(entry["options"]).site.get("new_swarm")
+        plan, known = plans[entry["name"]], Context.of(entry["options"]).site.get("new_swarm")
         if known and plan["steps"] and not plan["problems"]:
             from .read_new_swarm import NewSwarm, add_later_problems
 

@@ -23,7 +23,7 @@ from urllib.parse import quote, quote_plus
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString
 
-from ...module_utils._base.core.context import context_of, packed
+from ...module_utils._base.core.context import Context, packed
 from ...module_utils._base.core.private import PRIVATE
 from ...module_utils._base.core.sensitive import (
     FREE_TEXTS,
@@ -223,7 +223,7 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         # a host gets no secret that it does not get anyway
         if used := secrets_in(given, NEVER_SHOWN):
             given = {**given, OPTION: sorted(used)}
-        has_record = "plans" in given or context_of(given).returns_effects
+        has_record = "plans" in given or Context.of(given).returns_effects
         with ExitStack() as stack:
             if has_record:
                 stack.enter_context(without_connection_output(action))

@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from ...module_utils._base.core.context import ServicesContext
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.spec.image_names import with_references
@@ -84,7 +85,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
         problems += stack.problems
         if entry.get("prune") or entry.get("state") == "absent":
             pruned.append(stack.name)
-    entries = plan_entries(stacks, pruned, options.get("registries") or (), options.get("_planned"))
+    entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
     with_common = tuple(_with_common_options(entry, options) for entry in entries)
     warnings = tuple(warning for stack in stacks for warning in stack.warnings)
     return StackRequest(tuple(stacks), with_common, tuple(problems), warnings)
@@ -95,7 +96,7 @@ def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
     common = {name: options[name] for name in COMMON if name in options}
     if entry["module"] == "networks":
         # the roles give the subnets and MTUs of the hosts, with which the networks are compared
-        common.update(options.get("_host_addresses", {}))
+        common.update(ServicesContext.of(options).host_addresses)
         if options.get("allow_interruption"):
             common["allow_interruption"] = True
     elif entry["module"] == "services":

@@ -16,7 +16,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from typing import Any
 
-from .context import context_of
+from .context import Context
 from .deploy_queue import Ticket
 from .errors import Interrupted, SwarmError
 from .lock_holder import HELD, LOST, RESERVED_SECONDS, Holder, Lock, LockLost
@@ -123,7 +123,7 @@ def locked(work: Any, module: Any) -> Iterator[None]:
     They stay reserved for the next task of a playbook, unless this task has failed. A deploy and an
     operation keep them after a failure, too, since they can still roll back.
     """
-    run = context_of(module.params).run
+    run = Context.of(module.params).run
     if run:
         holder = this_process(run, module._name.rpartition(".")[2])
         here = str(module.params.get("docker_host") or "unix:").startswith("unix:")

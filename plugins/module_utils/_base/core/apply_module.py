@@ -13,7 +13,7 @@ from typing import Any, Callable
 from ansible.module_utils import basic
 
 from . import sensitive
-from .context import OPTION, context_of, split
+from .context import OPTION, Context, split
 from .errors import SwarmError
 from .private import hide
 from .read_inventory import set_hosts
@@ -39,7 +39,7 @@ class AnsibleModule(basic.AnsibleModule):
         """Take the context out, and give old options today's names, before Ansible validates and logs the options."""
         super()._load_params()
         self._context = self.params.pop(OPTION, {})
-        context = context_of(self._context)
+        context = Context.of(self._context)
         set_hosts(context.inventory)
         sensitive.KNOWN.update(context.sensitive)
         self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]

@@ -12,17 +12,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
-from typing import Any
+from typing import Any, TypeVar
 
 OPTION = "_context"
 Values = Mapping[str, Any]
+Family = TypeVar("Family", bound="Context")
 
 
 @dataclass(frozen=True)
 class Context:
-    """A user's own task gets the defaults, except for the fields that its action plugin sets."""
+    """The fields of several families. A user's own task gets the defaults, except for the fields that its action plugin sets."""
 
-    # several modules
     run: Values = field(default_factory=dict)  # the holder of the locks
     inventory: Values = field(default_factory=dict)  # the hosts, for the names of nodes
     sensitive: Sequence[str] = ()  # the secrets in the options
@@ -30,17 +30,31 @@ class Context:
     bridges: Values | None = None  # what a new bridge must not cover
     declared: Sequence[str] = ()  # the objects of other roles, which `exclusive` keeps
     unlisted: Sequence[str] = ()  # the kinds in which a plan looks for objects without an entry
+    returns_effects: bool = False  # as a plan does
 
-    # services, containers
+    @classmethod
+    def of(cls: type[Family], options: Values) -> Family:
+        """Return the fields of this family among the options."""
+        return cls(**{each.name: value for each in fields(cls) if (value := options.get(f"_{each.name}")) is not None})
+
+
+@dataclass(frozen=True)
+class ContainersContext(Context):
+    """For the module `containers`."""
+
+    availability: str = "active"
     requires_answer: bool = False  # a published port that is dead fails the run
     compares: bool = False  # a new container must serve the ports of the one that it replaces
-
-    # containers
     defers_ports: bool = False  # a later task judges the ports that do not answer yet
     unjudged: Sequence[str] = ()  # for that task: these containers
     served: Sequence[str] = ()  # and the ports that have answered before the run
 
-    # services
+
+@dataclass(frozen=True)
+class ServicesContext(Context):
+    """For the modules `services` and `stacks`. Only `stacks` has the last three fields."""
+
+    requires_answer: bool = False  # as for containers
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
     subnets: Values = field(default_factory=dict)  # of the networks after the earlier plans of the run
@@ -52,7 +66,6 @@ class Context:
     only_changed: bool = False  # a later task waits for the other services
     warned: bool = False  # the plan has shown the warnings
     validates: bool = False  # no deploy follows
-    returns_effects: bool = False  # as a plan does
     compare_tags: bool = False
     roll_back: Sequence[str] = ()
     timeout_name: str = "wait_timeout"
@@ -60,13 +73,15 @@ class Context:
     continued: Sequence[str] | None = None  # the stacks that have a later wave
     keep_unproved: bool = False  # a later wave verifies the release
     proved: Sequence[str] = ()  # the services of earlier waves that this one verifies
-
-    # stacks, which has those of services, too
     plans: Values = field(default_factory=dict)  # those that the playbook has just shown
     planned: Values = field(default_factory=dict)  # what earlier roles would create in check mode
     host_addresses: Values = field(default_factory=dict)
 
-    # networks, ingress_network, attachments, containers
+
+@dataclass(frozen=True)
+class NetworksContext(Context):
+    """For the modules `networks`, `ingress_network` and `attachments`, and for the networks of `containers`."""
+
     tested_networks: Values | None = None
     container_nodes: Sequence[str] | None = None  # where the role can move containers
     removals: Values = field(default_factory=dict)  # the services that the run removes later
@@ -75,28 +90,43 @@ class Context:
     move: Values | None = None  # of all containers to another network
     swarm_networks: Values = field(default_factory=dict)  # those that an earlier task creates
     network_traits: Values = field(default_factory=dict)  # of the networks that an earlier task creates
-    availability: str = "active"
 
-    # firewall
+
+@dataclass(frozen=True)
+class FirewallContext(Context):
+    """For the module `firewall`."""
+
     can_install: bool = False  # the caller installs missing packages
     leaving: Sequence[Values] = ()  # the ports that keep their limits for now
     only_limits: bool = False
     without_swarm: bool = False  # act whether or not the host is in a swarm
 
-    # daemon_config, host
+
+@dataclass(frozen=True)
+class HostContext(Context):
+    """For the modules `daemon_config` and `host`."""
+
     role: Values | None = None  # the variables of the role engine
     installed: str | None = None  # "done" or "up_to_date"
     needs: Values | None = None  # what Docker awaits at boot
     daemon: Values | None = None  # the requested daemon.json
 
-    # cluster_info, membership, nodes, restore
+
+@dataclass(frozen=True)
+class ClusterContext(Context):
+    """For the modules `cluster_info`, `membership`, `nodes` and `restore`."""
+
     name: str | None = None  # to resolve on the host
     sources: Sequence[str] = ()  # the volumes and folders to test for data
     restarted: bool = False  # the run has just restarted Docker
     storage: Values = field(default_factory=dict)  # the mounts of each node
     isolation: Values | None = None
 
-    # evidence, preflight_host, probe
+
+@dataclass(frozen=True)
+class DiagnosisContext(Context):
+    """For the modules `evidence`, `preflight_host` and `probe`."""
+
     details: bool = False
     watch: int = 0  # seconds
     repeat: Sequence[Values] = ()  # the checks to send during the watch
@@ -107,7 +137,7 @@ class Context:
     outside: bool = False  # the host is not in the swarm
 
 
-_KEYS = frozenset(f"_{each.name}" for each in fields(Context))
+_KEYS = frozenset(f"_{each.name}" for family in Context.__subclasses__() for each in fields(family))
 
 
 def split(options: Values) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -121,9 +151,3 @@ def packed(options: Values) -> dict[str, Any]:
     """Return the options as a host gets them."""
     public, private = split(options)
     return {**public, OPTION: private} if private else public
-
-
-def context_of(options: Values) -> Context:
-    """Return the fields among these options."""
-    _public, private = split(options)
-    return Context(**{name[1:]: value for name, value in private.items()})

@@ -16,7 +16,7 @@ from typing import Any, Callable, TypeVar
 
 from . import sensitive
 from .apply_lock import locked, take_all
-from .context import context_of
+from .context import Context
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
 from .plan import Problem, Step, returned_effects
 from .progress import Watch
@@ -298,7 +298,7 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
         module.params = despite_elections(functools.partial(with_current_values, module.params, build))
         work = build(module)
         if work.timeout_name in ("", "wait_timeout"):
-            work.timeout_name = context_of(module.params).run.get("timeout_name", work.timeout_name)
+            work.timeout_name = Context.of(module.params).run.get("timeout_name", work.timeout_name)
         with Controller() as work.controller, locked(work, module):
             reconcile(work, module.check_mode, outcome)
     except Interrupted as raised:
@@ -311,7 +311,7 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
         unfinished = True
     if work:
         outcome.returned.update(work.apply_results())
-    if context_of(module.params).returns_effects:
+    if Context.of(module.params).returns_effects:
         outcome.returned.update(returned_effects(module._plugin, outcome.before, outcome.after))
     for warning in outcome.warnings:
         module.warn(warning)

@@ -16,7 +16,7 @@ from functools import partial
 from typing import Any
 
 from ..core.apply_lock import HostLock, take_all, this_process
-from ..core.context import context_of
+from ..core.context import Context
 from ..core.errors import EngineError, EngineUnreachable, Interrupted, NotReady, SwarmError, sentence
 from ..core.lock_holder import HELD, LOST, RENEWAL_SECONDS, Holder, LockLost
 from ..core.read_controller import Controller
@@ -34,9 +34,9 @@ LAST_MODULE_SECONDS = 5.0
 
 def keep_lock(module: Any) -> Json:
     """Return the values of the module."""
-    if module.check_mode or not context_of(module.params).run:
+    if module.check_mode or not Context.of(module.params).run:
         return {"lock": ""}
-    holder = this_process(context_of(module.params).run, "")
+    holder = this_process(Context.of(module.params).run, "")
     step = module.params["step"]
     connect = partial(reading_engine, module.params)
     if step == "take":

@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.bridge_subnets import LocalAddresses
-from ..._base.core.context import context_of
+from ..._base.core.context import ClusterContext
 from ..._base.core.errors import EngineError, OutOfSequence
 from ..._base.core.plan import Plan, Step
 from ..._base.core.waiting import look_until
@@ -84,7 +84,7 @@ class MembershipWork(Reconciliation[HostMembership]):
 
     def _read_local(self) -> LocalAddresses:
         params = self._module.params
-        given = dict(context_of(params).bridges or {})
+        given = dict(ClusterContext.of(params).bridges or {})
         given["needed"] = {**manager_addresses(self.requested), **given.get("needed", {})}
         return read_local_addresses(self.engine, given, params["docker_host"])
 
@@ -148,7 +148,7 @@ class MembershipWork(Reconciliation[HostMembership]):
             self._module.warn(f"{step.item}: the join needed another step: {step.description}.")
 
     def _unlock(self) -> None:
-        if context_of(self._module.params).restarted:
+        if ClusterContext.of(self._module.params).restarted:
             unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
         else:
             unlock(self.engine, self.requested.unlock_key, self.deadline)

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Plan, Step
@@ -59,7 +59,7 @@ class NodesWork(ManagerWork[Nodes]):
             removed_labels=null_labels(entries),
             unmatched=frozenset(hostnames.intersection(entry["id"] for entry in entries)),
             rejoins=any(entry["_away"] == "rejoin" for entry in entries),
-            demoted_later=frozenset(context_of(module.params).site.get("demoted_later", ())),
+            demoted_later=frozenset(Context.of(module.params).site.get("demoted_later", ())),
         )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]
 

@@ -13,7 +13,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import DiagnosisContext
 from ..._base.core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from ..._base.core.values import host_part
 from ..._base.engine.plain import reading_engine
@@ -71,9 +71,9 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     clock, began, dropped = time.time(), time.monotonic(), reverse_path_drops()
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
-    drops = read_drops(host) if context_of(params).details else Counter()
+    drops = read_drops(host) if DiagnosisContext.of(params).details else Counter()
     mounted, systems = read_links(namespace_names()), FileSystems()
-    watch = Watch(context_of(params).watch, evidence["unread"])
+    watch = Watch(DiagnosisContext.of(params).watch, evidence["unread"])
     try:
         if evidence["units"].get("docker", {}).get("stopped"):
             raise EngineUnreachable("The process dockerd is stopped (SIGSTOP).")
@@ -100,13 +100,13 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence.update(_from_kernel(host, evidence, rules, kinds_of(mounted, evidence["networks"]), params["peers"]))
     evidence.update(_from_requests(evidence))
     evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped
-    if context_of(params).details:
+    if DiagnosisContext.of(params).details:
         from .read_details import read_details
 
         evidence["details"] = {**read_details(host, evidence), "drops": dict(read_drops(host) - drops)}
     evidence["allocation_errors"] = _allocation_errors(evidence["swarm"] or {})
     evidence["udp_flows"] = _udp_flows(evidence)
-    evidence["activities"] = [asdict(activity) for activity in watch.finish(context_of(params).repeat)]
+    evidence["activities"] = [asdict(activity) for activity in watch.finish(DiagnosisContext.of(params).repeat)]
     evidence.update(ask_resolvers(host, evidence))
     evidence["flows"] = read_flows(evidence, rules)
     evidence["seconds"] = round(time.monotonic() - began, 1)

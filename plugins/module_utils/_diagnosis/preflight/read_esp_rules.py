@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import DiagnosisContext
 from ..._base.kernel import netlink
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
@@ -20,7 +20,7 @@ from .peers import read_peers
 def drops_esp(params: Mapping[str, Any], host: Host) -> bool:
     """Ask for the `_untested` addresses of the module preflight_host."""
     own = next(peer for peer in read_peers(params["peers"]) if peer.name == params["own"])
-    return denies_esp(own.address, context_of(params).untested, host)
+    return denies_esp(own.address, DiagnosisContext.of(params).untested, host)
 
 
 def denies_esp(own_address: str, others: Sequence[str], host: Host) -> bool:

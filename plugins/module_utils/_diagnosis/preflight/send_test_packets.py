@@ -16,7 +16,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Callable
 
-from ..._base.core.context import context_of
+from ..._base.core.context import DiagnosisContext
 from ..._base.kernel import conntrack
 from ..._base.kernel.host_network import IP_MTU
 from ..._base.system.host import Host
@@ -40,7 +40,7 @@ ESP_HEADER = struct.pack("!II", UNUSED_SPI, 1)
 
 def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
     """Run `exchange_packets`. With `_firewall`, `accepted` has the addresses whose ESP packets passed the firewall of this host."""
-    if not context_of(params).firewall:
+    if not DiagnosisContext.of(params).firewall:
         return exchange_packets(params)
     accepted = set()
     with open_esp() as receiver:
@@ -49,7 +49,7 @@ def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
         found = exchange_packets(params)
         while select.select([receiver], [], [], 0)[0]:
             accepted.add(receiver.recvfrom(LENGTH)[1][0])
-    if context_of(params).untested:
+    if DiagnosisContext.of(params).untested:
         from .read_esp_rules import drops_esp
 
         found["_drops_esp"] = drops_esp(params, Host())
@@ -67,7 +67,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     own = next(peer for peer in peers if peer.name == params["own"])
     others = [peer for peer in peers if peer is not own]
     encrypted = params["encrypted"]
-    member_ports = context_of(params).members
+    member_ports = DiagnosisContext.of(params).members
     outgoing = []
     senders = {}
     for peer in others:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.plan import Plan, Problem, Step
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..encryption.encryption_order import Correction
@@ -119,7 +119,7 @@ def with_current(options: Mapping[str, Any], found: Observed) -> dict[str, Any]:
         return complete
     removed = {address for layer in layers for address in layer.removed}
     current = [address for layer in layers for address in layer.peers or () if is_address(address) and address not in removed]
-    returning = removed.intersection(context_of(options).site.get("doubtful_peers", ()))
+    returning = removed.intersection(Context.of(options).site.get("doubtful_peers", ()))
     complete["peers"] = [*(address for address in options["peers"] or () if address not in returning), *current]
     complete["encrypted"] = options["encrypted"] or kept["encrypted"]
     return complete

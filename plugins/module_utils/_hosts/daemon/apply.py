@@ -14,7 +14,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.commands import Command, Commands, Finished, WriteFile
-from ..._base.core.context import context_of
+from ..._base.core.context import HostContext
 from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
@@ -62,7 +62,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._rolled_back = False
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
-        context = context_of(params)
+        context = HostContext.of(params)
         self._role = None if context.role is None else parse_role(context.role, context.installed)
         self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
         self._needs = context.needs

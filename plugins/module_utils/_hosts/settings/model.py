@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import HostContext
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.values import text
 from .sysctl import canonical, dotted
@@ -288,7 +288,7 @@ def parse_host(options: Mapping[str, Any]) -> Desired:
         unmanaged=options.get("interfaces_unmanaged"),
         offload=options.get("offload_workaround"),
         prune_days=days,
-        daemon=context_of(options).daemon,
+        daemon=HostContext.of(options).daemon,
     )
 
 

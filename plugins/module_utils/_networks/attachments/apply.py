@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import NetworksContext
 from ..._base.core.errors import EngineError, NoLeader, NotReady, SwarmError, sentence
 from ..._base.core.plan import Call, Plan, Step
 from ..._base.core.table import argument_spec, dig, show
@@ -43,7 +43,7 @@ class AttachmentsWork(Reconciliation[Attachments]):
     def __init__(self, module: Any) -> None:
         self.requested = parse_attachments(module.params["attachments"])
         self._exclusive = bool(module.params["exclusive"])
-        self._move: Mapping[str, Any] = context_of(module.params).move or {}
+        self._move: Mapping[str, Any] = NetworksContext.of(module.params).move or {}
         self._former: Mapping[str, Container] = {}
         self.engine = connect(module.params)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)

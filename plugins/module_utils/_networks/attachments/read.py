@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import NetworksContext
 from ..._base.core.item import Item
 from ..._base.engine.client import Engine
 from ..._cluster.membership.read import own_membership
@@ -29,9 +29,9 @@ class NetworkReader:
     def __init__(self, engine: Engine, params: Mapping[str, Any], checking: bool) -> None:
         self._engine = engine
         self._cluster_info: Mapping[str, Any] = params["cluster_info"] or {}
-        self._defined: Mapping[str, Mapping[str, Any]] = context_of(params).swarm_networks if checking else {}
+        self._defined: Mapping[str, Mapping[str, Any]] = NetworksContext.of(params).swarm_networks if checking else {}
         self._planned = {name: NetworkInfo(True, swarm=name in self._defined) for name in params["planned_networks"] if checking}
-        self._traits = context_of(params).network_traits if checking else {}
+        self._traits = NetworksContext.of(params).network_traits if checking else {}
         self.changed = self.on_manager = False
 
     def read(self) -> tuple[dict[str, NetworkInfo], bool]:

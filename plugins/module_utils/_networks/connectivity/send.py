@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Callable
 
-from ..._base.core.context import context_of
+from ..._base.core.context import DiagnosisContext
 from ..._base.core.docker_names import balancer_name
 from ..._base.core.errors import SwarmError, sentence
 from ..._base.core.node_names import Identity, match_names
@@ -218,7 +218,7 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
     plan = plan_probes(cluster, here, params["tcp_ports"], params["limited_ports"], mesh_address(interfaces()))
     began = time.monotonic()
     # with half of the time at most, so that the other tests are not left without any
-    outcomes = send_attempts(engine, parse_attempts(context_of(params).attempts), params["retry_for"], params["deadline"] / 2)
+    outcomes = send_attempts(engine, parse_attempts(DiagnosisContext.of(params).attempts), params["retry_for"], params["deadline"] / 2)
     runner = ProbeRunner(
         engine, plan, cluster.data_path_port, params["retry_for"], params["deadline"] - (time.monotonic() - began), Timeouts()
     )
@@ -241,7 +241,7 @@ def _with_inventory_names(cluster: Cluster) -> Cluster:
 
 def probe_from_outside(params: Mapping[str, Any]) -> dict[str, Any]:
     """Send the attempts on a host that is not in the swarm. It needs neither Docker nor root."""
-    return {"results": [], "_outcomes": send_attempts(None, parse_attempts(context_of(params).attempts), 0, params["deadline"])}
+    return {"results": [], "_outcomes": send_attempts(None, parse_attempts(DiagnosisContext.of(params).attempts), 0, params["deadline"])}
 
 
 def _unprotected(hostname: str) -> list[Result]:

@@ -17,7 +17,7 @@ from functools import cached_property
 from typing import Any, Union
 
 from ..._base.core.bridge_subnets import SMALLEST_SUMMARY, SSH_CLIENT, LocalAddresses, describe
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
@@ -119,7 +119,7 @@ class HostAddresses:
 def parse_host_addresses(options: Mapping[str, Any]) -> HostAddresses:
     """Parse the options `used_subnets`, `underlay` and `_site` of the modules. Raises InvalidOption."""
     used = []
-    site = context_of(options).site
+    site = Context.of(options).site
     for index, entry in enumerate(options["used_subnets"]):
         try:
             used.append(UsedSubnet(subnet(entry["subnet"]), str(entry["used_by"])))

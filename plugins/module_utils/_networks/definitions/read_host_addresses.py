@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from typing import Any
 
 from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
 from ..._base.engine.local_addresses import read_local_addresses
@@ -44,7 +44,7 @@ def host_addresses(engine: Engine | None) -> dict[str, Any]:
 
 def with_own_host(hosts: HostAddresses, params: Mapping[str, Any], engine: Engine | None = None) -> HostAddresses:
     """Add what only the host of a module knows, such as its SSH client. Only bridges need the `engine`."""
-    given = context_of(params).site.get("local")
+    given = Context.of(params).site.get("local")
     return replace(hosts, local=read_local_addresses(engine, given, params["docker_host"]))
 
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.commands import Command, RemoveFile, WriteFile
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import argument_spec, show
@@ -61,7 +61,7 @@ class GwbridgeWork(Reconciliation[GatewayBridge]):
         self._params = module.params
 
     def read(self) -> GatewayBridge:
-        local = read_local_addresses(self.engine, context_of(self._params).bridges, self._params["docker_host"])
+        local = read_local_addresses(self.engine, Context.of(self._params).bridges, self._params["docker_host"])
         found = replace(read_bridge(self.engine, self._host), local=local)
         if found.in_swarm and self.engine.on_this_host and plan_bridge(self.requested, found, self._drained, True).steps:
             return replace(found, zones=read_zones(self._host))

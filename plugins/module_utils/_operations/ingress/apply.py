@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import NetworksContext
 from ..._base.core.errors import InvalidOption, OutOfSequence
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Step
@@ -55,7 +55,7 @@ class IngressWork(ManagerWork[Ingress]):
         addresses = with_own_host(parse_host_addresses(params), params)
         self._host_addresses = HostAddresses() if params["resume_only"] else addresses
         self._repair_nodes: list[str] = params["repair_nodes"]
-        self._bypass = bypass.parse_request(context_of(params).bypass, context_of(params).stage, bool(module.check_mode))
+        self._bypass = bypass.parse_request(NetworksContext.of(params).bypass, NetworksContext.of(params).stage, bool(module.check_mode))
         self._keeps_name = not params["name"]
         self._refreshed: set[str] = set()
         self._found = Ingress(None)

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ClusterContext
 from ..._base.core.errors import NotReady
 from ..._base.core.plan import Call, Plan, Step
 from ..._cluster.nodes import apply as nodes
@@ -40,7 +40,7 @@ class NodesWork(nodes.NodesWork):
         entries = module.params["nodes"]
         kinds = {entry["id"]: entry["_away"] or (REMOVAL if entry["state"] == "absent" else "") for entry in entries}
         self._away = {node: kind or DRAIN for node, kind in kinds.items() if kind or node in self.drained}
-        self._accepted, self._storage = module.params["accept_data_loss"], context_of(module.params).storage
+        self._accepted, self._storage = module.params["accept_data_loss"], ClusterContext.of(module.params).storage
         self._services: Sequence[Service] = ()
         self._paused: list[str] = []
         self._failures: list[str] = []

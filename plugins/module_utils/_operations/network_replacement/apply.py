@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from itertools import takewhile
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import NetworksContext
 from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
@@ -60,7 +60,7 @@ class NetworksWork(ManagerWork[Networks]):
         for item in items:
             check_network(item)
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
-        context = context_of(module.params)
+        context = NetworksContext.of(module.params)
         others = OtherTasks(**context.site.get("other_tasks", {}))
         self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(context.declared), others)
         self._configs: set[str] = set()

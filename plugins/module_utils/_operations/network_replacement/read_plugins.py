@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.plan import Plan
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import OPEN_ENGINE, Engine
@@ -28,7 +28,7 @@ class PluginCheck:
     def __init__(self, module: Any, engine: Engine, requested: RequestedNetworks) -> None:
         self._engine = engine
         self._requested = requested
-        users: Mapping[str, Any] = context_of(module.params).site.get("plugin_users", {})
+        users: Mapping[str, Any] = Context.of(module.params).site.get("plugin_users", {})
         self._users = {network: [User(*user) for user in own] for network, own in users.items()}
         # in the check mode of a user's play, an earlier task has not installed the plugin
         self._refuses = not module.check_mode or OPEN_ENGINE in module.params

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.bridge_subnets import LocalAddresses
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.errors import EngineError, SwarmError, sentence
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Problem, Step
@@ -85,7 +85,7 @@ class ClusterWork(Reconciliation[Cluster]):
         stranded = self._stranded() if membership.state == "inactive" and self.engine.on_this_host else None
         local = LocalAddresses()
         if membership.state == "inactive":
-            local = read_local_addresses(self.engine, context_of(self._params).bridges, self._params["docker_host"])
+            local = read_local_addresses(self.engine, Context.of(self._params).bridges, self._params["docker_host"])
         return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded, local)
 
     def _stranded(self) -> Problem | None:

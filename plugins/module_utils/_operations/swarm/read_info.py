@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ClusterContext
 from ..._base.core.errors import EngineUnreachable, MissingLibrary
 from ..._base.core.read_masking import mask_in_output
 from ..._base.engine import client
@@ -34,7 +34,7 @@ RELEASES = "_releases"
 
 def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the results of the module: from the Engine, or from its files with `offline`."""
-    gather, name = params["gather"], context_of(params).name
+    gather, name = params["gather"], ClusterContext.of(params).name
     host: dict[str, Any] = {}
     if INTERFACES in gather:
         host[INTERFACES] = {interface: list(found) for interface, found in interfaces().items()}
@@ -81,8 +81,8 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         from .read_releases import read_releases
 
         cluster[RELEASES] = read_releases(engine, details="services" in gather)
-    if context_of(params).sources and engine.on_this_host:
-        host["_machine"] = read_machine(engine, context_of(params).sources)
+    if ClusterContext.of(params).sources and engine.on_this_host:
+        host["_machine"] = read_machine(engine, ClusterContext.of(params).sources)
     mask_in_output([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
     return {**cluster, **host}
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.commands import Commands
-from ..._base.core.context import context_of
+from ..._base.core.context import ContainersContext
 from ..._base.core.errors import EngineError, SwarmError
 from ..._base.core.plan import Plan, Step, Wait
 from ..._base.core.table import check_api, show
@@ -39,13 +39,13 @@ class ContainersWork(Reconciliation[Containers]):
         entries = module.params["containers"]
         recreate = frozenset(entry["name"] for entry in entries if entry["recreate"])
         logins = credentials(module.params["registries"])
-        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, context_of(module.params).availability)
+        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, ContainersContext.of(module.params).availability)
         self.engine = client.connect(module.params)
         for item in self.requested.items:
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
         self.deadline = float(module.params["wait_timeout"])
         self._containers = ContainerReader(self.engine)
-        self._context = context_of(module.params)
+        self._context = ContainersContext.of(module.params)
         self._changes = Changes(self.engine, self._containers, self.deadline, self._context.compares, self._context.served)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
         self._changed: set[str] = set()

@@ -15,7 +15,7 @@ from threading import Lock
 from time import monotonic
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ServicesContext
 from ..._base.core.errors import NotReady, SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step, Wait
@@ -75,7 +75,7 @@ class ServicesWork(ManagerWork[Services]):
         entries = with_references(module.params["services"], module.params["image_references"])
         self.on_failure = {entry["name"]: str(entry["on_failure"]) for entry in entries}
         self._module = module
-        self._context = context_of(module.params)
+        self._context = ServicesContext.of(module.params)
         self.watch = Watch.read(self._context.progress)
         kept = self.watch.kept if self.watch else {}
         self._continue(kept)

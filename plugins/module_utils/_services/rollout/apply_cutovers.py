@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ServicesContext
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
@@ -38,7 +38,7 @@ class Cutovers:
     def __init__(self, engine: Engine, params: Mapping[str, Any], kept: dict[str, Any]) -> None:
         self._engine = engine
         self._allowed = bool(params["allow_interruption"])
-        self._checks = context_of(params).checks
+        self._checks = ServicesContext.of(params).checks
         self._seconds = float(params["wait_timeout"])
         self._applied: dict[str, bool] = kept.setdefault("cutovers", {})
         """The services that this run has started, and whether a failure rolls them back."""

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ServicesContext
 from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.stack import IMAGE_LABEL, stack_of
 from ..._base.core.table import Document, parse
@@ -37,7 +37,7 @@ class Recording:
     def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any], kept: dict[str, Any]) -> None:
         self._deployed: list[str] = kept.setdefault("deployed", [])
         """The subjects for which this run has recorded a deploy."""
-        self._context = context_of(params)
+        self._context = ServicesContext.of(params)
         self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
         self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]
         self._entries = {entry["name"]: entry for entry in entries}

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ServicesContext
 from ..._base.core.item import Item
 from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
@@ -53,7 +53,7 @@ class Verification:
 
     def __init__(self, params: Mapping[str, Any], items: Sequence[Item], kept: dict[str, Any], progress: ReadProgress) -> None:
         self._progress = progress
-        self._context = context_of(params)
+        self._context = ServicesContext.of(params)
         self._policies = {entry["name"]: entry["on_failure"] for entry in params["services"]}
         # an entry that only scales a service, or waits for it, does not know its checks and its on_failure
         self._judged = {item.name for item in items if params["wait"] and item.state == "present" and set(item.values) - {"replicas"}}

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
-from ..._base.core.context import Context
+from ..._base.core.context import ServicesContext
 from ..._base.core.private import HIDDEN
 from ..._base.core.progress import Watch
 from ..._base.core.sensitive import is_sensitive
@@ -46,7 +46,7 @@ UNSTARTED_SECONDS = 10.0
 class Waiting:
     """What one wait has seen. `kept` is the part that its runs share, as JSON. `timeouts` has the `failure_timeout` of each service."""
 
-    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int | None], logs: bool, context: Context) -> None:
+    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int | None], logs: bool, context: ServicesContext) -> None:
         self._timeouts, self._shows_logs = timeouts, logs
         self._attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
         self._history: dict[str, Any] = kept.setdefault("history", {})

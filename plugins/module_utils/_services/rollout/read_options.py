@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import ServicesContext
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item, parse_items
 from ..._base.core.table import argument_spec
@@ -44,16 +44,16 @@ def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str,
     return RequestedServices(
         items,
         params["exclusive"],
-        reach=Reach(params["exclusive_team"], context_of(params).declared),
+        reach=Reach(params["exclusive_team"], ServicesContext.of(params).declared),
         exact=frozenset(entry["name"] for entry in entries if entry["exact"]),
         recreate=frozenset(entry["name"] for entry in entries if entry["recreate"]),
         stacks={entry["name"]: entry["stack"] for entry in entries if entry["stack"]},
         supersede=params["supersede_updates"],
-        pins=context_of(params).pins,
-        volume_nodes=context_of(params).volume_nodes,
+        pins=ServicesContext.of(params).pins,
+        volume_nodes=ServicesContext.of(params).volume_nodes,
         only_possible=params["only_possible"],
         wait_timeout=float(params["wait_timeout"]) if params["wait"] else None,
-        timeout_name=context_of(params).timeout_name,
+        timeout_name=ServicesContext.of(params).timeout_name,
         logins=Logins(headers, {host(registry["server"]) for registry in params["registries"] if registry["resend"]}),
         planned={kind: frozenset(planned[kind] or ()) for kind in kinds},
         newest={kind: {str(name): str(found) for name, found in (planned.get(f"newest_{kind}") or {}).items()} for kind in kinds},

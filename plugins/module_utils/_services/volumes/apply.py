@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
 
-from ..._base.core.context import context_of
+from ..._base.core.context import Context
 from ..._base.core.errors import CommandFailed, EngineError
 from ..._base.core.plan import Call, Plan, Step
 from ..._base.core.table import argument_spec, show
@@ -32,7 +32,7 @@ class VolumesWork(Reconciliation[Volumes]):
         volumes, folders = parse_volumes(module.params["volumes"])
         self.engine = client.connect(module.params)
         self.deadline = float(module.params["wait_timeout"])
-        site, info = context_of(module.params).site, self.engine.get("/info")
+        site, info = Context.of(module.params).site, self.engine.get("/info")
         # in the plan for a new host, no Engine answers yet
         self._installed = "ID" in info or "Name" in info
         users = users_here(parse_users(site.get("users", ())), info, site.get("node", {}))
