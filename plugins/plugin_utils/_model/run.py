@@ -108,8 +108,11 @@ class Declared:
 class Run:
     """One task on one host. `host` is the one on which its module runs.
 
-    `targeted` are the hosts for which the play was started, and `active` those of them that have not failed. `tags` and `skipped_tags` are
-    those of the command line.
+    `targeted` are the hosts for which the play was started, `active` those that have not failed. The tags are those of the command line.
+    A task is `planning`, or `in_site` as a phase of a plan, or neither. It belongs to one of three kinds of run:
+    - A deploy, such as the playbook `stack` or `service`, has the `selection` of its objects. See selection.py.
+    - A role in a play of the user has `own_play`, and no plan. Only a copy of one of our playbooks has `own_play` with the other fields.
+    - `site`, our other playbooks and a module in a task of the user have neither `selection` nor `own_play`.
     """
 
     site: Site
@@ -123,13 +126,10 @@ class Run:
     roles: Sequence[str] = ()
     """The role of the task and those that have included it, if they are of this collection."""
     planning: bool = False
-    """True for the plan of `site`, which the run follows with all selected roles."""
     caller: str = ""
     """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
     selection: Mapping[str, Any] = field(default_factory=dict)
-    """The objects to which the playbook `stack` or `service` limits the run. See selection.py."""
     own_play: OwnPlay | None = None
-    """None in our playbooks."""
     declared: Callable[[str], Declared] = lambda _role: Declared()
     """Returns the entries of all calls of a role."""
 
@@ -155,8 +155,13 @@ class Run:
 
     @property
     def in_site(self) -> bool:
-        """Return whether the playbook `site` included the task, after its plan."""
+        """Return whether `site` or a deploy included the task as a phase: to read what its plan needs, or to apply it."""
         return SITE_PHASE.name in self.site[self.caller or self.host].raw
+
+    @property
+    def with_plan(self) -> bool:
+        """Return whether the task makes a plan or is one of its phases, so that all selected roles run in their order."""
+        return self.planning or self.in_site
 
     @property
     def changes_swarm(self) -> bool:

@@ -30,6 +30,7 @@ class Context:
     bridges: Values | None = None  # what a new bridge must not cover
     declared: Sequence[str] = ()  # the objects of other roles, which `exclusive` keeps
     unlisted: Sequence[str] = ()  # the kinds in which a plan looks for objects without an entry
+    requires_answer: bool = False  # a published port that is dead fails the run
     returns_effects: bool = False  # as a plan does
 
     @classmethod
@@ -43,7 +44,6 @@ class ContainersContext(Context):
     """For the module `containers`."""
 
     availability: str = "active"
-    requires_answer: bool = False  # a published port that is dead fails the run
     compares: bool = False  # a new container must serve the ports of the one that it replaces
     defers_ports: bool = False  # a later task judges the ports that do not answer yet
     unjudged: Sequence[str] = ()  # for that task: these containers
@@ -54,7 +54,6 @@ class ContainersContext(Context):
 class ServicesContext(Context):
     """For the modules `services` and `stacks`. Only `stacks` has the last three fields."""
 
-    requires_answer: bool = False  # as for containers
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
     subnets: Values = field(default_factory=dict)  # of the networks after the earlier plans of the run

@@ -19,7 +19,7 @@ from ..volumes_role.tasks import mounting_services
 def start_needs(run: Run) -> Json:
     """Return the option `_needs` of daemon_config. Only `site` knows all bind sources: the role alone can run without their variables."""
     addresses = (run.hosts.addresses.get(run.host) or run.configured_address(run.host), run.own.cluster_data_path_addr)
-    sources = {"sources": _bind_sources(run)} if run.planning or run.in_site else {}
+    sources = {"sources": _bind_sources(run)} if run.with_plan else {}
     return {"addresses": [host_part(address) for address in addresses if address], **sources}
 
 

@@ -34,7 +34,7 @@ def host_addresses(run: Run) -> Json:
             report = {**report, "addresses": {**report["addresses"], "networks": networks}}
         hosts.append({**document, LIVE_MANAGER_INFO.name: report, "route_mtu": route_mtu(run.site[name].raw)})
     addresses = collect_host_addresses(hosts)
-    earlier = earlier_phases(run) if run.planning or run.in_site else remote_addresses(run)
+    earlier = earlier_phases(run) if run.with_plan else remote_addresses(run)
     if bridges:
         earlier["bridges"] = sorted(bridges)
     return {**addresses, "_site": earlier}
@@ -52,7 +52,7 @@ def earlier_phases(run: Run) -> Json:
         if subnets or network["name"] in created:
             reserved.append([network["name"], subnets])
     earlier: Json = {"networks": reserved, **remote_addresses(run)}
-    if run.planning or run.in_site:
+    if run.with_plan:
         earlier.update(plugin_users(run, swarm_networks(own)))
     if not run.live_manager:
         earlier.update(_new_pools(own))

@@ -113,7 +113,7 @@ def local_report(run: Run, host: str) -> Mapping[str, Any]:
 
 def can_run(run: Run, role: str) -> bool:
     """Return whether a role can be part of the run. A user's play has its own tags."""
-    return run.selects(role) or not (run.planning or run.in_site)
+    return run.selects(role) or not run.with_plan
 
 
 def users_follow(run: Run) -> bool:
@@ -144,7 +144,7 @@ def _networks_of_services(own: Variables) -> dict[str, list[str]]:
 def create_local_networks(run: Run) -> Json | None:
     """Return the local networks, before the networks of the swarm that depend on them. Those that are needed until later stay."""
     # outside of `site`, the last task of the role removes the others, or refuses to
-    frees = users_follow(run) or not (run.planning or run.in_site)
+    frees = users_follow(run) or not run.with_plan
     entries = requested_local(run.own)
     stops_services = run.changes_swarm and any(entry.get("replace", "never") != "never" for entry in entries)
     return _local(run, entries, frees=frees and bool(absent(entries)), removes_configs=bool(absent(entries)), stops_services=stops_services)

@@ -21,7 +21,7 @@ def listed_node(run: Run, host: str) -> Json:
 
 def availability(run: Run, host: str) -> str:
     """Return the availability of the node of a host after the role `nodes`."""
-    requested = run.site[host].nodes_availability if run.selects("nodes") and (run.planning or run.in_site) else ""
+    requested = run.site[host].nodes_availability if run.selects("nodes") and run.with_plan else ""
     return str(requested or listed_node(run, host).get("availability") or "active")
 
 

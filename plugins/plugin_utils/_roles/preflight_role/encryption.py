@@ -39,7 +39,7 @@ def newly_encrypted(run: Run, manager: str) -> list[str]:
 
 def _before_change(run: Run) -> bool:
     """Return false if the user has asked for the role preflight itself."""
-    return run.in_site or run.planning or any(role in run.roles for role in ROLES)
+    return run.with_plan or any(role in run.roles for role in ROLES)
 
 
 def member_options(run: Run) -> Json:

@@ -39,7 +39,7 @@ def _has_nothing_to_do(plan: Json) -> bool:
 
 def _services_of_stacks(run: Run) -> list[str]:
     """Return the services that the run deploys from Compose files. A second update would overwrite their previous spec."""
-    if not (run.planning or run.in_site) or not run.selects("stacks"):
+    if not run.with_plan or not run.selects("stacks"):
         return []
     return [service["name"] for service in run.own.stack_services]
 

@@ -124,7 +124,7 @@ def listeners_of(run: Run, name: str) -> Listeners:
         own = run.site[name]
         is_allowed = run.own.value("engine_allow_incompatible") or own.value("engine_allow_equal_ports")
         host = replace(host, refuses=not (is_allowed or may_be_mended(membership.get("engine_version"), own.value("engine_version"))))
-    changes_containers = (run.planning or run.in_site) and not run.selection and run.selects("containers")
+    changes_containers = run.with_plan and not run.selection and run.selects("containers")
     if host.containers and changes_containers and name in run.active:
         return _after_containers(host, run.site[name].containers_list)
     return host

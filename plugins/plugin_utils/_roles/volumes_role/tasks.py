@@ -76,7 +76,7 @@ def remove_volumes(run: Run) -> Json | None:
 
 def _options(run: Run, entries: list[Json], site: Json) -> Json | None:
     if absent(entries):
-        changed = _changed_earlier(run) if run.planning or run.in_site else []
+        changed = _changed_earlier(run) if run.with_plan else []
         defined = mounting_services(run.site[run.hosts.manager]) if run.planning and run.hosts.mounts else []
         site = {**site, "node": _node(run), "changed_earlier": changed, **volume_users(run, defined, changed)}
     return {"volumes": entries, "_site": site, **run.own.options("volumes", "wait_timeout")} if entries or site else None
