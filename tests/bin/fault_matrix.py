@@ -120,7 +120,8 @@ def attempt(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
         time.sleep(SETTLE)
         findings, mended = search(swarm, fault, mend, began)
         named, false = judge(fault, findings)
-        if mend and named in ("first", "named"):
+        # the advice of a false finding can take many minutes, and the fault has failed anyway
+        if mend and named in ("first", "named") and not false:
             end = follow(swarm, rounds, findings, mended)
     finally:
         for step in removals(rounds.pasted):

@@ -82,7 +82,7 @@ class Swarm:
         return done.returncode
 
     def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[Finding], str]:
-        """The findings of `doctor`, and the result of `mend`, which runs if they have the IDs in `mend` and a repair.
+        """The findings of `doctor`, and the result of `mend`, which runs if they have exactly the IDs in `mend` and a repair.
 
         Saves the evidence of findings under the name `record`.
         """
@@ -96,7 +96,7 @@ class Swarm:
         if not report.exists():
             raise SystemExit(f"The playbook doctor failed. See {self.log.relative_to(CHECKOUT)}.")
         findings: list[Finding] = json.loads(report.read_text(encoding="utf-8"))
-        repaired = mend and set(mend) <= {finding["id"] for finding in findings} and any(finding["repair"] for finding in findings)
+        repaired = mend and set(mend) == {finding["id"] for finding in findings} and any(finding["repair"] for finding in findings)
         return findings, "-" if not repaired else "not mended" if failed else "mended"
 
     def recovers(self) -> bool:

@@ -28,7 +28,7 @@
       run_once: true
       when: doctor_diagnosis.findings | length > 0 or lookup('ansible.builtin.env', 'FAULT_KEEPS_EVIDENCE') == 'true'
 
-    - name: Run the repairs if the doctor has found the fault
+    - name: Run the repairs if the doctor has found the fault, and nothing else
       ansible.builtin.include_role:
         name: meshwork.swarm.mend
         tasks_from: apply
@@ -37,5 +37,5 @@
         mend_allow_interruption: "{{ 'swarm_allow_interruption=true' in doctor_diagnosis.findings | map(attribute='commands') | to_json }}"
       when:
         - fault_mend | length > 0
-        - fault_mend is subset(doctor_diagnosis.findings | map(attribute='id'))
+        - doctor_diagnosis.findings | map(attribute='id') | symmetric_difference(fault_mend) | length == 0
         - doctor_diagnosis.findings | selectattr('repair') | length > 0

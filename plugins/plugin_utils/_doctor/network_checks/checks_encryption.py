@@ -37,6 +37,7 @@ def check_tunnels(cluster: Cluster) -> Iterator[Case]:
             continue
         states = {(state["to"], state["spi"]) for state in ipsec["states"] if state["from"] == host.vtep}
         policies = {policy["to"]: policy["spi"] for policy in ipsec["policies"]}
+        partners = {other: names for other, names in partners.items() if _sends_to(host, other)}
         missing = {other: names for other, names in partners.items() if (other.vtep, policies.get(other.vtep)) not in states}
         if missing:
             yield _missing(host, missing, everything=not ipsec["policies"] or not ipsec["states"])
@@ -44,7 +45,7 @@ def check_tunnels(cluster: Cluster) -> Iterator[Case]:
     # a node without any state lacks the incoming ones, too
     for host, other, names, spi in unanswered:
         accepted = {state["spi"] for state in (other.kernel.get("ipsec") or {}).get("states") or () if state["from"] == host.vtep}
-        if spi not in accepted:
+        if spi not in accepted and _sends_to(other, host):
             yield _not_accepted(host, other, names, bool(accepted))
 
 
@@ -68,6 +69,15 @@ def _partners(cluster: Cluster, host: HostState) -> dict[HostState, frozenset[st
             partner = cluster.by_name[other]
             found[partner] = found.get(partner, frozenset()) | {name}
     return found
+
+
+def _sends_to(host: HostState, other: HostState) -> bool:
+    """Return whether an encrypted network has a forwarding entry for the other host.
+
+    Engine 29 writes and deletes the IPsec states with these entries. So if both are missing, the cause is in the gossip.
+    """
+    namespaces = (host.network_namespace(network) for _name, network in host.overlay_networks if network["encrypted"])
+    return any(found is None or other.vtep in found[1]["forwarding"].values() for found in namespaces)
 
 
 def _replace_containers(host: HostState, networks: Iterable[str]) -> Repair:
