@@ -139,3 +139,17 @@ def test_docker_restarts_on_a_node_that_is_down_only_if_a_manager_answers_it(
     (found,) = diagnose(hosts)
     assert (found.id, found.cause.startswith("not known")) == ("F45", not restarts)
     assert list(plan_repairs([found.shown()])["restarts"]) == (["node3"] if restarts else [])
+
+
+def test_ipsec_states_that_went_with_the_gossip_restart_no_other_node() -> None:
+    """Engine 29 deletes the states for a node together with its forwarding entries."""
+    hosts = recorded("engine-29.7")
+    lost = address(hosts, "node3")
+    for name in ("node1", "node2"):
+        hosts[name]["reach"][lost]["7946/tcp"] = "timed out"
+        ipsec = hosts[name]["kernel"]["ipsec"]
+        ipsec["states"] = [state for state in ipsec["states"] if lost not in (state["from"], state["to"])]
+        ipsec["policies"] = [policy for policy in ipsec["policies"] if policy["to"] != lost]
+        for state in hosts[name]["namespaces"].values():
+            state["forwarding"] = {mac: vtep for mac, vtep in state.get("forwarding", {}).items() if vtep != lost}
+    assert [(found.id, found.host) for found in diagnose(hosts)] == [("F01", "node3")]
