@@ -39,6 +39,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     CheckRequest,
     CheckResults,
     RemoteCheck,
+    url_targets,
+    with_owners,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender, await_answers
@@ -48,7 +50,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     silent_lines,
     with_rollback,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.urls import url_targets, with_owners
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.verification import resumed_note, unverified_services

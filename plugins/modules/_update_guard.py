@@ -31,7 +31,7 @@ steps:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_update import GuardUpdate
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import GuardUpdate
 
 
 def main() -> None:

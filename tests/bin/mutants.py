@@ -101,7 +101,7 @@ AREAS = {
         ("base/core/test_one_run.py", "base/core/test_kept_lock.py", "base/core/test_deploy_queue.py"),
     ),
     "checks": Area(
-        ("module_utils/_services/http_checks/answers.py", "module_utils/_services/http_checks/rounds.py"),
+        ("module_utils/_services/http_checks/answers.py",),
         (
             "services/http_checks/test_baseline.py",
             "services/http_checks/test_rounds.py",

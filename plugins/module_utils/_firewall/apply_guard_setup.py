@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the module `firewall` does about the guard: it reads its installation, and pauses it during a change."""
+"""What the modules `firewall` and `_update_guard` do about the guard: they read its installation, pause it, and update its code."""
 
 from __future__ import annotations
 
@@ -10,16 +10,20 @@ import fcntl
 import functools
 import os
 from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
 
 from .._base.core.errors import CommandFailed
+from .._base.core.plan import Plan, Step
 from .._base.core.reconcile import LOCK_SECONDS
 from .._base.core.waiting import look_until
+from .._base.core.work import Reconciliation
 from .._base.system.host import Host
-from .._base.system.interpreter import lasting_python
-from .._base.system.program_copy import old_copies, sources_of
+from .._base.system.program_copy import lasting_python, old_copies, sources_of
 from . import apply_guard
 from .backends.apply_iptables_boot import NOTE
 from .rules import guard
+from .rules.guard import Guard, guard_steps
 
 
 @functools.cache
@@ -51,3 +55,27 @@ def pause_guard() -> None:
     if not look_until(lambda: apply_guard.try_lock(lock, fcntl.LOCK_SH), bool, LOCK_SECONDS):
         raise CommandFailed(f"Timed out after {LOCK_SECONDS:g} s waiting for a repair by {guard.NAME}. See `journalctl -u {guard.NAME}`.")
     os.utime(lock)
+
+
+class GuardUpdate(Reconciliation[Guard]):
+    """An enabled guard runs the code of this version. Whether a host has a guard is up to the role firewall.
+
+    The guard of an earlier version can miss the networks of a newer Engine.
+    """
+
+    def __init__(self, _module: Any) -> None:
+        self._host = Host()
+
+    def read(self) -> Guard:
+        return read_guard(self._host, requested=True)
+
+    def plan(self, found: Guard) -> Plan[Guard]:
+        if not found.enabled:
+            return Plan(found, found)
+        return Plan(found, replace(found, running=True, outdated={}), guard_steps(True, found, ()))
+
+    def apply(self, step: Step) -> None:
+        self._host.do(step.call)
+
+    def show(self, state: Guard) -> Mapping[str, Any]:
+        return {}

@@ -20,7 +20,7 @@ from pathlib import PurePath
 from ansible import constants
 
 from ...module_utils._base.core.errors import SwarmError, sentence
-from ...module_utils._services.secret_rotation.vault import GIT_CRYPT_HEADER
+from ...module_utils._services.secret_rotation.plan import GIT_CRYPT_HEADER
 from .._compose.read_files import read_bytes, read_text
 from .._runtime.loaded_inventory import LoadedInventory, error_line
 from .file_kinds import COPY, NOT_IN_USE, OUR_GROUPS, SECTIONS, SUFFIXES, content, keys, meant_parser, pairs, yaml_groups, yaml_root

@@ -11,9 +11,8 @@ from collections.abc import Callable, Sequence
 
 from ansible.utils.display import Display
 
-from ...module_utils._services.http_checks.answers import Answer, describe
+from ...module_utils._services.http_checks.answers import Answer, describe, has_passed
 from ...module_utils._services.http_checks.check_results import CheckResults
-from ...module_utils._services.http_checks.rounds import has_passed
 from .._roles.checks_role.answers import worse_answers
 
 FIRST_SECONDS, LATER_SECONDS = 3.0, 30.0

@@ -10,8 +10,11 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions import read_overhead
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.address_plan import HostAddresses, Underlay
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.underlay import collect_underlays
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.address_plan import (
+    HostAddresses,
+    Underlay,
+    collect_underlays,
+)
 
 INGRESS = {"Name": "ingress", "Id": "i1", "Driver": "overlay", "Ingress": True, "IPAM": {"Config": [{"Subnet": "10.0.0.0/24"}]}}
 ENGINE = SimpleNamespace(get=lambda *_arguments: [INGRESS], on_this_host=True)

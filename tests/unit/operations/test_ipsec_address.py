@@ -11,7 +11,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import CommandFailed, SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import apply_state_files, read_ipsec_address
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import apply_state_files, read
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.ipsec_address import (
     IpsecAddress,
     with_advertised_address,
@@ -66,9 +66,9 @@ def folder(tmp_path, monkeypatch):
     (state / "certificates").mkdir(parents=True)
     (state / "certificates" / "swarm-node.key").write_text("key")
     (state / "docker-state.json").write_text(json.dumps(JOINED))
-    monkeypatch.setattr(read_ipsec_address.host_network, "addresses", lambda: [OLD, NEW])
-    monkeypatch.setattr(read_ipsec_address.host_network, "source_address", lambda _address: OLD)
-    monkeypatch.setattr(read_ipsec_address.netlink, "ipsec_policies", list)
+    monkeypatch.setattr(read.host_network, "addresses", lambda: [OLD, NEW])
+    monkeypatch.setattr(read.host_network, "source_address", lambda _address: OLD)
+    monkeypatch.setattr(read.netlink, "ipsec_policies", list)
     monkeypatch.setattr(apply_state_files, "control", lambda *_arguments: None)
     monkeypatch.setattr(apply_state_files, "reset_start_limit", lambda _timeout: None)
     return state

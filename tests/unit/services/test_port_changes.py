@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import send_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import send_tcp
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.port_answers import (
@@ -141,7 +141,7 @@ def test_run_tests_the_ports_before_it_succeeds(run_module, engine, monkeypatch,
         return ConnectAnswer(ANSWERED if served else NO_ANSWER)
 
     engine.on_this_host = True
-    monkeypatch.setattr(send_ports, "ask_ports", lambda targets: [connect(port) for _address, port in targets])
+    monkeypatch.setattr(send_tcp, "ask_ports", lambda targets: [connect(port) for _address, port in targets])
     monkeypatch.setattr("ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile._lock", lambda _work: False)
     result = run_module("services", engine, web(8082, on_failure="rollback"))
     assert (result["failed"], ports(service(engine)["Spec"])) == (not listens, [8082 if listens else 8080])

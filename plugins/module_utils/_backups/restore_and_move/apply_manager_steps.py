@@ -6,19 +6,61 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Mapping
+from dataclasses import asdict
 from typing import Any
 
 from ..._base.core.apply_module import run_reading
 from ..._base.core.reconcile import run
 from ..._base.core.table import Json
 from ..._base.core.work import Reconciliation
+from ..._base.engine import client
+from ..._cluster.nodes.read import list_nodes
+from ..._operations.maintenance.workload import read_services
+from ..._services.jobs.read_running import read_running_jobs, wait_for_jobs
+from ..._services.jobs.running import Outage
 from ..._services.registries.registry import registry_options
+from ..._services.spec.model import is_job
+from ..restic.job import DRILL
+from ..restic.records import read_record
 from . import apply_first_start
 from .apply_missing_data import HoldWork, admit_clients, note_volumes
-from .apply_service import ON_NEW_DATA, ON_OLD_DATA, STOPPED, ServiceWork
+from .apply_service import ON_NEW_DATA, ON_OLD_DATA, STOPPED, ServiceWork, read_service
 from .apply_temporary import ABSENT, LOADING, VOLUMES, TemporaryWork
-from .read_location import await_jobs, read_location
+from .interrupted import find_interrupted
+from .location import locate
+from .model import LocationRequest
+
+
+def read_location(module: Any) -> Json:
+    """Find the service of the request, and its nodes. Raises SwarmError."""
+    engine = client.connect(module.params)
+    tasks = engine.get("/tasks", {"filters": {"desired-state": ["ready", "running"]}}) or ()
+    documents = engine.get("/services") or ()
+    services = read_services(documents, tasks)
+    request = read_record(LocationRequest, module.params["request"])
+    nodes = list_nodes(engine)
+    location = locate(request, nodes, services)
+    result: Json = {"location": asdict(location)}
+    service = next((service for service in services if service.name == request.service), None)
+    interrupted = find_interrupted(request, location, nodes, service, time.time())
+    if interrupted:
+        result["interrupted"] = asdict(interrupted)
+    outage = Outage(services=[service.spec] if service else [])
+    if request.purpose != DRILL and any(is_job(job) and outage.is_needed_by(job["Spec"]) for job in documents):
+        result["job_lines"] = [job.line for job in read_running_jobs(engine, outage)]
+    return result
+
+
+def await_jobs(module: Any) -> Json:
+    """Wait for the running jobs that use the service of the request. Raises NotReady."""
+    engine = client.connect(module.params)
+    service, _tasks = read_service(engine, module.params["request"]["service"])
+    if service:
+        wait_for_jobs(engine, Outage(services=[service["Spec"]]), module.params["wait_timeout"])
+    return {}
+
 
 READING = {"locate": read_location, "jobs": await_jobs, "note": note_volumes, "admit": admit_clients}
 CHANGING: Mapping[str, Callable[[Any], Reconciliation[Any]]] = {

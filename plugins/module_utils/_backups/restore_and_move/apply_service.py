@@ -17,9 +17,8 @@ from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork
-from ..._cluster.nodes.model import node_name, ready, takes_tasks
+from ..._cluster.nodes.model import describe_tasks, node_name, ready, takes_tasks
 from ..._cluster.nodes.read import list_nodes
-from ..._cluster.nodes.task_names import describe_tasks
 from ..._operations.maintenance.move import replicas
 from ..._operations.maintenance.workload import Service, read_services
 from ..._services.rollout.convergence import progress

@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from dataclasses import asdict, replace
+from pathlib import Path
 from typing import Any
 
 from ..._base.core.table import Json
@@ -16,16 +17,20 @@ from ..restic import apply_files as files
 from ..restic.apply_backup import lineage_of
 from ..restic.apply_build import Builder
 from ..restic.apply_load import Loader, record_drill, recording_failure
+from ..restic.apply_programs import Programs
 from ..restic.job import FILES, INTO_COPY, INTO_EMPTY, INTO_SERVICE, Job, Prepared
 from ..restic.model import Failed
 from ..restic.mounts import within
 from ..restic.records import read_record
 from .apply_choice import foreign_sources, kept_line, outranked_line, read_layers
 from .apply_node import opened_plan
-from .apply_postgres import carry_settings
 from .apply_switch import Switcher
 from .model import RestorePlan, Switch
 from .plan_restore import DEFAULT_SETTINGS
+
+POSTGRES_SETTINGS = ("*.conf", "conf.d", "*.crt", "*.crl", "*.key", "*.pem")
+POSTGRES_FOLDERS = ("", "*/", "*/*/")
+"""Where PGDATA can be in a volume. The image of version 18 has it in 18/docker."""
 
 
 def validate(module: Any) -> Json:
@@ -177,3 +182,29 @@ def _mark(builder: Builder, job: Job, sources: Sequence[str]) -> None:
             files.write_mark(folder, files.ORIGIN, job.snapshot.origin)
         # so that the downtime does not wait for the disk
         builder.backup.programs.run("sync", "--file-system", builder.staging(source).folder)
+
+
+def carry_settings(programs: Programs, current: str, new: str) -> bool:
+    """Copy the settings of the current server to a new one of its version. Returns whether there were any.
+
+    PostgreSQL keeps its settings and its access rules in the data folder, and no dump has them.
+    """
+    carried = False
+    for depth in POSTGRES_FOLDERS:
+        for marker in Path(new).glob(f"{depth}postgresql.auto.conf"):
+            target = marker.parent
+            source = current / target.relative_to(new)
+            # a link of the container would lead elsewhere on the host
+            has_link = source.resolve() != source or target.resolve() != target
+            if has_link or _postgres_version(source) != _postgres_version(target):
+                continue
+            for pattern in POSTGRES_SETTINGS:
+                for path in source.glob(pattern):
+                    programs.run("cp", "--archive", "--remove-destination", "--target-directory", str(target), str(path))
+                    carried = True
+    return carried
+
+
+def _postgres_version(folder: Path) -> bytes:
+    file = folder / "PG_VERSION"
+    return file.read_bytes() if file.is_file() else b""

@@ -20,8 +20,7 @@ from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
 from ..._base.system.host import Host
-from ..._base.system.interpreter import lasting_python
-from ..._base.system.program_copy import outdated_files, remove_old_copies, sources_of
+from ..._base.system.program_copy import lasting_python, outdated_files, remove_old_copies, sources_of
 from ..._services.local_data.read_filesystems import filesystems
 from ..restic import apply_state as state
 from ..restic import apply_timer

@@ -2,11 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Collects the source of a program that stays on a host, such as the guard, and finds the files of its earlier versions."""
+"""Finds the source and the Python of a program that stays on a host, such as the guard, and the files of its earlier versions."""
 
 from __future__ import annotations
 
 import inspect
+import os
 import re
 import sys
 from collections.abc import Collection, Mapping
@@ -22,6 +23,7 @@ LOADING_SECONDS = 20
 """Far longer than a program needs for its imports. After them, it reads none of its files."""
 _IMPORT = re.compile(r"^from (\.[\w.]*) import (\([^)]*\)|.*)", re.MULTILINE)
 _MODULE_UTILS = __name__.rsplit(".", 3)[0]
+DEFAULT_PYTHON = "/usr/bin/python3"
 
 
 def sources_of(entry: str, package: str) -> dict[str, str]:
@@ -71,3 +73,9 @@ def _is_running(launcher: str) -> bool:
             if launcher.encode() in (path / "cmdline").read_bytes().split(b"\0"):
                 return True
     return False
+
+
+def lasting_python() -> str:
+    """Return this interpreter, if possible by the name that survives an upgrade of the distribution."""
+    own = os.path.realpath(sys.executable)
+    return DEFAULT_PYTHON if os.path.realpath(DEFAULT_PYTHON) == own else own

@@ -20,9 +20,8 @@ from ..._base.system.host import Host
 from ..._hosts.daemon.apply_service import START, STOP, control, reset_start_limit
 from ..._hosts.daemon.read_service import read_service
 from .ipsec_address import IpsecAddress, with_advertised_address
-from .read import read_state_file
+from .read import read_state_file, read_wrong_ipsec_address
 from .read_files import data_root
-from .read_ipsec_address import read_wrong_ipsec_address
 
 STEPS = ["ipsec", "start", "copy", "discard"]
 FAILING = ("failed", "activating")

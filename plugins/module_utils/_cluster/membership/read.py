@@ -14,13 +14,17 @@ from typing import Any
 
 from ..._base.core.docker_names import MANAGERS_FILE, RAFT_FOLDER, STATE_FILE
 from ..._base.core.table import Document
+from ..._base.core.values import host_part
 from ..._base.core.waiting import ELECTION, look_until
 from ..._base.engine.client import Engine
+from ..._base.kernel import host_network, netlink
 from ..._base.kernel.ports import answering
+from .addresses import is_address
 from .certificate import FILE, Certificate, read_certificate
+from .ipsec_address import IpsecAddress, wrong_ipsec_address
 from .model import Membership, held, read_membership
+from .ports import IPSEC_MARK
 from .problems import can_elect, leaderless, restarts
-from .read_ipsec_address import read_wrong_ipsec_address
 
 DETACHED = "docker-state.json.before"
 """The name of docker-state.json after a recovery restarted the Engine outside of its swarm. It stays until the host leaves a swarm."""
@@ -118,3 +122,27 @@ def _certificate(info: Document) -> Certificate | None:
         return read_certificate((Path(str(info.get("DockerRootDir") or "")) / FILE).read_text())
     except OSError:
         return None
+
+
+def read_wrong_ipsec_address(joined: Document) -> IpsecAddress | None:
+    """Return the addresses if one differs from the advertised one in docker-state.json. None, too, if that cannot be read.
+
+    It comes from Docker's files and from the kernel, so Docker need not run.
+    """
+    remote = host_part(joined.get("RemoteAddr") or "")
+    # the name of a manager would need a lookup, which can hang
+    if not (joined.get("LocalAddr") or is_address(remote)):
+        return None
+    try:
+        own = host_network.addresses()
+    except OSError:
+        return None
+    source = host_network.source_address(remote) if is_address(remote) else ""
+    return wrong_ipsec_address(joined, own, source, _policy_sources())
+
+
+def _policy_sources() -> set[str]:
+    try:
+        return {policy["from"] for policy in netlink.ipsec_policies() if policy["reqid"] == IPSEC_MARK}
+    except OSError:  # the kernel has no IPsec
+        return set()

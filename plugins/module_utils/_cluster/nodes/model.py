@@ -6,15 +6,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.node_names import with_hostname
 from ..._base.core.plan import Problem
-from ..._base.core.table import Row, Table, dig, read
+from ..._base.core.table import Document, Row, Table, dig, read
 from ..._base.core.values import LABELS, choice
+from ..._base.core.wording import list_names
 from .stale import stale_name
 
 Nodes = tuple[Item, ...]
@@ -148,3 +149,14 @@ def held_by_paused(where: str, held: Sequence[tuple[str, str]]) -> Problem:
         subject = f"nodes {', '.join(nodes)} are paused and run"
         fix = "activate or drain the nodes, and run again"
     return Problem(where, f"{subject} tasks of global services on it ({', '.join(services)}), which no update replaces there", fix)
+
+
+def describe_tasks(tasks: Iterable[Document], services: Mapping[str, str], nodes: Mapping[str, str]) -> str:
+    """Return a text such as "web.2 on node3 (running)". `services` and `nodes` have the names by ID."""
+    described = []
+    for task in tasks:
+        service = services.get(task["ServiceID"], f"removed service {task['ServiceID']}")
+        name = f"{service}.{task['Slot']}" if task.get("Slot") else service
+        node = f"on {nodes.get(task['NodeID'], 'a removed node')}" if task.get("NodeID") else "without a node"
+        described.append(f"{name} {node} ({task['Status']['State']})")
+    return list_names(sorted(described))

@@ -19,9 +19,8 @@ from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..membership.replaced_managers import replaced_managers
-from .model import INVENTORY_NAME, REJOINED_AS, SUCCESSOR, Nodes, hostname, node_name, read_node, ready
+from .model import INVENTORY_NAME, REJOINED_AS, SUCCESSOR, Nodes, describe_tasks, hostname, node_name, read_node, ready
 from .stale import MANAGER_ADDRESS, rejoined_nodes, stale_nodes
-from .task_names import describe_tasks
 
 HELD_STATES = frozenset({"assigned", "accepted", "preparing", "ready", "starting", "running"})
 """The states in which a task occupies its node."""

@@ -29,12 +29,11 @@ from .certificates import certificate_files
 from .config_file import DEFAULT_FILE, read_settings
 from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
-from .first_engine import follow_swarm
 from .image_store import read_choice
 from .model import effects, known_keys, merge, render, same_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
-from .plan_role import plan_role, role_results, starts_engine
+from .plan_role import follow_swarm, plan_role, role_results, starts_engine
 from .read_data_folder import open_folder, process_arguments, read_containers, read_copy, read_folder, same_folder, stranded_folder
 from .read_nested_overlay import read_nested_overlay
 from .read_next_start import read_trust, read_zones

@@ -12,19 +12,31 @@ from typing import Any
 
 from ..._base.core import venv
 from ..._base.core.commands import Command, Commands, RemoveFile, WriteFile
+from ..._base.core.ipsec_versions import LATEST, has_other_spi
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
 from .certificates import plan_certificates
 from .data_folder import stranded_problem
-from .first_engine import first_engine_warnings, next_engine
-from .installation import Installation, System, plan_installation, refuse_python, source_warnings
+from .installation import (
+    Installation,
+    System,
+    installed_engine,
+    plan_installation,
+    refuse_python,
+    repository_url,
+    source_of,
+    source_warnings,
+)
 from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, write_step
-from .role import Role
+from .role import Role, SwarmEngines
 from .series import series, untested_lines
 from .start_order import plan_start_order
-from .versions import ENGINES
+from .versions import ENGINES, major, matches, newest, upstream
+
+ONLY_AS_SOURCE = 25
+"""Docker's repository does not have the late releases of this series."""
 
 
 def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: bool) -> Plan[Daemon]:
@@ -191,3 +203,48 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
         "_restart_reason": restart_reason,
         "_trust": asdict(state.trust),
     }
+
+
+def follow_swarm(role: Role, system: System, swarm: SwarmEngines) -> Role:
+    """Return the role with the source and the version that `auto` means for a new host.
+
+    A host without Docker gets an Engine that works with the nodes of its swarm.
+    """
+    # Debian testing has no number, and no repository at Docker
+    has_repository = repository_url(role, system.distribution) and system.distribution.major
+    if system.engine or role.source != "auto" or role.packages or not has_repository:
+        return role
+    from_docker = replace(role, source="docker")
+    if role.version:
+        is_in_distribution = matches(upstream(role.version), system.candidate)
+        return from_docker if swarm.from_docker and not is_in_distribution else role
+    kinds = set(map(has_other_spi, swarm.versions))
+    would_split = swarm.encrypted and kinds and has_other_spi(system.candidate) not in kinds
+    is_known = system.candidate or source_of(role, system) == "docker"
+    if not (swarm.from_docker or (would_split and is_known)):
+        return role
+    if kinds != {True}:
+        return from_docker
+    version = upstream(newest(swarm.versions))
+    return role if major(version) == ONLY_AS_SOURCE else replace(from_docker, version=version)
+
+
+def next_engine(installation: Installation, system: System) -> str:
+    """Return the version of the Engine after the installation, "" if the packages do not show it."""
+    wanted = next((package for package in installation.wanted if package.name in ENGINES), None)
+    if not wanted:
+        return upstream(newest(system.packages.get(installed_engine(system), ())))
+    requested = upstream(newest(wanted.among(system.available)) or wanted.version)
+    default = LATEST if installation.repository else system.candidate
+    return system.offer.engine_version or requested or default
+
+
+def first_engine_warnings(role: Role, installation: Installation, system: System) -> list[str]:
+    """Warn before a host gets an Engine with other SPIs that the user has not asked for."""
+    version = next_engine(installation, system)
+    if system.engine or role.version or not has_other_spi(version):
+        return []
+    return [
+        f"The run installs Docker {version}, whose encrypted networks do not work with 29.2.1 or newer (moby/moby#51798). "
+        "So a later upgrade interrupts them. For a new swarm, set `engine_source: docker`."
+    ]

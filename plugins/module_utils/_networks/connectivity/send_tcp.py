@@ -2,19 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The TCP connection of a probe. A deploy needs no other kind of request."""
+"""The TCP connection of a probe, and the test of many published ports at once. A deploy needs no other kind of request."""
 
 from __future__ import annotations
 
 import errno
+import math
 import os
 import selectors
 import socket
-from contextlib import suppress
+import time
+from collections.abc import Sequence
+from contextlib import closing, suppress
 
 from ..._base.kernel.namespaces import Namespace
 from .results import ANSWERED, CONNECTED, NO_ANSWER, REFUSED, RESET, TIMED_OUT, ConnectAnswer
-from .send_loop import Exchange
+from .send_loop import Exchange, Listener, RequestLoop
 
 IDLE_SECONDS = 0.5
 DEADLINE = "not finished before the deadline"
@@ -23,6 +26,10 @@ IP_RECVERR = 11
 CONTAINED_PORTS = range(61000, 61256)
 """The source ports of connections that must fail. They are above those that Linux assigns by default,
 so the doctor can tell them in conntrack from the connections of the container's own programs."""
+PORT_SECONDS = 3.0
+PORT_IDLE_SECONDS = 0.1
+"""Shorter than that of `doctor`, since each deploy waits for it twice."""
+AT_ONCE = 256
 
 
 def limit_hops(opened: socket.socket, hops: int) -> None:
@@ -122,3 +129,19 @@ class TcpConnection(Exchange):
     def _end(self, outcome: str, detail: str = "") -> None:
         self.answer = ConnectAnswer(outcome, self._local, detail)
         self.done = True
+
+
+def ask_ports(targets: Sequence[tuple[str, int]], seconds: float = PORT_SECONDS) -> list[ConnectAnswer]:
+    """Connect to each address and port from this host. Only the outcome ANSWERED comes from a task.
+
+    `TcpConnection` distinguishes a task from the socket of dockerd.
+    """
+    if not targets:
+        return []
+    rounds = math.ceil(len(targets) / AT_ONCE)
+    with closing(Namespace()) as host, closing(RequestLoop(Listener(), concurrent=AT_ONCE)) as loop:
+        connections = []
+        for address, port in targets:
+            connections.append(TcpConnection(host, address, port, seconds, seconds, idle_seconds=PORT_IDLE_SECONDS))
+        loop.run(connections, time.monotonic() + rounds * (2 * seconds + 1))
+    return [connection.answer for connection in connections]

@@ -25,8 +25,7 @@ from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.engine.plain import reading_engine
 from ..._base.system.host import Host
-from ..._base.system.interpreter import lasting_python
-from ..._base.system.program_copy import outdated_files, remove_old_copies, sources_of
+from ..._base.system.program_copy import lasting_python, outdated_files, remove_old_copies, sources_of
 from ..._base.timers.read_calendar import next_run_after
 from ..._base.timers.urls import URL_FIX, is_url
 from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, schedule_of

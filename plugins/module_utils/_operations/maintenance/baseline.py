@@ -12,8 +12,7 @@ from dataclasses import asdict, dataclass, field
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, Json
-from ..._cluster.nodes.model import hostname, node_name, ready, takes_tasks
-from ..._cluster.nodes.task_names import describe_tasks
+from ..._cluster.nodes.model import describe_tasks, hostname, node_name, ready, takes_tasks
 from ..._networks.connectivity.untested_ports import tested_ports
 from ..._services.rollout.convergence import progress
 from .data import REMOVAL, Away, is_waiting, needed_hold

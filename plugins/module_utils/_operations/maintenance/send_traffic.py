@@ -24,8 +24,8 @@ from ..._cluster.nodes.model import platform, ready
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.connectivity.results import ANSWERED
 from ..._networks.connectivity.send_loop import Exchange, Listener, RequestLoop
-from ..._networks.connectivity.send_ports import ask_ports
 from ..._networks.connectivity.send_requests import Ping
+from ..._networks.connectivity.send_tcp import ask_ports
 from ..._networks.definitions.read_overlays import read_vteps
 
 SECONDS = 2.0

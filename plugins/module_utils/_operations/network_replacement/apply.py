@@ -38,11 +38,9 @@ from ..._services.spec.writes import write_service
 from ..._services.volumes.read_pins import with_database_pins
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
-from .model import UsedNetworks
+from .model import Removals, UsedNetworks, without_removed_jobs
 from .plan import find_replacements, plan_networks
-from .read import read_network_service, read_used_networks
-from .read_plugins import PluginCheck
-from .removed_jobs import Removals, without_removed_jobs
+from .read import PluginCheck, read_network_service, read_used_networks
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
 from .waits import UPDATED, describe_wait, is_settled
 

@@ -25,7 +25,7 @@ from ..._services.rollout.convergence import progress
 from ..._services.rollout.service_progress import Progress
 from ..._services.volumes.read_pins import with_database_pins
 from .config_users import Config, ConfigUsers, name_of, plan_start, plan_stop
-from .removed_jobs import Removals
+from .model import Removals
 
 
 class ConfigUsersWork(ManagerWork[ConfigUsers]):

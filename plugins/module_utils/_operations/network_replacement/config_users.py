@@ -25,7 +25,7 @@ from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import judge, with_order
 from ..._services.spec.model import is_job
 from ..._services.spec.writes import write_service
-from .removed_jobs import Removals
+from .model import Removals
 
 DOWNTIME = "downtime: its tasks do not run until the hosts have the new network"
 

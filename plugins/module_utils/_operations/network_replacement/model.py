@@ -7,13 +7,17 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, fields
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, fields, replace
 from typing import Any
 
 from ..._base.core.item import Item
+from ..._base.core.plan import Call, Step
+from ..._base.core.stack import stack_of
+from ..._base.core.table import Document
 from ..._networks.definitions.model import Networks, changes_of
 from ..._services.rollout.service_progress import Progress
+from ..._services.spec.model import is_job
 from .service import stops_first
 
 
@@ -123,3 +127,32 @@ def with_services(current: Networks, **values: Any) -> UsedNetworks:
     """Return the same networks as UsedNetworks, with these `values` of its fields."""
     copied = {entry.name: getattr(current, entry.name) for entry in fields(current)}
     return UsedNetworks(**{**copied, **values})
+
+
+@dataclass(frozen=True)
+class Removals:
+    """The run removes the `absent` services, and those of the `pruned` stacks that are not `kept`."""
+
+    absent: Sequence[str] = ()
+    pruned: Sequence[str] = ()
+    kept: Collection[str] = ()
+
+    def includes(self, service: Document) -> bool:
+        name = service["Spec"]["Name"]
+        return name in self.absent or (stack_of(service) in self.pruned and name not in self.kept)
+
+
+def without_removed_jobs(current: UsedNetworks, removals: Removals) -> tuple[UsedNetworks, list[Step]]:
+    """Return the networks without these jobs, and the steps that remove them.
+
+    A job that the run removes later is no obstacle to the replacement of its network: it goes first.
+    """
+    services = {}
+    steps = []
+    for name, service in current.services.items():
+        if is_job(service.document) and removals.includes(service.document):
+            call = Call("DELETE", f"/services/{service.document['ID']}")
+            steps.append(Step("remove", f"service {name}", f"remove job {name} before its network is replaced", call))
+        else:
+            services[name] = service
+    return replace(current, services=services), steps

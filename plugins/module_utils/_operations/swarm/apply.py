@@ -38,10 +38,9 @@ from ..._hosts.daemon.data_folder import stranded_problem
 from ..._hosts.daemon.read_data_folder import stranded_folder
 from . import apply_detach, root_ca
 from .model import SWARM, check_swarm, read_swarm
-from .plan import ROTATIONS, Cluster, RequestedCluster, plan_cluster
+from .plan import ROTATIONS, Cluster, RequestedCluster, new_key_warnings, plan_cluster
 from .recovery import Detach
 from .root_ca import check_key
-from .unlock_key import new_key_warnings
 
 
 class ClusterWork(Reconciliation[Cluster]):

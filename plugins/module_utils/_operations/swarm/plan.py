@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -40,6 +40,10 @@ SIZE_FIX = "This setting is fixed when the swarm is created. Remove it, and set 
 IMMUTABLE_FIX = (
     "This setting is fixed when the swarm is created. Set the current value in the inventory, or remove the swarm and create a new one "
     "(playbooks reset and site), which also removes all services, networks, secrets and configs"
+)
+SAVE_UNLOCK_KEY = (
+    "swarm: Docker creates a new unlock key. Right after this run, read it with `docker swarm unlock-key -q` on a manager, and save it "
+    "outside of the swarm as swarm_unlock_key. Without it, the swarm cannot start after all managers were down."
 )
 
 
@@ -225,3 +229,18 @@ def _update_step(changes: tuple[Difference, ...], rotate: tuple[str, ...], call:
 
 def _secret(name: str) -> str:
     return "root CA" if name == "ca" else name.replace("_", " ")
+
+
+def new_key_warnings(before: Item | None, after: Item | None, rotate: Collection[str]) -> tuple[str, ...]:
+    """Warn if Docker creates a key.
+
+    It does each time that autolock is turned on, so a saved one does not help (swarmkit: UpdateCluster).
+    Only an unlocked manager shows the unlock key. If all managers restart before the user has saved it, the swarm is lost.
+    """
+    if _has_autolock(after) and (not _has_autolock(before) or "unlock_key" in rotate):
+        return (SAVE_UNLOCK_KEY,)
+    return ()
+
+
+def _has_autolock(swarm: Item | None) -> bool:
+    return bool(swarm and swarm.values.get("autolock_managers"))

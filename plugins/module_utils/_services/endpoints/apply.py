@@ -16,8 +16,8 @@ from ..._base.core.waiting import look_until, pause_for
 from ..._base.engine.balancers import OVERLAYS
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listening
+from ..._cluster.nodes.model import describe_tasks
 from ..._cluster.nodes.read import tasks_held
-from ..._cluster.nodes.task_names import describe_tasks
 from ..spec.model import stopping_seconds
 from ..spec.names import aliases_of
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports

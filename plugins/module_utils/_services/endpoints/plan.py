@@ -14,15 +14,15 @@ from ..._base.core.errors import sentence
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import node_name, paused, takes_tasks
+from ..._base.core.wording import list_names
+from ..._cluster.nodes.model import node_name, paused, ready, takes_tasks
 from ..local_data.data_change import suitable_nodes
 from ..spec.model import forced_updates, with_forced
 from ..spec.scheduling import Candidates
-from ..spec.spec import with_placement
+from ..spec.spec import service_from_spec, with_placement
 from ..spec.tasks import is_global, of_template
 from ..spec.writes import ServiceWrite, write_service
-from .conflicts import Conflict, Update, find_conflicts, starts_first
-from .host_mode import host_mode_warnings
+from .conflicts import Conflict, Update, find_conflicts, published, starts_first
 from .stopped import IS_STOPPED, WAS_STOPPED, replicas_of
 
 CONSENT = "set `swarm_allow_interruption=true` (in a module: `allow_interruption: true`)"
@@ -128,3 +128,23 @@ def _no_active_node(step: Step, update: Update) -> Iterator[Problem]:
         names = ", ".join(map(node_name, suitable))
         reason = f"this change stops all its tasks, and each node for the new ones is paused, drained or down: {names}"
         yield Problem(step.item, reason, "make one of these nodes active first")
+
+
+def host_mode_warnings(before: Document, after: Document, candidates: Candidates) -> Iterator[str]:
+    """Yield the warnings for an update that replaces the tasks of a service."""
+    ports = published(after, "host").keys()
+    from_mesh = ports & published(before, "ingress")
+    kept = from_mesh | (ports & published(before, "host"))
+    if not kept:
+        return
+    name = after["Name"]
+    suitable = candidates.active(service_from_spec(name, dict(after)).values)
+    others = [node_name(node) for node in candidates.nodes if ready(node) and node not in suitable]
+    if from_mesh and others:
+        yield f"service {name}: port {' '.join(sorted(from_mesh))} stops answering on {list_names(others)}, where no task can run."
+    replicas = replicas_of(after)
+    if replicas and replicas < len(suitable):
+        yield (
+            f"service {name}: port {' '.join(sorted(kept))} then answers on {replicas} of {len(suitable)} suitable nodes, "
+            "which Docker chooses again in each update. If clients use fixed nodes, set `mode: global` or placement constraints."
+        )

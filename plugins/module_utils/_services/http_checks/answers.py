@@ -2,12 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The answers of ports and checks, and the rule that says which of them are worse than before."""
+"""The answers of ports and checks, and the rules that say when they have passed, and which of them are worse than before."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from itertools import groupby
 
 from ..._base.core.table import Document, Json
 
@@ -25,6 +26,7 @@ UNSENT = "unsent"
 CONTROLLER = "the controller"
 SHOWN_NODES = 5
 SHOWN_LINES = 10
+PASSES_AFTER_OUTAGE = 3
 
 
 @dataclass(frozen=True)
@@ -178,3 +180,14 @@ def still_failing(answers: Iterable[Answer]) -> list[str]:
     """Return the warnings for answers after a change that fail, but are not worse than before."""
     failing = [answer for answer in answers if answer.state == FAILED]
     return [f"{line}. It did not pass before this run either." for line in describe(failing)]
+
+
+def has_passed(rounds: Sequence[bool]) -> bool:
+    """Return whether a check has passed, from the result of each round so far.
+
+    One pass is enough if the check never failed. Each series of failures demands more passes in a row, so that a check that fails
+    now and then does not pass by chance during a long wait.
+    """
+    outages = sum(1 for passed, _series in groupby(rounds) if not passed)
+    needed = max(1, PASSES_AFTER_OUTAGE * outages)
+    return len(rounds) >= needed and all(rounds[-needed:])

@@ -2,18 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the module `_answers` is asked, and what it returns."""
+"""What the module `_answers` is asked and what it returns, also which URLs a run asks, and which services answer for them."""
 
 from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
-from .answers import PASSED, Answer, Baseline, read_answers
+from .answers import CONTROLLER, PASSED, PASSES_AFTER_OUTAGE, STOPPED, Answer, Baseline, read_answers
+from .model import Check
 from .silent_ports import SilentPort, read_silent_ports
 from .targets import Target
 
@@ -217,3 +218,36 @@ def virtual_ips(service: Document) -> dict[str, str]:
         return {}
     entries = dig(service, ("Endpoint", "VirtualIPs")) or ()
     return {entry["NetworkID"]: entry["Addr"].partition("/")[0] for entry in entries if entry.get("Addr")}
+
+
+def url_targets(checks: Mapping[str, Check], request: CheckRequest, now: CheckResults) -> list[Target]:
+    """Return the requests for URLs. One that names its stack or service follows the rules for a check of that service."""
+    foreign = request.of_other_runs(now)
+    targets = []
+    for name, check in checks.items():
+        answer = Answer(name, node=CONTROLLER)
+        # a proxy can have several servers, and the test after a run can demand so many passes
+        target = Target(answer, check.host, check.port, repeats=PASSES_AFTER_OUTAGE)
+        if not check.owner or now.stacks is None:
+            targets.append(target)
+            continue
+        owners = check.owners(now.stacks)
+        if owners & foreign or (request.only_services is not None and owners.isdisjoint(request.only_services)):
+            continue
+        if owners.difference(now.stopped):
+            targets.append(target)
+        else:
+            detail = f"{check.owner} has 0 replicas" if owners else f"the swarm has no {check.owner}"
+            targets.append(Target(replace(answer, state=STOPPED, detail=detail)))
+    return targets
+
+
+def with_owners(answers: Iterable[Answer], urls: Mapping[str, Check], stacks: Mapping[str, str]) -> list[Answer]:
+    """Return the answers of checks, each with its service. That of a URL is there once for each service that it names."""
+    owned = []
+    for answer in answers:
+        if answer.name in urls:
+            owned += [replace(answer, service=service) for service in sorted(urls[answer.name].owners(stacks))]
+        elif answer.is_check:
+            owned.append(answer)
+    return owned

@@ -18,10 +18,9 @@ from ..._base.core.docker_names import balancer_name
 from ..._base.core.waiting import look_until
 from ..._base.engine.balancers import find_balancer
 from ..._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
-from ..._networks.connectivity.send_ports import PORT_SECONDS, ask_ports
-from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, Baseline
+from ..._networks.connectivity.send_tcp import PORT_SECONDS, ask_ports
+from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, Baseline, has_passed
 from .model import MAX_TIMEOUT, Check
-from .rounds import has_passed
 from .send_http import send_check
 from .targets import Target
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.formats import read_json
-from ..._base.core.item import Item
+from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import node_name
@@ -23,11 +23,13 @@ from ..spec.model import is_job
 from .data_change import Change, requested_tasks
 from .data_rule import must_stop_first, risks_of, with_order
 from .database_mounts import database_mounts
+from .layouts import name_and_tag
 from .lost_data import lost_data
 from .pinning import labeled_nodes
-from .renamed import is_renamed, predecessor
 from .risks import DataReport, Risk, report
 from .writers import second_writers
+
+_ENV = ("TaskTemplate", "ContainerSpec", "Env")
 
 
 @dataclass(frozen=True)
@@ -237,3 +239,50 @@ def correction_of_rollback(service: Document) -> Document | None:
     elif not loses_pin:
         return None
     return dict(with_pin_of(previous, spec))
+
+
+def predecessor(new: Document, removed: Sequence[Document], created: Sequence[Document]) -> Document | None:
+    """Return the spec of the removed service with data that a new one resembles. One with the same volume comes first.
+
+    Docker cannot rename, and the volumes of a stack begin with its name.
+    """
+    similar = [old for old in removed if _sources(old) and _program(old) == _program(new)]
+    similar.sort(key=lambda old: _role(old) != _role(new))
+    for old in similar:
+        if _sources(old) & _sources(new):
+            return old
+    for old in similar:
+        has_heir = any(_program(spec) == _program(old) and _sources(old) <= _sources(spec) for spec in created)
+        same_targets = {data.target for data in written_data(old)} == {data.target for data in written_data(new)}
+        if not has_heir and (_role(old) == _role(new) or (same_targets and _stack(old) == _stack(new))):
+            return old
+    return None
+
+
+def is_renamed(old: Document, new: Document, removed: Sequence[Document], created: Sequence[Document]) -> bool:
+    """Return whether two services belong to the same application. Many applications have a service db with the same image."""
+    if _sources(old) & _sources(new):
+        return True
+    same_env = sorted(dig(old, _ENV) or ()) == sorted(dig(new, _ENV) or ())
+    if _stack(old) == _stack(new):
+        return same_env
+    old_roles = {_role(spec) for spec in removed if _stack(spec) == _stack(old)}
+    kept = old_roles & {_role(spec) for spec in created if _stack(spec) == _stack(new)}
+    return kept == old_roles or (same_env and 2 * len(kept) > len(old_roles))
+
+
+def _role(spec: Document) -> tuple[str, str]:
+    """Return the name of a service in its Compose file, and that of its image."""
+    return spec["Name"].removeprefix(f"{_stack(spec)}_"), _program(spec)
+
+
+def _program(spec: Document) -> str:
+    return name_and_tag(image_of(spec))[0]
+
+
+def _stack(spec: Document) -> str:
+    return str(dig(spec, ("Labels", STACK_LABEL)) or "")
+
+
+def _sources(spec: Document) -> set[str]:
+    return {data.source for data in written_data(spec)}

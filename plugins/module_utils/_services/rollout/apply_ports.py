@@ -97,10 +97,10 @@ def _tested(service: Document) -> list[int]:
 
 def _answers(nodes: Mapping[str, str], ports: Collection[int]) -> Answers:
     """Test the ports on the nodes, which are addresses by hostname."""
-    from ..._networks.connectivity import results, send_ports
+    from ..._networks.connectivity import results, send_tcp
 
     places = [(node, port) for node in nodes for port in ports]
-    connections = send_ports.ask_ports([(nodes[node], port) for node, port in places])
+    connections = send_tcp.ask_ports([(nodes[node], port) for node, port in places])
     answers: dict[str, dict[int, str]] = {node: {} for node in nodes}
     for (node, port), connection in zip(places, connections):
         if connection.outcome == results.ANSWERED:

@@ -18,8 +18,8 @@ from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.logs import read_log
+from ..._cluster.nodes.model import describe_tasks
 from ..._cluster.nodes.read import tasks_held
-from ..._cluster.nodes.task_names import describe_tasks
 from ..http_checks.health import Health
 from ..http_checks.read_causes import read_causes
 from ..http_checks.read_health import container_of, read_health

@@ -34,7 +34,7 @@ from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.node_size import check_sizes
 from ..spec.references import fill_in_ids, with_names
 from ..spec.schedule import has_running_run
-from ..spec.scheduling import Candidates, check_new_constraints, check_placement, task_count
+from ..spec.scheduling import Candidates, check_new_constraints, check_placement, check_windows, task_count
 from ..spec.spec import (
     all_options,
     exact_spec,
@@ -47,7 +47,6 @@ from ..spec.spec import (
 from ..spec.suspended_ports import has_suspended_ports
 from ..spec.traefik import traefik_gap, unreachable_by_traefik
 from ..spec.volume_names import check_volume_names
-from ..spec.windows import check_windows
 from ..spec.writes import write_service
 from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
 from .exclusive import Unlisted, check_teams, find_unlisted

@@ -6,17 +6,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._cluster.nodes.model import node_name, takes_tasks
+from ..._base.core.wording import list_names
+from ..._cluster.nodes.model import WINDOWS, node_name, platform, takes_tasks
 from .check import needs_free_port
 from .model import JOBS
 from .placement import has_platform, hostname_hint, matching_nodes
 from .ports import ranges
+
+DECIDING_FOR_WINDOWS = ("networks", "publish", "placement.constraints", "placement.platforms")
 
 
 def depends_on_nodes(values: Mapping[str, Any]) -> bool:
@@ -254,3 +257,34 @@ def _port_limits(present: Sequence[Item], after: Mapping[str, Item], candidates:
             )
         )
     return limits
+
+
+def check_windows(
+    present: Sequence[Item], after: Mapping[str, Item], candidates: Candidates, encrypted: Collection[str], ingress: str
+) -> tuple[list[Problem], list[str]]:
+    """Return the problems, and warnings for entries that set neither networks nor placement: these only scale a service, or wait for it.
+
+    A drained node counts, too, since it gets tasks as soon as it is active.
+    Windows has no encryption of overlay networks. Docker starts such a task without an error, but it reaches no task on Linux.
+    """
+    if not encrypted:
+        return [], []
+    problems, warnings = [], []
+    for item in present:
+        values = after[item.name].values
+        attached = [network["name"] for network in values.get("networks") or ()]
+        if any(port.mode == "ingress" for port in values.get("publish") or ()):
+            attached.append(ingress)
+        networks = [name for name in attached if name in encrypted]
+        suitable = candidates.suitable(values) if networks else ()
+        windows = sorted(node_name(node) for node in suitable if platform(node) == WINDOWS)
+        if not windows:
+            continue
+        reason = f"Docker can run its tasks on Windows ({list_names(windows)}), which cannot use the encrypted network {networks[0]}"
+        fix = "add the constraint `node.platform.os == linux`"
+        problem = Problem(item.where, reason, fix if len(windows) < len(suitable) else f"use a network without `encrypted`, or {fix}")
+        if any(option in item.values for option in DECIDING_FOR_WINDOWS):
+            problems.append(problem)
+        else:
+            warnings.append(str(problem))
+    return problems, warnings

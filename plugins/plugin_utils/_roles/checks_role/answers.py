@@ -25,9 +25,8 @@ from ....module_utils._services.http_checks.answers import (
     describe,
     still_failing,
 )
-from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, RemoteCheck
+from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, with_owners
 from ....module_utils._services.http_checks.model import LABEL, Check, collect_checks
-from ....module_utils._services.http_checks.urls import with_owners
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import SITE_PLAN

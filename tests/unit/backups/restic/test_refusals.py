@@ -18,7 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.plan import Timers, plan_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.read_bucket import refused_key, signed_headers
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import interpreter
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import program_copy
 from fakes.backup_node import parsed
 
 UNKNOWN_ID = "The Access Key Id you provided does not exist in our records"
@@ -113,8 +113,8 @@ def test_the_copy_of_a_task_has_its_level_of_selinux(label, added):
 
 def test_the_units_name_python_without_its_version(tmp_path, monkeypatch):
     (tmp_path / "python3").symlink_to(tmp_path / "python3.12")
-    monkeypatch.setattr(interpreter, "DEFAULT", str(tmp_path / "python3"))
-    monkeypatch.setattr(interpreter.sys, "executable", str(tmp_path / "python3.12"))
+    monkeypatch.setattr(program_copy, "DEFAULT_PYTHON", str(tmp_path / "python3"))
+    monkeypatch.setattr(program_copy.sys, "executable", str(tmp_path / "python3.12"))
     work = apply.BackupsWork(type("Module", (), {"params": {"backups": []}}))
     units = [file.text for file in work._outdated_files(parsed()[0].settings) if file.path.endswith(".service")]
     assert f'ExecStart="{tmp_path}/python3" ' in units[0]

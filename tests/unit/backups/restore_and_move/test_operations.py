@@ -14,7 +14,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import SERVICE_LABEL, Programs
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import apply_service, read_location
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import apply_manager_steps, apply_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.restores import restore_labels
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data_checks.checks_restores import check_restores
 from fakes.data_swarm import DataSwarm, container, contents
@@ -138,7 +138,7 @@ def test_a_restore_of_bad_data_that_is_canceled(swarm, snapshot, node, before, c
 
 def test_a_crash_after_days_does_not_bring_old_data_back(swarm, monkeypatch):
     swarm.kill("finish", "restore_volume")
-    monkeypatch.setattr(read_location, "time", SimpleNamespace(time=lambda: time.time() + 3 * 86400))
+    monkeypatch.setattr(apply_manager_steps, "time", SimpleNamespace(time=lambda: time.time() + 3 * 86400))
     swarm.write(rows="crashes", wal="of three days")
     swarm.add_backup("db", "crashes", 2000)
     assert not swarm.play("restore_volume"), swarm.output

@@ -13,8 +13,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.ipsec_versions import has_other_spi
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.first_engine import follow_swarm
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import role_results
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import follow_swarm, role_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_system import read_candidate
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role, SwarmEngines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.engine_versions import broken_encryption

@@ -10,7 +10,7 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_update import GuardUpdate
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import GuardUpdate
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import Guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.local_registries import RegistryTrust, insecure_registries
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon

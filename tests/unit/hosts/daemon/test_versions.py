@@ -9,8 +9,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import CommandFailed
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_offer as reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_restarts
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer, read_available, read_locked, read_offer
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.selection import PackageRequest, questions, select
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, describe, next_action, plan_upgrade
@@ -164,14 +164,14 @@ def test_apt_runs_again_only_for_a_lock():
     ],
 )
 def test_a_host_with_dnf_reboots_for_core_packages(answers, reason):
-    assert read_restarts.reboot_reason(Answering(*answers), "dnf") == reason
+    assert apply_upgrade.reboot_reason(Answering(*answers), "dnf") == reason
 
 
 @pytest.mark.parametrize(("started", "later"), [(5, False), (50, True)])
 def test_a_firewall_that_has_started_after_docker_is_found(started, later):
     unit = "ExecMainStartTimestampMonotonic={1}\nActiveState={0}\nActiveEnterTimestampMonotonic={1}\n"
     shown = "\n".join(unit.format(*each) for each in [("active", 10), ("active", started), *[("inactive", 0)] * 3])
-    assert read_restarts.read_firewalls(Answering(Finished(0, shown, ""))) == {"nftables": later}
+    assert apply_upgrade.read_firewalls(Answering(Finished(0, shown, ""))) == {"nftables": later}
 
 
 def test_docker_restarts_after_its_rules_were_removed():

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_data import read_bound_services, read_machine
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import read_bound_services, read_machine
 
 
 def test_only_services_with_constraints_and_local_data_are_bound():

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.unlock_key import new_key_warnings
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.plan import new_key_warnings
 
 ON, OFF = (Item("swarm", {"autolock_managers": value}) for value in (True, False))
 

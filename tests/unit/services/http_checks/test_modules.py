@@ -11,7 +11,7 @@ import json
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_ports import ask_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_tcp import ask_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_traffic
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply

@@ -10,7 +10,7 @@ import subprocess
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.results import ANSWERED, NO_ANSWER
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_ports import ask_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_tcp import ask_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import (
     LABEL,
