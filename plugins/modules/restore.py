@@ -116,7 +116,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.gateway_bridge import find_gwbridge
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.local_addresses import read_local_addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import (
     StateFolder,
     check_archive_key,
@@ -147,6 +149,7 @@ class RestoreWork(Reconciliation[Target]):
         self._manifest = read_archive(self.requested.path, self._digest, params["checksum"].lower())
         if self._manifest.autolock and self.requested.unlock_key:
             check_archive_key(self.requested.path, self.requested.unlock_key)
+        self._gwbridge = find_gwbridge(Host())
         self._old_state = time.strftime("swarm-before-%Y%m%dT%H%M%SZ", time.gmtime())
 
     def read(self) -> Target:
@@ -179,7 +182,7 @@ class RestoreWork(Reconciliation[Target]):
         if not isolation:
             return
         try:
-            isolate(int(isolation["data_path_port"]), isolation["note"])
+            isolate(int(isolation["data_path_port"]), isolation["note"], self._gwbridge)
         except SwarmError as error:
             self._warn(f"{error}. For some seconds, clients can reach services that lack their data.")
 

@@ -13,6 +13,7 @@ from typing import Any
 
 from .._base.core.context import FirewallContext
 from .._base.core.plan import Plan, Problem
+from .._base.engine.gateway_bridge import find_gwbridge
 from .._base.system.host import Host
 from .._base.system.port_limits import read_limits
 from .apply import FirewallWork
@@ -21,7 +22,6 @@ from .backends.apply_firewalld import RELOAD
 from .blocked import Blocked
 from .guard_service.read_lost_rules import read_backends, stored_limits
 from .limits import is_enforced, without
-from .read_published_ports import GWBRIDGE
 from .rules.model import parse_firewall, parse_published
 from .rules.plan import Observed, current_published, last_options, plan
 
@@ -73,7 +73,7 @@ def _refused(found: Observed, reason: str) -> Plan[Observed]:
 
 def _opens_ports(options: Mapping[str, Any], host: Host) -> bool:
     """Return whether the ports open on this host. Those of services open only on a node."""
-    return FirewallContext.of(options).without_swarm or host.exists(GWBRIDGE)
+    return FirewallContext.of(options).without_swarm or bool(find_gwbridge(host))
 
 
 def can_limit(options: Mapping[str, Any], host: Host) -> bool:

@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from .._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION
+from .._base.core.bridge_subnets import GWBRIDGE, bridge_interface
 from .._base.core.commands import Command
 from .._base.core.errors import SwarmError
 from .._base.core.table import Document
@@ -83,7 +83,7 @@ def lacks_dsr(host: Host, is_requested: bool) -> bool:
 def read_forwarding(host: Host, settings: Settings, stored: BackendFacts, needs_ipv6: bool = False) -> BackendFacts:
     """Add the rules and the bridges of the host. With `needs_ipv6`, a later task creates such a bridge. Raises SwarmError."""
     networks = _networks(host, "bridge")
-    bridges = {GWBRIDGE, *map(_bridge, networks)}
+    bridges = {GWBRIDGE, *map(bridge_interface, networks)}
     if not networks:
         bridges.add(str(settings.get("bridge") or "docker0"))
     has_ipv6 = settings.get("ipv6") or any(network.get("EnableIPv6") for network in networks) or SWITCHES[6][0] in (stored.drop_in or "")
@@ -136,7 +136,3 @@ def _networks(host: Host, driver: str) -> list[Document]:
         return []
     with local_engine() as engine:
         return list(engine.get("/networks", {"filters": {"driver": [driver]}}) or ())
-
-
-def _bridge(network: Document) -> str:
-    return str((network.get("Options") or {}).get(NAME_OPTION) or f"br-{network['Id'][:12]}")

@@ -11,11 +11,13 @@ from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from .._base.core.bridge_subnets import GWBRIDGE
 from .._base.core.commands import Command
 from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
 from .._base.engine.balancers import find_balancer
+from .._base.engine.gateway_bridge import find_gwbridge
 from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
@@ -36,7 +38,6 @@ from .ruleset.model import Ruleset
 from .ruleset.nftables import from_nft
 from .ruleset.nftables_parse import read_ruleset
 
-GWBRIDGE = "/sys/class/net/docker_gwbridge"
 ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
 IPSEC = "IPsec"
 CHANGE_SECONDS = 3.0
@@ -80,11 +81,11 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
     Runs one program if iptables is installed, one more if the host has IPv6, one more on nodes of a swarm, and one
     more for each address family in `nftables`. Raises CommandFailed.
     """
-    found = DockerRules()
+    found, bridge = DockerRules(), find_gwbridge(host)
     if host.has("iptables-save"):
-        found, saved = _read_ipv4(host, firewalld, bool(nftables)), _read_ipv6(host)
+        found, saved = _read_ipv4(host, bridge, firewalld, bool(nftables)), _read_ipv6(host)
         found = replace(found, published_in_ipv6=parse_published(saved), corrections=found.corrections + _corrections(saved, 6))
-    found = replace(found, runs=_docker_arguments(host) is not None)
+    found = replace(found, runs=_docker_arguments(host, bridge) is not None)
     if found.runs and _has_lost_ipsec(host):
         found = replace(found, missing=(*found.missing, IPSEC))
     if found.runs and nftables:
@@ -124,23 +125,23 @@ def _read_ipv6(host: Host) -> str:
     return host.output(Command(("ip6tables-save",)))
 
 
-def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
+def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
-    writes = not nftables and _must_have_rules(host)
+    writes = not nftables and _must_have_rules(host, bridge)
     ruleset = from_iptables(saved)
     forwards = docker_rules.has_jumps(ruleset)
-    mesh = _read_mesh(host) if firewalld or writes else None
-    found = parse_rules(saved, mesh)
+    mesh = _read_mesh(host, bridge) if firewalld or writes else None
+    found = parse_rules(saved, mesh, bridge)
     if found.missing and forwards:
         # Docker writes the rules of a port one after the other, and from Engine 29.10 on that in the mesh first.
-        found = look_until(lambda: _read_again(host), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
+        found = look_until(lambda: _read_again(host, bridge), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
     taken = read_taken(_mesh_services(mesh or ""), found.missing) if writes else []
     missing = [name for name in found.missing if not any(name in service.closed for service in taken)]
-    misdirected = read_misdirected(host, saved) if writes else Misdirected()
+    misdirected = read_misdirected(host, saved, bridge) if writes else Misdirected()
     missing += port_names(misdirected.lost)
     # Rules that a tool saved before the host joined have the jumps, but none for docker_gwbridge.
     # Without a routing mesh, the bridge can be a leftover that Docker does not know.
-    lacks_gwbridge = mesh is not None and not docker_rules.forwards_gwbridge(ruleset)
+    lacks_gwbridge = mesh is not None and not docker_rules.forwards_gwbridge(ruleset, bridge)
     if writes and (lacks_gwbridge or not forwards):
         missing.append(FORWARDING)
     if writes and not docker_rules.marks_unknown_network(ruleset) and _has_lost_encryption(host, saved):
@@ -159,19 +160,19 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     )
 
 
-def _read_again(host: Host) -> DockerRules:
-    mesh = _read_mesh(host)
-    return parse_rules(host.output(Command(("iptables-save",))), mesh)
+def _read_again(host: Host, bridge: str) -> DockerRules:
+    mesh = _read_mesh(host, bridge)
+    return parse_rules(host.output(Command(("iptables-save",))), mesh, bridge)
 
 
-def _must_have_rules(host: Host) -> bool:
+def _must_have_rules(host: Host, bridge: str) -> bool:
     """Return whether Docker runs on a node of a swarm, and may write rules. Otherwise, a restart would not create any."""
-    return _docker_arguments(host) is not None and writes_rules(host, docker_pid(host))
+    return _docker_arguments(host, bridge) is not None and writes_rules(host, docker_pid(host))
 
 
-def _docker_arguments(host: Host) -> str | None:
+def _docker_arguments(host: Host, bridge: str) -> str | None:
     """Return the command line of Docker, if it runs on a node of a swarm."""
-    process = docker_pid(host) if host.exists(GWBRIDGE) else ""
+    process = docker_pid(host) if bridge else ""
     return host.read(f"/proc/{process}/cmdline") if process else None
 
 
@@ -187,9 +188,9 @@ def _has_lost_ipsec(host: Host) -> bool:
     return bool(look_until(lambda: read_lost_tunnels(encrypted), lambda lost: not lost, CHANGE_SECONDS))
 
 
-def _read_mesh(host: Host) -> str | None:
+def _read_mesh(host: Host, bridge: str) -> str | None:
     """Return the rules in the namespace of the routing mesh. The firewall of the host does not apply there."""
-    is_running = _docker_arguments(host) is not None
+    is_running = _docker_arguments(host, bridge) is not None
     sandbox = namespace_path(find_balancer(INGRESS_SANDBOX) if is_running else INGRESS_SANDBOX)
     if not host.exists(sandbox):
         return None
@@ -223,7 +224,7 @@ def _has_lost_encryption(host: Host, saved: str) -> bool:
     return any(RuleKey(vni, MARKING, 4) not in again for vni in unmarked)
 
 
-def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:
+def parse_rules(saved: str, mesh: str | None = None, bridge: str = "") -> DockerRules:
     """Parse Docker's rules from the output of iptables-save on the host and, if it has a routing mesh, in the namespace of the mesh.
 
     Each node of a swarm has docker_gwbridge, so its isolation chain has rules.
@@ -235,7 +236,8 @@ def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:
     existing = {ENCRYPTION: marks, ISOLATION: bool(isolates)}
     no_isolation = mesh is not None and isolates is False
     of_mesh = {(found.port, found.protocol) for found in docker_rules.mesh_ports(from_iptables(mesh or ""))}
-    missing = port_names(frozenset(port for port in of_mesh - published if not docker_rules.reaches_gwbridge(ruleset, *port)))
+    unpublished = of_mesh - published
+    missing = port_names(frozenset(port for port in unpublished if not docker_rules.reaches_gwbridge(ruleset, bridge or GWBRIDGE, *port)))
     others = tuple(name for name, exists in existing.items() if exists)
     if no_isolation:
         missing.append(ISOLATION)

@@ -29,9 +29,9 @@ class Misdirected(NamedTuple):
     lost: frozenset[Port] = frozenset()
 
 
-def read_misdirected(host: Host, saved: str) -> Misdirected:
+def read_misdirected(host: Host, saved: str, bridge: str = GWBRIDGE) -> Misdirected:
     """Compare the rules in the output of iptables-save with the targets of Docker's proxies."""
-    rules = _by_port(saved)
+    rules = _by_port(saved, bridge)
     if not rules or not host.has("pgrep"):
         return Misdirected()
     targets: dict[Port, set[str]] = {}
@@ -39,7 +39,7 @@ def read_misdirected(host: Host, saved: str) -> Misdirected:
         targets.setdefault((int(number), protocol), set()).add(address)
     wrong = [port for port in rules if port in targets and rules[port][0].rule.to.address not in targets[port]]
     # Docker can have replaced a task since the rules were read.
-    again = _by_port(host.output(Command(("iptables-save",)))) if wrong else {}
+    again = _by_port(host.output(Command(("iptables-save",))), bridge) if wrong else {}
     stale: list[PortRule] = []
     lost = set()
     for port in wrong:
@@ -61,11 +61,11 @@ def removal_step(stale: PortRule) -> Step:
     return Step("remove", "Docker", description, Commands((command,)), "clients reach the container again")
 
 
-def _by_port(saved: str) -> dict[Port, list[PortRule]]:
+def _by_port(saved: str, bridge: str) -> dict[Port, list[PortRule]]:
     """Return the rules that have the form of Docker's own. One for certain clients is that of an administrator."""
     rules: dict[Port, list[PortRule]] = {}
     for found in published_ports(from_iptables(saved)):
-        if found.rule.value("incoming", negated=True) == GWBRIDGE and not found.rule.on("destination", "source"):
+        if found.rule.value("incoming", negated=True) == bridge and not found.rule.on("destination", "source"):
             rules.setdefault((found.port, found.protocol), []).append(found)
     return rules
 

@@ -26,7 +26,6 @@ from .model import Hop, Steps, ends
 from .names import Container
 from .overlay import balance, listed
 
-FORWARDING = ("net/ipv4/ip_forward", f"net/ipv4/conf/{GWBRIDGE}/forwarding")
 BEHIND_GATEWAY = (flows.POSSIBLE, "")
 LIMIT_FIX = "Add the client to the sources of this port in swarm_published. `peers` stands for all nodes"
 
@@ -147,7 +146,8 @@ def enter(host: HostState, port: Document, sender: HostState | None) -> Steps[No
     yield from answers(host)
     yield from _through_host(host, port, sender)
     parameters = host.kernel.get("parameters") or {}
-    closed = next((key.replace("/", ".") for key in FORWARDING if parameters.get(key) == "0"), "")
+    forwarding = ("net/ipv4/ip_forward", f"net/ipv4/conf/{host.gwbridge}/forwarding")
+    closed = next((key.replace("/", ".") for key in forwarding if parameters.get(key) == "0"), "")
     if closed and sender is not host:
         yield ends(host.name, "kernel", f"{closed} is 0, so the kernel does not forward the packet", PORT)
     yield from _through_bridge(host)

@@ -15,7 +15,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import NEEDS_ROOT, LimitsWork, check_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import read_overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import is_enforced
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import GWBRIDGE
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import OPTIONS, parse_published
 
 from .guard_service.test_guard import BACK, PUBLISHED, apply, planned, repaired
@@ -97,7 +96,7 @@ def test_a_deploy_does_not_reload_firewalld(host: Any) -> None:
 
 def test_a_user_without_root_sees_which_limits_are_set(host: Any, options: dict[str, Any]) -> None:
     apply(host, options)
-    host.paths.add(GWBRIDGE)
+    host.paths.add("/sys/class/net/docker_gwbridge")
     assert check_limits({"published": PUBLISHED}, host) == {"_lacks": [], "_error": ""}
     assert check_limits({"published": [limit(9000)]}, host) == {"_lacks": ["9000/tcp"], "_error": NEEDS_ROOT}
 

@@ -29,6 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import apply_unrepaired
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.apply_unrepaired import note_unrepaired
 
+GWBRIDGE = "/sys/class/net/docker_gwbridge"
 SANDBOX = "/var/run/docker/netns/ingress_sbox"
 SAVED = """*nat
 :PREROUTING ACCEPT [0:0]
@@ -166,7 +167,7 @@ OF_ENGINE_29 = (Path(__file__).parents[1] / "diagnosis/doctor/recorded/engine-29
 @pytest.fixture
 def node(host: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     """A node with a task on the encrypted network of the recorded rules."""
-    host.paths |= {SANDBOX, read_published_ports.GWBRIDGE}
+    host.paths |= {SANDBOX, GWBRIDGE}
     host.files |= {"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd\0"}
     host.mesh = without(MESH, "9000")
     monkeypatch.setattr(read_published_ports, "CHANGE_SECONDS", 0)
@@ -226,7 +227,7 @@ def test_rules_of_a_later_docker_count_by_their_effect(node: Any, saved: str, mi
 
 
 def test_a_port_that_docker_publishes_just_now_is_not_missing(node: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    def publish(_host: Any) -> str:
+    def publish(_host: Any, _bridge: str) -> str:
         node.nat[4] = OF_ENGINE_29
         return str(node.mesh)
 
@@ -267,7 +268,7 @@ def test_docker_with_nftables_needs_only_its_tables(
 def test_only_a_lasting_lack_of_ipsec_counts(host: Any, monkeypatch: pytest.MonkeyPatch, marked: bool, readings: Any, lost: bool) -> None:
     module = read_published_ports
     answers = iter(readings)
-    host.paths.update((module.GWBRIDGE, "/run/meshwork-swarm-guard/running"))
+    host.paths.update((GWBRIDGE, "/run/meshwork-swarm-guard/running"))
     host.files.update({"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd"})
     monkeypatch.setattr(module, "CHANGE_SECONDS", 0 if lost else 600)
     monkeypatch.setattr(module, "read_overlays", lambda: [SimpleNamespace(marked=marked)])

@@ -186,3 +186,13 @@ def check_subnets(item: str, subnets: Iterable[str], host: LocalAddresses, optio
             reason = f"subnet {subnet} contains {describe(lost)}, which this host then cannot reach"
             warnings.append(str(Problem(item, reason, fix)))
     return problems, warnings
+
+
+def bridge_interface(network: Mapping[str, Any]) -> str:
+    """Return the interface of a bridge network: the requested one, or the default (moby libnetwork bridge.go)."""
+    return str((network.get("Options") or {}).get(NAME_OPTION) or f"br-{network['Id'][:12]}")
+
+
+def reported_gwbridge(addresses: Mapping[str, Any]) -> str:
+    """Return the interface of docker_gwbridge from the addresses that a host has reported."""
+    return next((str(bridge["interface"]) for bridge in addresses.get("networks") or () if bridge["name"] == GWBRIDGE), GWBRIDGE)

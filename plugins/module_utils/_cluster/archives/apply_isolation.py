@@ -54,10 +54,10 @@ def interrupted_note() -> Json:
         return {}
 
 
-def isolate(data_path_port: int, note: Document) -> None:
+def isolate(data_path_port: int, note: Document, gwbridge: str = "") -> None:
     """Drop what containers send through the host, and the overlay traffic of other nodes. Raises CommandFailed."""
     Path(RESTORE_NOTE).write_text(write_json("restore", note), encoding="utf-8")
-    matches = [["-i", bridge] for bridge in BRIDGES]
+    matches = [["-i", bridge] for bridge in dict.fromkeys((*BRIDGES, gwbridge)) if bridge]
     matches.append(["-p", "udp", "--dport", str(data_path_port)])
     for program in dict.fromkeys(["iptables", *_listings()]):
         for match in matches:

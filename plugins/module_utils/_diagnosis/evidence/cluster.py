@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from ..._base.core.bridge_subnets import reported_gwbridge
 from ..._base.core.clocks import clock_skews
 from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.table import Document
@@ -149,8 +150,7 @@ class HostState:
     @cached_property
     def gwbridge(self) -> str:
         """Return the interface of docker_gwbridge. A network that was created by hand can have another one than its name."""
-        bridges = (self.evidence.get("addresses") or {}).get("networks") or ()
-        return next((str(bridge["interface"]) for bridge in bridges if bridge["name"] == GWBRIDGE), GWBRIDGE)
+        return reported_gwbridge(self.evidence.get("addresses") or {})
 
     @property
     def lacks_address(self) -> bool:

@@ -157,7 +157,7 @@ def _from_kernel(host: Host, evidence: Shown, rules: HostRules, kinds: Mapping[s
     has_iptables = host.has("iptables-save")
     uses_nftables = str(evidence["engine"].get("firewall") or "").startswith("nftables")
     namespaces = read_namespaces(host, kinds, overlay_addresses, has_iptables, uses_nftables)
-    kernel = {**read_kernel(peers), "rules": read_rules(evidence["unread"])}
+    kernel = {**read_kernel(peers, HostState("", evidence, 0.0).gwbridge), "rules": read_rules(evidence["unread"])}
     overlays = {name: network for name, network in networks.items() if network["driver"] == "overlay"}
     records = resolve_services(overlays, namespaces, evidence["swarm"])
     pings = ping_networks(overlays, namespaces)

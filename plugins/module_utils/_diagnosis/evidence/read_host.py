@@ -45,8 +45,6 @@ PARAMETERS = (
     "net/ipv4/ip_forward",
     "net/ipv4/conf/all/rp_filter",
     "net/ipv4/conf/all/forwarding",
-    "net/ipv4/conf/docker_gwbridge/forwarding",
-    "net/ipv4/conf/docker_gwbridge/route_localnet",
     "net/ipv4/icmp_echo_ignore_all",
     "net/ipv4/neigh/default/gc_thresh1",
     "net/ipv4/neigh/default/gc_thresh2",
@@ -191,7 +189,7 @@ def read_journal(host: Host, unread: dict[str, str]) -> Shown:
     return {"journal": classify(lines), "failed_lookups": failed_lookups(lines)}
 
 
-def read_kernel(addresses: Iterable[str]) -> Shown:
+def read_kernel(addresses: Iterable[str], gwbridge: str) -> Shown:
     """Return the interfaces of the host, kernel parameters, IPsec, and the neighbors with the given addresses."""
     links, known = netlink.links(), set(addresses)
     return {
@@ -199,7 +197,7 @@ def read_kernel(addresses: Iterable[str]) -> Shown:
         "shaped": read_shaped(links),
         "managed": _managed(links),
         "routes": host_network.gateways(),
-        "parameters": _parameters(links),
+        "parameters": _parameters(links, gwbridge),
         "neighbors": {address: mac for address, mac in netlink.neighbors(permanent=False).items() if address in known},
         "ipsec": _ipsec(),
     }
@@ -233,9 +231,9 @@ def read_rules(unread: dict[str, str]) -> list[str]:
         return []
 
 
-def _parameters(links: Mapping[str, Any]) -> dict[str, str]:
+def _parameters(links: Mapping[str, Any], gwbridge: str) -> dict[str, str]:
     cards = [name for name, link in links.items() if link["kind"] not in ("veth", "bridge") and name != "lo"]
-    keys = list(PARAMETERS)
+    keys = [*PARAMETERS, f"net/ipv4/conf/{gwbridge}/forwarding", f"net/ipv4/conf/{gwbridge}/route_localnet"]
     keys += [f"net/ipv4/conf/{name}/{parameter}" for name in cards for parameter in OF_INTERFACE]
     found = {key: read_parameter(key) for key in keys}
     return {key: value for key, value in found.items() if value is not None}

@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.core.docker_names import DOCKER_TABLE
 from ..._cluster.membership.ports import IPSEC_MARK
 from .changes import SetMark
@@ -64,10 +63,10 @@ def mesh_ports(ruleset: Ruleset) -> Iterator[PortRule]:
     return of_one_port([rule for rule in ruleset.select("mangle", "PREROUTING") if mark_of(rule)])
 
 
-def reaches_gwbridge(ruleset: Ruleset, port: int, protocol: str) -> bool:
+def reaches_gwbridge(ruleset: Ruleset, bridge: str, port: int, protocol: str) -> bool:
     """Return whether any rules lead a port of the host to the same port on docker_gwbridge, as the routing mesh needs it."""
     packet = translate(ruleset, Packet(protocol, port), "PREROUTING").plain.packet
-    return packet.port == port and any(inside(packet.destination, subnet) for subnet in _bridge_subnets(ruleset, (GWBRIDGE,)))
+    return packet.port == port and any(inside(packet.destination, subnet) for subnet in _bridge_subnets(ruleset, (bridge,)))
 
 
 def mark_of(rule: Rule) -> int:
@@ -98,11 +97,11 @@ def has_jumps(ruleset: Ruleset) -> bool:
     return in_nat and _calls_docker(ruleset.select("filter", "FORWARD"))
 
 
-def forwards_gwbridge(ruleset: Ruleset) -> bool:
+def forwards_gwbridge(ruleset: Ruleset, bridge: str) -> bool:
     """Return whether a rule outside of DOCKER-USER decides about the packets from docker_gwbridge."""
     ruleset = ruleset.without(lambda chain: chain.name == USER_CHAIN)
     rules = (rule for base in ruleset.find("filter", "FORWARD") for chain in ruleset.reachable(base) for rule in chain.rules)
-    return any(rule.target in ("ACCEPT", "DROP") and rule.value("incoming") == GWBRIDGE for rule in rules)
+    return any(rule.target in ("ACCEPT", "DROP") and rule.value("incoming") == bridge for rule in rules)
 
 
 def isolates(ruleset: Ruleset) -> bool | None:

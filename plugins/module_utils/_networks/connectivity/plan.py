@@ -168,13 +168,13 @@ def plan_probes(
     )
 
 
-def mesh_address(interfaces: Mapping[str, Sequence[str]]) -> str:
+def mesh_address(interfaces: Mapping[str, Sequence[str]], bridge: str = GWBRIDGE) -> str:
     """Return an IPv4 address at which the kernel of this host forwards to the routing mesh.
 
     From Engine 29.8 on, docker-proxy serves the loopback address, and accepts a connection also for a dead service.
     Each node with a routing mesh has an address on docker_gwbridge.
     """
-    return next((address for address in interfaces.get(GWBRIDGE, ()) if ":" not in address), LOOPBACK)
+    return next((address for address in interfaces.get(bridge, ()) if ":" not in address), LOOPBACK)
 
 
 def share(items: Sequence[T], limit: int, turn: int) -> Sequence[T]:

@@ -18,6 +18,7 @@ from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
 from ..._base.engine.balancers import find_balancer
 from ..._base.engine.client import Engine
+from ..._base.engine.gateway_bridge import find_gwbridge
 from ..._base.kernel.host_network import interfaces
 from ..._base.kernel.ipvs import Endpoint, backends
 from ..._base.kernel.links import egress_interfaces, vteps
@@ -215,7 +216,7 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
             f"facts: this host ({hostname}, node {node_id}) is not in the list of nodes. "
             "Run cluster_info again, on a manager of the same swarm."
         )
-    plan = plan_probes(cluster, here, params["tcp_ports"], params["limited_ports"], mesh_address(interfaces()))
+    plan = plan_probes(cluster, here, params["tcp_ports"], params["limited_ports"], mesh_address(interfaces(), find_gwbridge(Host())))
     began = time.monotonic()
     # with half of the time at most, so that the other tests are not left without any
     outcomes = send_attempts(engine, parse_attempts(DiagnosisContext.of(params).attempts), params["retry_for"], params["deadline"] / 2)

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION
+from ..._base.core.bridge_subnets import GWBRIDGE, bridge_interface
 from ..._base.core.context import Context
 from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
@@ -20,8 +20,6 @@ from ..._base.kernel import host_network
 from ..._base.kernel.routes import paths
 from .address_plan import HostAddresses
 from .model import read_network, subnets_of
-
-BRIDGE_PREFIX, SHORT_ID = "br-", 12
 
 
 def host_addresses(engine: Engine | None) -> dict[str, Any]:
@@ -46,11 +44,6 @@ def with_own_host(hosts: HostAddresses, params: Mapping[str, Any], engine: Engin
     """Add what only the host of a module knows, such as its SSH client. Only bridges need the `engine`."""
     given = Context.of(params).site.get("local")
     return replace(hosts, local=read_local_addresses(engine, given, params["docker_host"]))
-
-
-def bridge_interface(network: Mapping[str, Any]) -> str:
-    """Return the interface of a bridge network: the requested one, or the default (moby libnetwork bridge.go)."""
-    return str((network.get("Options") or {}).get(NAME_OPTION) or BRIDGE_PREFIX + str(network["Id"])[:SHORT_ID])
 
 
 def _show_bridge(network: Mapping[str, Any]) -> dict[str, Any]:

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
+from ..._base.core.bridge_subnets import bridge_interface
 from ..._base.core.docker_names import is_balancer
 from ..._base.core.item import Item
 from ..._base.engine.client import Engine
@@ -22,7 +23,6 @@ from ..._cluster.nodes.read import list_nodes
 from ..._hosts.daemon.read_saved_availability import read_saved_availability
 from ..definitions.address_plan import DEFAULT_ROUTE_PREFIX
 from ..definitions.model import TASK_LABEL, read_network, subnets_of
-from ..definitions.read_host_addresses import bridge_interface
 from ..definitions.read_overlays import container_name
 from .plan import NAME, RESTART_MARKER, GatewayBridge
 
@@ -47,7 +47,7 @@ def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
         mesh=mesh,
         containers=tuple(sorted(map(container_name, running))),
         managers={node.id: reachable(node) for node in managers},
-        used_subnets={**_network_subnets(networks), **_route_subnets()},
+        used_subnets={**_network_subnets(networks), **_route_subnets(bridge_interface(listed.document) if listed else NAME)},
         needs_restart=os.path.exists(RESTART_MARKER),
         saved_availability=read_saved_availability(host).of(membership.node_id),
         standalone=tuple(sorted(map(container_name, standalone))),
@@ -71,11 +71,11 @@ def _network_subnets(networks: Sequence[Item]) -> dict[str, tuple[str, ...]]:
     return {f"network {item.name}": subnets_of(item) for item in networks if item.name != NAME}
 
 
-def _route_subnets() -> dict[str, tuple[str, ...]]:
+def _route_subnets(own: str) -> dict[str, tuple[str, ...]]:
     """Return the IPv4 routes of the host, without default routes (VPNs use two halves) and those of docker_gwbridge itself."""
     found: dict[str, tuple[str, ...]] = {}
     for subnet, interface in routes():
         network = ip_network(subnet)
-        if network.version == 4 and network.prefixlen > DEFAULT_ROUTE_PREFIX and interface != NAME:
+        if network.version == 4 and network.prefixlen > DEFAULT_ROUTE_PREFIX and interface != own:
             found[f"route on {interface}"] = (*found.get(f"route on {interface}", ()), subnet)
     return found

@@ -15,6 +15,7 @@ from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.core.waiting import look_until
 from ..._base.engine.balancers import has_ingress_sandbox
 from ..._base.engine.client import Engine
+from ..._base.engine.gateway_bridge import find_gwbridge
 from ..._base.system.host import Host
 from ..._networks.gwbridge.read import has_lost_bridge
 from .send_traffic import answering, mesh_problems
@@ -70,4 +71,4 @@ def closing_forward_rule(engine: Engine) -> str:
     from ..._firewall.forwarding import closing_rule
     from ..._firewall.read_forwarding import read_all_rules
 
-    return closing_rule(read_all_rules(Host(), 4), GWBRIDGE)
+    return closing_rule(read_all_rules(Host(), 4), find_gwbridge(Host()) or GWBRIDGE)

@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
+from ....module_utils._base.core.bridge_subnets import GWBRIDGE, reported_gwbridge
 from ....module_utils._base.core.table import Json
-from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE
 from ....module_utils._networks.definitions.model import DEFAULT_MTU, MTU_OPTION
 from ..._members.uplink import gwbridge_mtu_fix, uplink
 from ..._model.run import Run
@@ -31,7 +31,10 @@ def mtu_warnings(run: Run) -> list[str]:
 
 
 def _mtus(run: Run) -> Json:
-    return dict(run.info.get("addresses", {}).get("mtus", {}))
+    """Return the MTU of each interface. That of docker_gwbridge has the name of its network."""
+    addresses = run.info.get("addresses", {})
+    bridge = reported_gwbridge(addresses)
+    return {GWBRIDGE if name == bridge else name: mtu for name, mtu in addresses.get("mtus", {}).items()}
 
 
 def _needed_mtu(run: Run) -> int:
@@ -48,6 +51,6 @@ def _needed_mtu(run: Run) -> int:
 def _can_change(run: Run) -> bool:
     """Return whether the host is in no swarm, will have Docker, and can have no container on a bridge from an earlier swarm."""
     membership, links = run.info["membership"], _mtus(run)
-    gets_docker = (run.planning or run.in_site) and run.selects("engine")
+    gets_docker = run.with_plan and run.selects("engine")
     can_be_used = GWBRIDGE in links and any(name.startswith("veth") for name in links)
     return membership["state"] == "inactive" and bool(membership["engine_version"] or gets_docker) and not can_be_used

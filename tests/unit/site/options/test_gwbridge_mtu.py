@@ -61,3 +61,11 @@ def test_a_bridge_in_use_gets_a_warning_and_no_step(run):
     (warning,) = warnings(run)
     assert "docker_gwbridge has an MTU of 1500, but the default route has only 1460" in warning
     assert "Set `mtu: 1460` in `swarm_gwbridge`" in warning
+
+
+@pytest.mark.parametrize(("role", "others"), [("manager", {}), ("", {"veth1": 1500})])
+def test_that_is_also_true_if_its_interface_has_another_name(role, others):
+    run = server({"br-0123456789ab": 1500, **others}, role)
+    run.info["addresses"]["networks"] = [{"name": "docker_gwbridge", "interface": "br-0123456789ab", "subnets": []}]
+    assert configure_gwbridge(run) is None
+    assert "docker_gwbridge has an MTU of 1500" in warnings(run)[0]
