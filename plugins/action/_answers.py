@@ -67,7 +67,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.
     stopped_by_rollback,
     unchecked_services,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.switch_baseline import with_stored_baseline
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_role.tasks import with_stored_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState

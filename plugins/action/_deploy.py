@@ -25,8 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import choose_needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.object_plans import plan_objects
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import decide, leave_queue, plan_alone, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import decide, leave_queue, plan_alone, plan_objects, read_host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import refusal
 
 

@@ -12,7 +12,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import preflight_summary, render_preflight
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.hosts import check_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.tasks import check_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
 
 

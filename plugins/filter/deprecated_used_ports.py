@@ -51,7 +51,7 @@ _value:
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.ports import used_ports as find_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import used_ports as find_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

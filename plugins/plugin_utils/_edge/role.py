@@ -2,12 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the role `edge` applies on one host."""
+"""What the role `edge` applies on one host, and the TCP ports that other programs use there."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import fields
 from typing import Any
 
@@ -17,9 +17,10 @@ from ...module_utils._hosts.haproxy.model import FILE, FOLDER, UNIT, completed
 from .._runtime.known_secrets import censored_message
 from .haproxy import Settings, configuration
 from .plan import Backend, addresses_by_hostname, plan_edge, shared_ports, valid_backends
-from .ports import used_ports
 from .swarm import Swarm
 
+_LISTENER_LINE = re.compile(r'LISTEN\s+\d+\s+\d+\s+(?P<address>\S+):(?P<port>\d+)\s+\S+(?:\s+users:\(\("(?P<program>[^"]+)")?')
+_EVERYWHERE = ("0.0.0.0", "::")
 Shown = Mapping[str, Any]
 _TYPES: Mapping[str, Any] = {
     "int": check_type_int,
@@ -132,3 +133,29 @@ def refusal(result: Shown) -> str:
     return "\n".join(
         ["HAProxy refuses the new configuration, and keeps the current one. Correct the variables `edge_*` or the certificates:", *shown]
     )
+
+
+def used_ports(sockets: str, unit: str, program: str, addresses: Collection[str], other_addresses: Mapping[int, str]) -> dict[int, str]:
+    """Return the ports on which a proxy cannot listen, and the programs that use them.
+
+    `sockets` is the output of `ss --no-header --listening --tcp --numeric --processes --cgroup`. The sockets of the proxy itself do not
+    count: those of the systemd unit `unit` or, if the kernel does not report the unit of a socket, those of its `program`.
+    The proxy listens on `addresses`, except for the ports with another address in `other_addresses`.
+    """
+    found = {}
+    for line in sockets.splitlines():
+        socket = _LISTENER_LINE.match(line)
+        if not socket or f"/{unit}" in line or (socket["program"] == program and ".service" not in line):
+            continue
+        port = int(socket["port"])
+        requested = [other_addresses[port]] if port in other_addresses else addresses
+        if any(_overlap(socket["address"].partition("%")[0].strip("[]"), wanted) for wanted in requested):
+            found[port] = socket["program"] or "another program"
+    return found
+
+
+def _overlap(one: str, other: str) -> bool:
+    """Return whether two programs cannot listen on the same port of these addresses. "*" and "" mean both address families."""
+    if one in ("*", "") or other in ("*", ""):
+        return True
+    return (":" in one) == (":" in other) and (one == other or one in _EVERYWHERE or other in _EVERYWHERE)

@@ -5,11 +5,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from ansible.errors import AnsibleError
+
 from .._inventory.facts import FactUse, find_fact_use, has_facts
 from .groups import Groups
 from .local_hosts import local_python
 from .site import OF_MANAGER
-from .stack_files import stack_files
 from .variables import Variables
 
 OF_DEPLOY = ("file", "stack_options")
@@ -51,3 +56,30 @@ def hosts_without_facts(own: Variables, groups: Groups, only_managers: bool) -> 
         return lacking
     # with ansible-pull, the connection to another host ends on this one
     return [name for name in lacking if name == host or local_python(Variables(hostvars.raw_get(name), own.template)) != here]
+
+
+def stack_files(own: Variables) -> list[str]:
+    """Return the Compose files of all stacks. The other options stay as they are, since their templates can be slow.
+
+    This works before the variables are parsed.
+    """
+    entries = _evaluated(own, own.raw.get(own.source("stacks_list")))
+    entries = [*entries] if isinstance(entries, list) else []
+    if "stack" in own.raw:
+        entries += [{"files": own.raw.get("file")}, own.raw.get("stack_options")]
+    files: list[str] = []
+    for entry in entries:
+        options = _evaluated(own, entry)
+        given = _evaluated(own, options.get("files")) if isinstance(options, Mapping) else None
+        paths = given.split(",") if isinstance(given, str) else given
+        if isinstance(paths, Sequence):
+            files += [str(_evaluated(own, path)) for path in paths]
+    return files
+
+
+def _evaluated(own: Variables, value: Any) -> Any:
+    """Return the result of a template, and any other value as it is. The plan reports a template that fails."""
+    if isinstance(value, str):
+        with suppress(AnsibleError):
+            return own.template(value)
+    return value

@@ -16,8 +16,7 @@ from jinja2 import Environment, TemplateError, nodes
 from ...module_utils._base.core import renames
 from .._inventory.variables import VARIABLES, unknown_variables, where
 from .groups import Groups, find_groups
-from .other_roles import HINT
-from .variables import OF_INVENTORY, Variables, role_variables
+from .variables import HINT, OF_INVENTORY, Variables, role_variables
 
 OF_SWARM = (
     *("cluster_settings", "cluster_signing_ca_key", "ingress_network", "networks_list", "services_secrets", "services_configs"),

@@ -27,8 +27,20 @@ from .._results.common import LIVE_MANAGER_INFO
 from .._results.result import Fields_co, Result
 from .._runtime.ansible_internals import extra_variables
 from .._stacks.request import load_stacks
-from .other_roles import FOREIGN_VALUES, HINT, IGNORED, SECOND_NAMES, ignore_problem
 
+IGNORED = "swarm_ignored_variables"
+HINT = f"If it belongs to another role, add its name to {IGNORED}."
+FOREIGN_VALUES: Mapping[str, tuple[str, ...]] = {"firewall_state": ("started", "stopped", "restarted", "reloaded")}
+"""With one of these values, a variable is that of a public role. geerlingguy.firewall has the state of its service in firewall_state."""
+SECOND_NAMES = {"firewall_state": "swarm_firewall_state"}
+"""These come first, since the role has a default for its own name."""
+PARSED_ROLES = (
+    *("attachments", "cluster", "containers", "firewall", "host", "images", "ingress"),
+    *("networks", "nodes", "preflight", "services", "stacks", "volume_backups", "volumes"),
+)
+"""The roles whose tasks get their variables from `Variables`, except for those that end as in READ_BY_TASKS."""
+READ_BY_TASKS = ("_manager", "_wait_timeout", "cluster_settings", "cluster_unlock_key", "preflight_seconds")
+ROLES_OF_SITE = (*PARSED_ROLES, "engine", "live_manager")
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 OF_INVENTORY = {
     "attachments_list": "swarm_attachments",
@@ -298,3 +310,15 @@ class Variables:
         old = OLD_NAMES.get(name, "")
         renamed = [renames.warning(where(self.raw, old), old, name, ignored=source != old)] if self._is_ours(old) else []
         return Parsed(parsed.value, tuple(problems), (*renamed, *parsed.warnings))
+
+
+def ignore_problem(name: str, role: str, running: Collection[str]) -> str:
+    """Return why a run cannot ignore this variable of a role. Empty if it can. Nothing hides a variable from a template in a task.
+
+    Such a variable belongs to another role in the same inventory.
+    """
+    if role in PARSED_ROLES and not name.endswith(READ_BY_TASKS):
+        return ""
+    if role not in ROLES_OF_SITE and role not in running:
+        return ""
+    return f"{name}: the role {role} reads this variable in spite of {IGNORED}. Rename your variable, or set ours with -e {name}=VALUE."

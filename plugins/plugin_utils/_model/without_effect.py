@@ -16,17 +16,15 @@ from ...module_utils._services.spec.ports import Port
 from .._inventory.facts import OF_ALL_HOSTS
 from .._inventory.file_kinds import YAML_SUFFIXES
 from .._inventory.gaps import ALL_PORTS, Gap
-from .._inventory.guesses import guessed_variable
 from .._inventory.names import meant_variable
 from .._inventory.read_unparsed import copy_warnings, unparsed_sources
 from .._inventory.read_unused import dangling_links, misspelled_groups, unused_files
 from .._inventory.source import located, short_path, where
 from .._inventory.template_names import referenced_names
-from .._inventory.variables import VARIABLES
+from .._inventory.variables import VARIABLES, guessed_variable
 from .._runtime.loaded_inventory import inventory_of_task
-from .other_roles import FOREIGN_VALUES, HINT, ROLES_OF_SITE
 from .site import Site, known_variables
-from .variables import Variables, variables_by_role
+from .variables import FOREIGN_VALUES, HINT, ROLES_OF_SITE, Variables, variables_by_role
 
 
 def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:

@@ -34,8 +34,7 @@ from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.tasks import judge_local_networks, uses_local_networks
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
-from .._roles.preflight_role.hosts import REGISTERED
-from .._roles.preflight_role.tasks import collect_preflight_messages
+from .._roles.preflight_role.tasks import REGISTERED, collect_preflight_messages
 from .._roles.volumes_role.tasks import loose_databases
 from .._runtime.messages import without_positions
 from .combined import SitePlan, plan_site

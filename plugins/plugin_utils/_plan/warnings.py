@@ -13,7 +13,7 @@ from .._model.without_effect import variables_without_effect
 from .._results.objects import STACKS_HOSTS
 from .._roles.checks_role.answers import plan_warnings
 from .._roles.firewall_role.hidden_clients import client_warnings
-from .._roles.firewall_role.missed_limits import missed_limits
+from .._roles.firewall_role.limits import missed_limits
 from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.former_jobs import former_job_warnings

@@ -15,6 +15,7 @@ import json
 import math
 import re
 import shlex
+import string
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from typing import Any
@@ -49,9 +50,14 @@ from .ansible_internals import (
     without_connection_output,
 )
 from .records import without_effects
-from .template_parts import literal_parts
 from .vault import is_vault_file
 
+TEMPLATE_TAG = re.compile(r"\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}", re.DOTALL)
+TEMPLATE_CONSTANT = re.compile(r"""(?P<key>[\w\])]\[|[=!]= *)?(?P<quote>['"])(?P<text>.*?)(?P=quote)""", re.DOTALL)
+"""A key and the right side of a comparison are not in the result."""
+LOOKUP = re.compile(r"\b(lookup|query|q)\([^()]*\)")
+TEMPLATE_SYNTAX = re.compile(r"\W*([a-z_+-]+(=|://))?")
+"""A part such as "https://" or " host=" is in many values that are no secret."""
 NEVER_SHOWN = ("env", "content", "content_base64", "password")
 QUOTE_TASKS = ("evidence", "_status")
 """These modules return the errors of tasks, in which Docker quotes a command."""
@@ -236,3 +242,21 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
             yield
     finally:
         _LEARNERS.pop()
+
+
+def literal_parts(template: str) -> Iterator[str]:
+    """Yield the texts between the tags, and the constants inside of them. A text without tags has none.
+
+    They are also in the result of the template. To render each template of a vault would run the lookups of unused variables.
+    """
+    tags = TEMPLATE_TAG.findall(template)
+    if not tags:
+        return
+    parts = TEMPLATE_TAG.split(template)
+    for tag in tags:
+        constants = TEMPLATE_CONSTANT.finditer(LOOKUP.sub("", tag))
+        parts += [found["text"] for found in constants if not found["key"]]
+    for part in parts:
+        if not TEMPLATE_SYNTAX.fullmatch(part):
+            # a short secret counts only as a word, without the separators around it
+            yield from (part, part.strip(string.punctuation))

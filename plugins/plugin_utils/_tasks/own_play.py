@@ -10,6 +10,8 @@ from collections.abc import Iterable, Mapping
 from functools import cache, partial
 from typing import Any
 
+from ansible.errors import AnsibleError
+from ansible.template import Templar
 from ansible.vars.manager import VariableManager
 
 from ...module_utils._base.core.table import Json
@@ -23,11 +25,9 @@ from .._plan.phases import PHASES
 from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
-from .._roles.firewall_role.limits import requested_limits
-from .._roles.firewall_role.missed_limits import missed_limits
-from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit, inventory_of
+from .._roles.firewall_role.limits import missed_limits, requested_limits
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, inventory_of, role_of
 from .._runtime.output import in_our_playbook
-from .conditions import meets_conditions
 from .declared import parsed_variables
 
 CALL_FACT = "__live_manager_entered"
@@ -133,3 +133,31 @@ def step_lines(task: Any, run: Run, result: Json) -> list[str]:
     if run.check_mode:
         return [f"would {step['description']}" for step in steps]
     return [step["description"] for step in steps if step["action"] in REMOVALS]
+
+
+def _conditions(task: Any) -> list[Any]:
+    """Return the conditions of the includes that lead to our role, the outermost first. Each has those of its blocks and imports."""
+    conditions: list[Any] = []
+    include = task.get_first_parent_include()
+    while include is not None:
+        if role_of(include)[0].startswith(COLLECTION):
+            # of our own includes, only the outermost has the user's conditions
+            conditions = []
+        conditions = [*include.when, *conditions]
+        include = include.get_first_parent_include()
+    return conditions
+
+
+def meets_conditions(task: Any, host: str, variables: Mapping[str, Any]) -> bool:
+    """Return whether all conditions are true for a host. One that needs a fact or a result that the host lacks counts as false.
+
+    The host can be in another batch of `serial`, and Ansible evaluates `when` only in the batch of each host.
+    """
+    conditions = _conditions(task)
+    if not conditions:
+        return True
+    templar = Templar(task.get_loader(), dict(host_variables(task, host, variables)))
+    try:
+        return all(map(templar.evaluate_conditional, conditions))
+    except AnsibleError:
+        return False

@@ -19,14 +19,17 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._site.model import DeployReport, DeployRequest
 from .._model.run import Run
+from .._plan.objects_alone import ALONE, inventory_needs_hosts, plan_needs_hosts, swarm_needs_hosts
 from .._plan.on_each_host import HostPlans, explained, requested_plans
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_VIEW
+from .._results.objects import STACKS_SELECTION
 from .._review.gates import compared_kinds
 from .._roles.checks_role.early_checks import baseline_option, keep_baseline
 from .._roles.live_manager_role.tasks import compare_reports, read_membership
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
 from .._runtime.repeated_warnings import warn_once
+from .._runtime.role_calls import playbooks_of_user
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .module_runs import DEPLOY
 from .task import current_run, refusal
@@ -140,3 +143,39 @@ def _plan(action: Any, options: DeployRequest, variables: Mapping[str, Any]) -> 
     with without_log(action):
         result: DeployReport = execute_module(action, DEPLOY if _is_small(options["plans"]) else HOST_PLAN, options, variables)
     return result
+
+
+def plan_objects(action: Any, variables: Json) -> Json:
+    """Return the `report` and the `plan` of the host of the task, and what was `compared`. Empty if the run must read all hosts.
+
+    The playbook site then reads and plans on one manager, as a deploy does.
+    """
+    # a later play of the user can need the reports of all hosts
+    if any(playbooks_of_user()):
+        return {}
+    # the plan of all hosts reports an error
+    with suppress(SwarmError):
+        return _plan_objects(action, {**variables, STACKS_SELECTION.name: {}})
+    return {}
+
+
+def _plan_objects(action: Any, variables: Json) -> Json:
+    inventory = current_run(action, variables, planning=True)
+    if inventory_needs_hosts(inventory):
+        return {}
+
+    # the volumes of one host would be a part of the truth
+    variables["ansible_skip_tags"] = [*inventory.skipped_tags, "volumes"]
+    report = read_host(action, variables)
+    if not report.get("membership", {}).get("live_manager"):
+        return {}
+    variables.update(live_manager_info=report, live_manager_host=inventory.host)
+    if swarm_needs_hosts(current_run(action, variables)):
+        return {}
+
+    planned = plan_alone(action, variables)
+    plan = planned.get("plan")
+    if not plan or plan.get("failed") or plan_needs_hosts(inventory, plan):
+        return {}
+    notes = [*plan["notes"], *inventory.site.warnings]
+    return {"report": report, "compared": planned["compared"], "plan": {**plan, "notes": notes, ALONE: True}}

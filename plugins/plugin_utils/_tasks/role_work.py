@@ -19,7 +19,7 @@ from .._results.hosts import ENGINE_CONFIG
 from .._roles.cluster_role.tasks import joining_hosts, prepare_cluster
 from .._roles.host_role.tasks import configure_gwbridge
 from .._roles.networks_role.tasks import uses_local_networks
-from .._roles.services_role.role_timers import role_schedules
+from .._roles.services_role.jobs import role_schedules
 
 
 def _host(run: Run) -> Json:

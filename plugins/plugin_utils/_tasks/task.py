@@ -26,7 +26,7 @@ from .._plan.scope import with_play_tags
 from .._results.common import SITE_DRAINS
 from .._review.gates import GUARDS
 from .._roles.engine_role.restarts import planned_drains
-from .._roles.services_role.role_timers import missing_timers
+from .._roles.services_role.jobs import missing_timers
 from .._roles.stacks_role.last_deploy import with_last_deploy
 from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin

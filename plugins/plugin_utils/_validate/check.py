@@ -32,8 +32,7 @@ from .._plan.on_each_host import LISTS
 from .._plan.phases import PHASES, Phase
 from .._roles.checks_role.answers import plan_warnings
 from .._roles.cluster_role.same_machine import same_machines
-from .._roles.firewall_role.limits import misplaced_limits
-from .._roles.firewall_role.missed_limits import missed_limits
+from .._roles.firewall_role.limits import misplaced_limits, missed_limits
 from .._roles.networks_role.addresses import host_addresses
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.requested import requested_local

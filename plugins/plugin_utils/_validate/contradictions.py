@@ -17,7 +17,7 @@ from ...module_utils._networks.definitions.model import BUILT_IN, is_encrypted
 from .._inventory.source import located, where
 from .._inventory.templates import UNKNOWN
 from .._model.run import Run
-from .._roles.cluster_role.join_addresses import ADDRESSES
+from .._roles.cluster_role.member_addresses import ADDRESSES
 from .entries import Entry
 from .existing import used_objects
 from .report import Report

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 from typing import Any
@@ -14,8 +14,8 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._firewall.rules.model import is_address, parse_published
-from ...module_utils._networks.connectivity.model import CLOSED_PORTS, parse, skip
-from ...module_utils._services.http_checks.answers import read_answers
+from ...module_utils._networks.connectivity.model import CHECKS, CLOSED_PORTS, Result, parse, skip
+from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer, describe, read_answers
 from .._model.node_names import named_nodes
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
@@ -26,7 +26,6 @@ from .._roles.checks_role.answers import limited_ports
 from .._roles.firewall_role.tasks import rule_options
 from .across_the_border import SWARM, Border
 from .between_containers import container_names, isolation
-from .checks import check_results
 from .members import Host, Workloads
 from .report import message, report
 from .traffic_tests import TrafficTest, attempts_by_host, judge
@@ -164,3 +163,21 @@ def verify_outcome(run: Run) -> Outcome:
     """Count the tests that were left out."""
     skipped = len(run.result(VERIFY_REPORT)["skipped"])
     return Outcome(["No test has failed."], [f"{skipped} of the tests. See the lines `not tested` above."] if skipped else [])
+
+
+def check_results(answers: Iterable[Answer], manager: str) -> list[Json]:
+    """Return one result for each answer.
+
+    So the checks of the user are results of `verify`, and of the report.
+    """
+    results = []
+    for answer in answers:
+        origin = manager if answer.service else answer.node
+        if answer.state == UNSENT:
+            result = skip(CHECKS, answer.name, origin, answer.detail)
+        elif answer.state == PASSED:
+            result = Result(CHECKS, answer.name, origin, answer.node, True, f"{answer.seconds:g} s")
+        else:
+            result = Result(CHECKS, answer.name, origin, answer.node, False, describe([answer])[0])
+        results.append(result.shown())
+    return results

@@ -9,8 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import expected, read_peers
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.hosts import check_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.tasks import judge_preflight
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.tasks import check_hosts, judge_preflight
 from fakes.site import report, run_of
 
 

@@ -20,8 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role import ipsec_addresses
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states, list_node_repairs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.last_restarts import list_last_restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import list_last_restarts, plan_address_moves
 
 from .test_changed_addresses import NO_LEADER, PENDING, swarm, work
 

@@ -13,8 +13,12 @@ import sys
 import pytest
 import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message, learn, learn_definitions
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.template_parts import literal_parts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import (
+    censored_message,
+    learn,
+    learn_definitions,
+    literal_parts,
+)
 from fakes.served import served
 
 from .test_hidden_values import COLLECTIONS, NEW, engine

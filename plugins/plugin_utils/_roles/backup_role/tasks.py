@@ -19,7 +19,6 @@ from ..._model.tasks import Outcome, decision, last_lines, next_command
 from ..._results.operations import BACKUP_RESULT, BACKUP_SWARM
 from ..._runtime.ansible_internals import extra_variables
 from ..maintenance_role.turns import Operation, plan_turns, reason_for_each_host
-from .archives import controller_path
 
 DEFAULT_FOLDER = "swarm-backups"
 
@@ -104,3 +103,8 @@ def plan_backup_restart(run: Run) -> Json:
         allow_interruption=bool(own.value("backup_allow_interruption")),
     )
     return plan_turns(run, operation)
+
+
+def controller_path(path: str, current: str) -> str:
+    """Resolve a path of the user from the `current` directory. Tasks on localhost run in the directory of the playbook instead."""
+    return os.path.normpath(os.path.join(current, os.path.expanduser(path)))

@@ -2,19 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the addresses in the inventory that the host of a member does not have. No playbook could move its node there."""
+"""Finds the addresses in the inventory that a host does not have. A new one cannot join, and no playbook could move a member there."""
 
 from __future__ import annotations
 
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import host_part
 from ..._members.address_states import DIFFERS, ON_EVERY_HOST
-from ..._members.addresses import is_loopback, is_missing
+from ..._members.addresses import is_loopback, is_missing, wrong_address
 from ..._model.run import Run
 
 IN_MEMBERSHIP = {"advertise_addr": "node_addr", "data_path_addr": "data_path_addr", "listen_addr": "listen_addr"}
 """The field of the membership that has the current value of each option."""
 ALL_INTERFACES = ("0.0.0.0", "::")
+ADDRESSES = ("cluster_advertise_addr", "cluster_data_path_addr")
 
 
 def foreign_addresses(run: Run, host: str) -> dict[str, str]:
@@ -59,3 +60,27 @@ def _unusable(option: str, requested: str, report: Document) -> str:
     if option != "listen_addr" and is_loopback(requested):
         return "is a loopback address, at which no other host reaches this one"
     return "is not an address of this host" if is_missing(requested, report) else ""
+
+
+def join_problems(run: Run) -> list[str]:
+    """Return one problem for each variable with such addresses. Those of members follow, since the same steps must not use them."""
+    problems = []
+    for name in ADDRESSES:
+        wrong = {host: run.site[host].value(name) for host in run.active if _cannot_join(run, host, name)}
+        if wrong:
+            variable = run.site[next(iter(wrong))].source(name)
+            problems.append(wrong_address(variable, wrong, run.reports))
+    of_members, _warnings = member_messages(run)
+    return [*problems, *of_members]
+
+
+def _cannot_join(run: Run, host: str, variable: str) -> bool:
+    report = run.reports.get(host, {})
+    if not report.get("interfaces") or report["membership"]["state"] != "inactive":
+        return False
+    address = run.site[host].value(variable) or ""
+    if is_loopback(address):
+        # Docker accepts it for a single node, and only the firewall refuses it
+        has_firewall = run.selects("firewall") and "cluster" not in run.roles
+        return len(run.names) > 1 or has_firewall
+    return is_missing(address, report)

@@ -11,8 +11,7 @@ from ....module_utils._hosts.daemon.zones import RELOAD, RESTART
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import FIREWALL_DOCKER, FIREWALL_RESULT
-from ..maintenance_role.next_starts import zone_problems
-from ..maintenance_role.turns import Operation, plan_turns
+from ..maintenance_role.turns import Operation, plan_turns, zone_problems
 
 
 def after_docker_rules(run: Run, result: Json) -> Json:

@@ -14,12 +14,14 @@ from ....module_utils._base.core.table import Document, Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.limits import is_enforced
 from ....module_utils._firewall.rules.model import Published, parse_published
+from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.tasks import decision
 from ..._results.common import FIREWALL_LIMITS
 from ..._results.hosts import FIREWALL_RESULT
+from ..entries import present
+from ..services_role.ports import ports_of
 from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
-from .closed_ports import closed_port_warnings
 from .limits import RUN_THE_ROLE, WAY_AROUND, NeededLimits, deploys_services, inventory_problems, new_limits
 
 UNLISTED = "the node is not in the inventory"
@@ -160,3 +162,40 @@ def _cannot_set(subjects: Sequence[str], obstacle: str) -> str:
 
 def _messages(hosts_by_text: Mapping[str, Sequence[str]], fix: str) -> list[str]:
     return [f"{list_names(sorted(hosts))}: {text} {fix}" for text, hosts in hosts_by_text.items()]
+
+
+def closed_port_warnings(run: Run, results: Mapping[str, Json]) -> list[str]:
+    """Return the warnings for the `results` of the module firewall, by host.
+
+    They come before a service starts on a limited port that the firewall of a host closes. Later, the module firewall sees the listener.
+    """
+    hosts: dict[str, list[str]] = {}
+    for host, result in results.items():
+        for warning in host_warnings(run, result):
+            hosts.setdefault(warning, []).append(host)
+    return [f"{list_names(sorted(names))}: {warning}" for warning, names in hosts.items()]
+
+
+def host_warnings(run: Run, result: Json) -> list[str]:
+    """Return the warnings of one host about ports on which a service can listen itself, or through docker-proxy."""
+    closed = result.get("_closed_ports")
+    if not closed:
+        return []
+    services = _services(run)
+    modes = dict(run.info_of(run.hosts.manager or run.host).get("_published", {}))
+    modes.update({name: port.mode for name, port in ports_of(services).items()})
+    uses_host_network = any(network["name"] == "host" for service in services for network in service.get("networks") or ())
+    warnings = []
+    for port in closed:
+        mode = modes.get(f"{port['port']}/{port['protocol']}")
+        has_proxy = mode == "host" and port["family"] == 6
+        if has_proxy or (mode is None and uses_host_network):
+            warnings.append(port["warning"])
+    return warnings
+
+
+def _services(run: Run) -> Sequence[Json]:
+    own = run.site[run.hosts.manager or run.host]
+    # for the role firewall, the other options can still be undefined
+    entries = partial_entries(own, "services_list", ("name", "state", "publish", "networks")).value or ()
+    return present([*entries, *own.stack_services])

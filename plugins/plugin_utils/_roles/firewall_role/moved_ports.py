@@ -22,8 +22,7 @@ from ..._model.run import Run
 from ..._model.without_effect import unread_limits
 from ..._results.common import SITE_HOST_PLAN
 from ..._runtime.records import effects_of
-from .closed_ports import closed_port_warnings
-from .limit_verdict import judge_limits
+from .limit_verdict import closed_port_warnings, judge_limits
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, limits_for, requested_limits
 
 

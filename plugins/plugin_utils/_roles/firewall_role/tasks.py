@@ -18,8 +18,8 @@ from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import SITE_HOST_PLAN, SITE_PHASE
 from ..services_role.ports import planned_ports
-from .closed_ports import host_warnings
 from .hidden_clients import client_warnings
+from .limit_verdict import host_warnings
 from .limits import limits_for, requested_limits
 from .moved_ports import old_limits
 from .outdated_nodes import role_notes

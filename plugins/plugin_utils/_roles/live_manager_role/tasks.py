@@ -26,7 +26,7 @@ from ..._model.run import Hosts, Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import LIVE_MANAGER_VIEW, Comparison
 from ..attachments_role.tasks import has_containers
-from ..cluster_role.join_addresses import ADDRESSES, join_problems
+from ..cluster_role.member_addresses import ADDRESSES, join_problems
 from ..cluster_role.paths import needed_paths
 from ..cluster_role.waiting_data import waiting_services
 from ..engine_role.joining_engines import joins_with_taken_port
@@ -38,8 +38,7 @@ from ..floating_role.tasks import share
 from ..networks_role.requested import defined_network, overlay_subnets, requested_ingress, stack_networks, swarm_networks
 from ..preflight_role.encryption import newly_encrypted
 from ..services_role.ports import new_ports, wants_taken_port
-from ..volumes_role.tasks import mounting_services
-from ..volumes_role.volume_users import removes_volumes
+from ..volumes_role.tasks import mounting_services, removes_volumes
 
 WORK: Mapping[str, tuple[str, ...]] = {
     "networks": ("networks_list", "networks_exclusive"),

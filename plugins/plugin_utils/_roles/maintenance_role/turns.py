@@ -12,19 +12,22 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.rules import guard
-from ....module_utils._hosts.daemon.zones import RESTART
+from ....module_utils._hosts.daemon.local_registries import RegistryTrust
+from ....module_utils._hosts.daemon.series import series
+from ....module_utils._hosts.daemon.zones import RESTART, Zones
 from ....module_utils._operations.maintenance.standalone import container_notice
-from ..._members.newer_engines import judge_engines
+from ....module_utils._services.spec.listeners import Listeners
+from ..._members.newer_engines import NextEngine, judge_engines
 from ..._members.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
 from ..._model.run import Run
 from ..._model.tasks import decision
-from ..._results.operations import MAINTENANCE_BEFORE
+from ..._results.operations import MAINTENANCE_BEFORE, MAINTENANCE_FOUND
 from ..engine_role.host_updates import update_warnings
-from .next_starts import changing_engines, host_report, zone_problems
 
 
 @dataclass(frozen=True)
@@ -215,3 +218,30 @@ def _step(batch: Sequence[Restart], previous: Sequence[Restart]) -> Json:
 
 def reason_for_each_host(run: Run, reasons: Mapping[str, str]) -> dict[str, str]:
     return {name: reasons.get(name, "") for name in run.active}
+
+
+def host_report(run: Run, host: str) -> Mapping[str, Any]:
+    """Return what the module _maintenance_host has read."""
+    return run.site[host].result(MAINTENANCE_FOUND)
+
+
+def zone_problems(run: Run, hosts: Iterable[str], starts: Collection[str]) -> list[str]:
+    """Return the problems of the hosts on which firewalld would keep Docker from one of these starts.
+
+    What the hosts have reported before the first change shows whether Docker works again where an operation stops it.
+    """
+    zones = {host: Zones(**host_report(run, host).get("_zones", {})) for host in hosts}
+    return [f"{host}: {problem}" for host, own in zones.items() for problem in own.problems(starts)]
+
+
+def changing_engines(run: Run, hosts: Iterable[str], versions: Mapping[str, str]) -> list[NextEngine]:
+    """Return the hosts that start another series of the Engine: one of the new `versions`, or one that is already installed."""
+    engines = []
+    for host in hosts:
+        found = host_report(run, host)
+        old = run.info_of(host)["membership"].get("engine_version", "")
+        new = versions.get(host) or found.get("_installed_version") or old
+        if series(new) != series(old):
+            listeners = Listeners(host, **found.get("_listeners", {}))
+            engines.append(NextEngine(listeners, old, new, RegistryTrust(**found.get("_trust", {}))))
+    return engines

@@ -6,17 +6,20 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 
 from ....module_utils._backups.restic.records import read_record
 from ....module_utils._backups.restore_and_move.model import MOVE, LocationRequest
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
+from ....module_utils._services.http_checks.answers import FAILED, PASSED
+from ....module_utils._services.http_checks.check_results import CheckResults
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.objects import CHECKS_NOTES
 from ..._results.operations import MOVE_VOLUME_DONE, MOVE_VOLUME_NEXT, MOVE_VOLUME_STORED, DataOperation
+from ..checks_role.answers import switch_options
 from ..volume_backups_role.tasks import registries
-from .switch_baseline import passed_checks
 from .switch_steps import Operation, Step
 from .switches import next_step
 from .switching import with_history_of
@@ -87,3 +90,24 @@ def run_data_step(run: Run) -> Json:
     if options["step"] == "temporary":
         options.update(registries(run))
     return options
+
+
+def passed_checks(run: Run) -> tuple[str, ...]:
+    """Name the ports and checks of the baseline that have passed, and have failed on no node."""
+    answers = run.result(CHECKS_NOTES).get("notes", {}).get("run", {}).get("answers", ())
+    passed = {answer["name"] for answer in answers if answer["state"] == PASSED}
+    failed = {answer["name"] for answer in answers if answer["state"] == FAILED}
+    return tuple(sorted(passed - failed))
+
+
+def with_stored_baseline(run: Run, baseline: CheckResults) -> CheckResults:
+    """Return the baseline in which those checks have passed that the current step of a restore or a move demands.
+
+    This connects the baseline of the role checks with the one that a restore stores in its history.
+    """
+    names = switch_options(run).get("must_pass", ())
+    answers = []
+    for answer in baseline.answers:
+        is_demanded = answer.name in names and answer.state == FAILED
+        answers.append(replace(answer, state=PASSED) if is_demanded else answer)
+    return replace(baseline, answers=answers)

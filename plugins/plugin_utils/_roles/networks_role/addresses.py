@@ -2,23 +2,24 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The subnets and MTUs of the hosts, which the networks of the swarm must fit."""
+"""What the networks of the swarm must fit: the subnets and MTUs of the hosts, and the rest of the inventory."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from ipaddress import ip_network
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.address_plan import collect_host_addresses
+from ....module_utils._networks.definitions.model import BUILT_IN
 from ....module_utils._networks.definitions.pools import DEFAULT
 from ....module_utils._operations.swarm.model import DEFAULT_SUBNET_SIZE
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import LIVE_MANAGER_INFO
 from ..entries import names, present
-from ..host_role.bridges import planned_bridges
-from ..preflight_role.hosts import route_mtu
-from .network_needs import plugin_users, remote_addresses
+from ..host_role.bridges import named_addresses, planned_bridges, ssh_clients
+from ..preflight_role.tasks import route_mtu
 from .requested import defined_network, is_subnet, requested_ingress, requested_local, swarm_networks
 
 
@@ -68,3 +69,36 @@ def _new_pools(own: Variables) -> Json:
     size = str(own.cluster_settings.get("subnet_size") or DEFAULT_SUBNET_SIZE)
     valid = size.isdigit() and all(is_subnet(pool) and ":" not in pool and ip_network(pool).prefixlen <= int(size) <= 32 for pool in pools)
     return {"pools": list(pools), "size": int(size)} if valid else {}
+
+
+def remote_addresses(run: Run) -> Json:
+    """Return the part of the option `_site` with the other machines that the hosts talk to."""
+    needed = named_addresses(run.own)
+    # each module knows its own SSH client, but the controller chooses the first ingress subnet
+    if not run.live_manager and not run.selection:
+        needed.update(ssh_clients(run))
+    return {"local": {"needed": needed}} if needed else {}
+
+
+def plugin_users(run: Run, networks: Sequence[Json]) -> Json:
+    """Return the part of the option `_site` with the services on the networks that need a plugin."""
+    users: dict[str, list[list[object]]] = {str(network["name"]): [] for network in networks if _needs_plugin(network)}
+    if not users:
+        return {}
+    services = []
+    if run.selects("services"):
+        services += run.own.services_list
+    if run.selects("stacks"):
+        services += run.own.stack_services
+    for service in services:
+        if service.get("state") == "absent" or service.get("replicas") == 0:
+            continue
+        constraints = (service.get("placement") or {}).get("constraints") or []
+        for network in service.get("networks") or ():
+            if network["name"] in users:
+                users[network["name"]].append([service["name"], service.get("mode") == "global", constraints])
+    return {"plugin_users": users}
+
+
+def _needs_plugin(network: Json) -> bool:
+    return any(network.get(option) and network[option] not in built_in for option, built_in in BUILT_IN.items())

@@ -2,22 +2,28 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The tasks of the role preflight."""
+"""The tasks of the role preflight, and its checks on the results that they have registered."""
 
 from __future__ import annotations
 
 import time
+from collections.abc import Collection, Mapping
+from typing import Any
 
 from ....module_utils._base.core.table import Json
+from ....module_utils._diagnosis.preflight.peers import read_peers
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._results.diagnosis import PREFLIGHT_HOST, PREFLIGHT_JOB
 from ..cluster_role.ipsec_addresses import encryption_problems
 from ..firewall_role.limits import RUN_THE_ROLE
 from ..networks_role.requested import requested_ingress, swarm_networks
 from ..nodes_role.availability import drained_hosts
-from .checks import site_messages
+from .checks import run_checks, site_messages
 from .encryption import member_options, unrelated_checks, untested_hosts
-from .hosts import check_hosts
+from .model import Preflight, Result
+
+REGISTERED = (PREFLIGHT_HOST, PREFLIGHT_JOB)
 
 
 @module_task(problems=lambda run: run.hosts.address_problems, only_reads=True)
@@ -67,3 +73,43 @@ def preflight_networks(run: Run) -> Json:
     mtu = run.info_of(run.live_manager).get("overlays", {}).get("_ingress_mtu") if run.live_manager else None
     existing = [] if requested_ingress(acting) else [{"name": "ingress", "mtu": mtu}]
     return {"networks": [*existing, *swarm_networks(acting)], "encrypted": run.hosts.encrypted}
+
+
+def check_hosts(
+    options: Mapping[str, Any],
+    hosts: Mapping[str, Mapping[str, Any]],
+    chosen: Collection[str] = (),
+    opened: Collection[str] = (),
+    drained: Collection[str] = (),
+) -> tuple[Result, ...]:
+    """Return the results of all checks.
+
+    `options` are those of the module `preflight`, `hosts` the variables of each host. Raises SwarmError.
+    """
+    facts = {}
+    for host, variables in hosts.items():
+        for result in REGISTERED:
+            if "facts" in result.of(variables):
+                facts[host] = result.of(variables)["facts"]
+    preflight = Preflight(
+        peers=read_peers(options["peers"]),
+        facts=facts,
+        data_path_port=int(options.get("data_path_port") or 4789),
+        networks=tuple(filter(_is_overlay, options.get("networks") or ())),
+        pools=tuple(options.get("default_addr_pool") or ()),
+        swarm_encrypts=bool(options.get("encrypted")),
+        chosen=chosen,
+        opened=opened,
+        drained=drained,
+    )
+    return run_checks(preflight, options.get("ignore") or ())
+
+
+def route_mtu(variables: Mapping[str, Any]) -> int:
+    """Return the smallest MTU of the kernel's routes from a host to the others; 0 if the preflight has not run on it."""
+    sent = [route for result in REGISTERED for route in result.of(variables).get("facts", {}).get("sent", {}).values()]
+    return min((int(route["mtu"]) for route in sent if route.get("mtu")), default=0)
+
+
+def _is_overlay(network: Mapping[str, Any]) -> bool:
+    return network.get("state") != "absent" and (network.get("driver") or "overlay") == "overlay"

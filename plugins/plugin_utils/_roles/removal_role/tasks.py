@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
@@ -19,9 +19,8 @@ from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
 from ..._results.common import REMOVAL_NODES
-from ..._results.operations import REMOVAL_PLAN, Removal
+from ..._results.operations import MAINTENANCE_FOUND, REMOVAL_PLAN, Removal
 from ..maintenance_role.turns import detached
-from .kept_addresses import kept_addresses
 
 UNCHANGED = "Nothing was changed."
 
@@ -170,3 +169,23 @@ def remove_node_outcome(run: Run) -> Outcome:
     access = "can reach the ports of the swarm and those limited to peers, and forward published ports, until site updates the firewalls"
     leave = "If you can reach its host, run `docker swarm leave --force` there."
     return Outcome([done], [f"{node}: {state} {access}."], [leave, *following])
+
+
+def kept_addresses(run: Run, host: str) -> Iterator[str]:
+    """Yield a warning for each virtual address that another program manages, or can manage.
+
+    It stays on a host which leaves the swarm, although clients can use it for the routing mesh.
+    """
+    found = run.site[host].result(MAINTENANCE_FOUND)
+    interfaces = found.get("interfaces", {}).values()
+    virtual = found.get("foreign_addresses", {})
+    impact = "Outside of the swarm, no published port answers there."
+    for address, path in virtual.items():
+        verb = "holds" if any(address in addresses for addresses in interfaces) else "can take"
+        yield f"{host}: it {verb} the virtual address {address} of {path}. {impact} Stop keepalived on this host."
+    # Pacemaker, and keepalived in a container, show only as a further address. Several IPv6 addresses are usual.
+    own = run.info_of(host)["membership"]["node_addr"]
+    known = {own, run.site[host].text("ansible_host"), *virtual, *found.get("floating", ())}
+    for address in next((addresses for addresses in interfaces if own in addresses), ()):
+        if address not in known and ":" not in address:
+            yield f"{host}: it also has the address {address}. {impact} If clients use it, move it to another node."

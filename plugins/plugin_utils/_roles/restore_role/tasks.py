@@ -12,7 +12,7 @@ from ..._model.run import Run
 from ..._model.tasks import decision
 from ..._results.operations import RESTORE_HELD
 from ..._runtime.vault import is_vault_file
-from ..backup_role.archives import controller_path
+from ..backup_role.tasks import controller_path
 from ..entries import present
 
 

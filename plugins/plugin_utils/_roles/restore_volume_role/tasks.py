@@ -18,9 +18,8 @@ from ..._model.tasks import decision
 from ..._results.operations import DataOperation
 from ..._runtime.ansible_internals import extra_variables
 from ..entries import present
-from ..move_volume_role.switch_baseline import passed_checks
 from ..move_volume_role.switch_steps import Operation
-from ..move_volume_role.tasks import member_hosts, member_id, with_history
+from ..move_volume_role.tasks import member_hosts, member_id, passed_checks, with_history
 
 
 @decision()

@@ -2,26 +2,28 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The options of the modules services and stacks."""
+"""The options of the modules services and stacks, also those that decide how they wait for a release, and who verifies it."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from ....module_utils._base.core.table import Json
+from ....module_utils._services.http_checks.answers import read_answers, show_answers
+from ....module_utils._services.rollout.unverified import summarize
 from ..._compose.plan import planned_networks
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
-from ..._results.objects import CONTENTS, IMAGES_REFERENCES
-from ..checks_role.answers import compares, service_checks
+from ..._results.objects import CHECKS_NOTES, CONTENTS, IMAGES_REFERENCES
+from ..._runtime.this_run import COMMON_TIMEOUT
+from ..checks_role.answers import compares, requires_answer, role_services, service_checks
 from ..entries import names, present
 from ..exclusive import exclusive_options
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
 from .ports import listeners_option
-from .release_options import release_options, timeout_option
 
 USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
 """The options with which a service uses secrets and configs."""
@@ -127,3 +129,25 @@ def _shown_plans(run: Run) -> Json:
     result = run.result(STACKS_PLAN) if run.selection else run.own.result(SITE_HOST_PLAN)
     plans = result.get("plans", {})
     return {"_plans": {name: plan for name, plan in plans.items() if plan["phase"] == "stacks"}}
+
+
+def release_options(run: Run) -> Json:
+    """Return the options for a release. If the comparison follows, they have what has answered before the run."""
+    options: Json = {name: True for name in ("supersede_updates", "allow_interruption") if run.own.value(f"services_{name}")}
+    if run.planning:
+        return options
+    note = run.result(CHECKS_NOTES).get("notes", {}).get("run")
+    if note and (run.in_site or role_services(run)) and compares(run):
+        options["_noted"] = show_answers(summarize(read_answers(note["answers"])))
+        if requires_answer(run):
+            options["_requires_answer"] = True
+    return options
+
+
+def timeout_option(run: Run, role: str) -> Json:
+    """Return the name of the timeout for messages, if the user has set the variable of the role. It overrides the common one."""
+    # restart and rollback change the services of a stack with the timeout of stacks
+    variable = "stacks_wait_timeout" if run.selection.get("kind") == "stack" else f"{role}_wait_timeout"
+    # the default of each role is a template with the common variable
+    is_own = run.own.source(variable) == variable and COMMON_TIMEOUT not in str(run.own.raw[variable])
+    return {"_timeout_name": variable} if is_own else {}

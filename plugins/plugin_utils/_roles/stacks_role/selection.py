@@ -16,10 +16,12 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
+from ....module_utils._base.core.deploy_queue import EVERYTHING
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._compose.options import DEPLOY_OPTIONS, stack_options
+from ..._inventory.playbooks import playbook_variables
 from ..._inventory.variables import VARIABLES, Parsed, parse_variable
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
@@ -27,11 +29,18 @@ from ..._model.variables import OF_INVENTORY, Variables
 from ..._results.objects import STACKS_HOSTS, STACKS_SELECTION
 from ..._stacks.kept_env import LAST_DEPLOY
 from ..entries import names, present
+from ..networks_role.requested import stack_networks
 from ..volume_backups_role.service_backups import backups_option
-from .claims import IDLE_SECONDS, deploy_ticket, queue_timeout
 from .last_deploy import RELEASES, WithLastDeploy
 from .running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 
+QUEUE_TIMEOUT = "deploy_queue_timeout"
+CLAIMED_KINDS = ("stack", "service", "secret", "config")
+"""Not networks and volumes: a deploy creates a missing one, and leaves a shared one as it is."""
+IDLE_SECONDS = 120.0
+"""How long a deploy keeps its place while no module renews it. A busy CI runner can need a minute."""
+PULL_SECONDS = 300.0
+"""The same for a deploy that lets the nodes pull images first."""
 KIND = "__stacks_kind"
 """The variable of the play with the name of the playbook."""
 LISTS = {
@@ -302,3 +311,35 @@ def _used(services: Sequence[Json]) -> Json:
         "config": named("configs", "source") + [spec for spec in specs if spec],
         "volume": sorted(volumes - {"."}),
     }
+
+
+def deploy_ticket(variables: Variables, selection: Mapping[str, Any]) -> Json:
+    """Return the `claims` of a deploy, and for how many `seconds` they last between two modules.
+
+    They are in the lock of the swarm. Deploys without a common claim run together.
+    """
+    claims = []
+    for kind in CLAIMED_KINDS:
+        claims += [f"{kind} {name}" for name in selection.get(kind, ())]
+    if _reaches_other_stacks(variables):
+        claims = [EVERYTHING]
+    return {"claims": claims, "seconds": PULL_SECONDS if variables.source("swarm_images") else IDLE_SECONDS}
+
+
+def _reaches_other_stacks(variables: Variables) -> bool:
+    """Return whether the deploy can remove the new image of another one, or recreate its network."""
+    if variables.value("images_prune") or (variables.swarm_images or {}).get("prune"):
+        return True
+    return any(network.get("replace", "never") != "never" for network in stack_networks(variables))
+
+
+def queue_timeout(variables: Variables) -> int:
+    """Return how many seconds a deploy waits for earlier ones. Raises SwarmError."""
+    spec = playbook_variables("stack")[QUEUE_TIMEOUT]
+    parsed = parse_variable(QUEUE_TIMEOUT, variables.raw.get(QUEUE_TIMEOUT), variables.template, spec)
+    if parsed.problems:
+        raise SwarmError("\n".join(parsed.problems))
+    seconds = int(spec["default"] if parsed.value is None else parsed.value)
+    if seconds < 0:
+        raise SwarmError(f"{QUEUE_TIMEOUT} is {seconds}. Set a number of seconds, or 0 to fail without a wait.")
+    return seconds

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..._inventory.facts import templates_in
+from ..._model.facts import stack_files
 from ..._model.run import Run
-from ..._model.stack_files import stack_files
 
 
 def template_warnings(run: Run) -> Iterator[str]:

@@ -6,20 +6,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ....module_utils._base.core.plan import Problem
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import labels
 from ....module_utils._services.local_data.risks import LooseDatabase, rescue
 from ....module_utils._services.spec.local_data import ABANDON_LABEL, label_entries
+from ....module_utils._services.volumes.model import service_user
 from ..._inventory.variables import parse_variable
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._model.variables import Variables
+from ..._results.common import VOLUMES_SERVICES
 from ..entries import absent, names, present
 from ..nodes_role.availability import availability, listed_node
-from .volume_users import volume_users
 
 OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement")
 
@@ -136,3 +137,33 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
         kind = "problems" if where in replaced else "warnings"
         found[kind].append(str(problem))
     return found
+
+
+def removes_volumes(run: Run) -> bool:
+    """Return whether a host of the run has a volume with `state: absent`."""
+    return any(absent(run.site[name].volumes_list) for name in run.active)
+
+
+@module_task(only_reads=True)
+def read_volume_users(run: Run) -> Json | None:
+    """Return what a manager reads for the volumes of all hosts.
+
+    These services keep a volume with `state: absent` from being removed. A worker does not know them.
+    """
+    return {"gather": ["services"]} if removes_volumes(run) else None
+
+
+def volume_users(run: Run, defined: Sequence[Json], changed: Collection[str]) -> Json:
+    """Return the services for the module `volumes`, however many tasks they have, and also for a drained node.
+
+    The plan takes those that are `defined` in the inventory in place of those that the run will have `changed`. The run reads them again.
+    """
+    listed = run.result(VOLUMES_SERVICES).get("services")
+    if listed is None:
+        return {"needs_services": bool(run.site.groups.managers)}
+    if run.planning:
+        kept = [
+            service for service in listed if f"service {service['name']}" not in changed and f"stack {service.get('stack')}" not in changed
+        ]
+        listed = [*kept, *defined]
+    return {"services": [service for service in map(service_user, listed) if service["mounts"]]}

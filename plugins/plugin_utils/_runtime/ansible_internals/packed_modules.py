@@ -13,11 +13,14 @@ from __future__ import annotations
 import dataclasses
 import fcntl
 import functools
+import gc
 import hashlib
 import os
+import re
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
+from importlib.util import resolve_name
 from pathlib import Path
 from typing import Any
 
@@ -27,8 +30,10 @@ from ....module_utils._base.core.code_cache import MIB, CodeCache
 from ....module_utils._base.core.payload import ACCESS, READ, WRITE
 from ..startup import PLUGINS, kept_folder
 from .changes import CHANGED_INTERFACE
-from .packing import COLLECTION, quick_packing
 
+COLLECTION = Path(__file__).parents[4]
+IMPORT = re.compile(r"\n( *)from (\.[\w.]*|ansible[\w.]*) import (\([^)]*\)|.*)")
+"""The only form in which module_utils imports what a pack must have. A test compares it with the syntax tree of each file."""
 REQUEST = frozenset(("module_path", "b_module_data", "module_compression", "module_args"))
 """What the caches read of the arguments with which Ansible builds a module."""
 LIMIT = 128 * MIB
@@ -150,3 +155,47 @@ def _key(name: str, source: bytes, files: Mapping[str, int]) -> str:
         with suppress(OSError), open(path, "rb", buffering=0) as file:
             checksum.update(b"\0".join((b"", os.fsencode(path), file.read())))
     return checksum.hexdigest()
+
+
+@contextmanager
+def quick_packing() -> Iterator[None]:
+    """Let Ansible parse only the imports of our files. It looks for nothing else, and would parse the same code again for each module.
+
+    So a controller that has not kept a pack makes the same one in less time.
+    """
+    from ansible.executor import module_common
+
+    parse = module_common._compile_module_ast
+
+    def parse_imports(name: Any, source: Any, *arguments: Any, **options: Any) -> Any:
+        if isinstance(source, bytes) and str(name).startswith(f"{PLUGINS}.module_utils."):
+            source = only_imports(name, source.decode()).encode()
+        return parse(name, source, *arguments, **options)
+
+    collects_garbage = gc.isenabled()
+    # syntax trees have so many objects that Python would search for garbage all the time
+    gc.disable()
+    module_common._compile_module_ast = parse_imports
+    try:
+        yield
+    finally:
+        module_common._compile_module_ast = parse
+        if collects_garbage:
+            gc.enable()
+
+
+def only_imports(name: str, source: str) -> str:
+    """Return a source that imports the same files of Ansible and of the collection as the module with this dotted name."""
+    package = name if os.path.isdir(_path_of(name)) else name.rpartition(".")[0]
+    lines = []
+    for indentation, origin, names in IMPORT.findall(f"\n{source}"):
+        imported = resolve_name(origin, package)
+        # Ansible would look for a file for each of the names
+        line = f"import {imported}" if os.path.isfile(f"{_path_of(imported)}.py") else f"from {imported} import {names}"
+        # Ansible does not require the file of a nested import
+        lines.append(f"if True: {line}" if indentation else line)
+    return "\n".join(lines)
+
+
+def _path_of(name: str) -> str:
+    return f"{COLLECTION}/plugins{name.removeprefix(PLUGINS).replace('.', '/')}"

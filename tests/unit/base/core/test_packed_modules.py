@@ -22,7 +22,7 @@ import pytest
 import yaml
 from ansible.executor import module_common
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.payload import FOLDER
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.packing import only_imports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.packed_modules import only_imports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.startup import SWITCH
 from fakes.ansible_interfaces import OF_CACHES
 from fakes.changed_ansible import code_without

@@ -29,7 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.start
     read_fstab,
     read_mount_unit,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.start_order import start_needs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import start_needs
 from fakes.site import run_of
 
 FSTAB = r"""

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.model import BY_NAME, PREFIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.ports import used_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import used_ports
 
 WEB = {"target_port": 80, "published_port": 8080, "protocol": "tcp", "mode": "ingress"}
 METRICS = {"target_port": 9000, "published_port": 9000, "protocol": "tcp", "mode": "ingress"}

@@ -41,8 +41,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.
     without_answer,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.failed_checks import rollback_groups
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.checks import check_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.tasks import check_results
 
 NODES = {name: TargetNode(name, name, f"address-{name}", ready=name != "lost") for name in ("m", "w", "lost")}
 

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_tcp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.release_options import release_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import release_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
 from fakes.container_host import WEB, Host
 from fakes.scheduling import SchedulingEngine

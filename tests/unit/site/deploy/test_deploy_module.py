@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock i
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_inner, apply_queue
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.needs import Needs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import Needs
 from fakes.releases import CheckedStack, http_server
 
 RUN = {"id": "ci/1", "user": "job@ci", "command": "stack shop", "playbook": True, "deploy": {"claims": ["stack shop"], "seconds": 300}}

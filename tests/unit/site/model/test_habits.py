@@ -17,8 +17,7 @@ import pytest
 import yaml
 from ansible.template import trust_as_template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.facts import fact_use
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.other_roles import PARSED_ROLES, READ_BY_TASKS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import variables_by_role
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import PARSED_ROLES, READ_BY_TASKS, variables_by_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import scope
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.stack_templates import template_warnings
