@@ -76,10 +76,10 @@ class ActionModule(ActionBase):
         if planned.get("failed"):
             return {"failed": True, "msg": planned.get("msg", "")}
         plans = planned["plans"]
-        problems = [*request.problems, *_of_all(plans, "problems")]
+        problems = [*map(str, request.problems), *_of_all(plans, "problems")]
         services = [service for stack in request.stacks for service in stack.services]
         problems += limit_problems(self, task_vars or {}, services)
-        result = _planned_result(plans, request.warnings)
+        result = _planned_result(plans, [*map(str, request.warnings)])
         if problems:
             return {"failed": True, "changed": False, "msg": "\n".join(map(without_positions, problems)), "warnings": result["warnings"]}
         if not is_ours(task_vars or {}):

@@ -51,7 +51,7 @@ class LookupModule(LookupBase):
         """Return the stacks. Raises AnsibleLookupError for one that cannot be read, whose tests would otherwise be missing."""
         own = Variables(variables, self._templar.template)
         request = load_stacks({"stacks": own.stacks_list}, own.template)
-        problems = [*own.problems_of("stacks_list"), *request.problems]
+        problems = [*own.problems_of("stacks_list"), *map(str, request.problems)]
         if problems:
             learn_variables(variables)
             raise AnsibleLookupError(censored_message("\n".join(problems)))

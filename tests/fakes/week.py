@@ -27,7 +27,7 @@ def run_on_running(run_module: Runner, engine: FakeEngine, action: str, kind: st
     services = read_releases(engine, details=True)["services"]
     entries = running_entries({"action": action, "kind": kind, "names": [name]}, services)
     if entries.problems:
-        return {"failed": True, "msg": "\n".join(entries.problems)}
+        return {"failed": True, "msg": "\n".join(map(str, entries.problems))}
     options = {"services": entries.services, **OPTIONS}
     planned = plan_modules([{"name": "services", "module": "services", "options": options}])["services"]
     result = run_module("services", engine, options)
@@ -60,7 +60,7 @@ class App:
 
     def apply(self, request: StackRequest) -> Json:
         plans = plan_modules(request.entries) if not request.problems else {}
-        problems = [*request.problems, *(problem for plan in plans.values() for problem in plan["problems"])]
+        problems = [*map(str, request.problems), *(problem for plan in plans.values() for problem in plan["problems"])]
         if problems:
             return {"failed": True, "msg": "\n".join(problems)}
         result = apply_stacks(request, plans, True, lambda name, options: self.run_module(name, self.engine, options))

@@ -106,7 +106,7 @@ class ComposeFile:
         project = load_project(["/compose.yml"], read, variables, name=self.stack)
         stack = convert_project(project, lambda options: Content(self.contents[options["file"][1:]]))
         if stack.problems:
-            raise SwarmError(stack.problems[0])
+            raise SwarmError(str(stack.problems[0]))
         return stack
 
 

@@ -13,18 +13,17 @@ from __future__ import annotations
 import base64
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from graphlib import TopologicalSorter
 from typing import Any, Callable
 
 from ...module_utils._base.core.docker_names import VNI_OPTION
-from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import STACK_LABEL
 from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGED_OPTIONS, MTU_OPTION, container_mtu
 from ...module_utils._services.secrets.model import CONFIG, SECRET, Family
 from .._runtime.known_secrets import learn_contents
 from .convert_service import service_options
-from .limits import OverLimit, Tally
-from .model import SUFFIX, TEMPLATE, Content, Json, Project
+from .model import SUFFIX, TEMPLATE, Content, InvalidFile, Json, Message, OverLimit, Place, Project, Tally
 from .names import object_name, used_names
 from .unsupported import find_unsupported
 
@@ -47,8 +46,8 @@ class Stack:
     configs: tuple[Json, ...] = ()
     services: tuple[Json, ...] = ()
     waves: tuple[tuple[str, ...], ...] = ()
-    warnings: tuple[str, ...] = ()
-    problems: tuple[str, ...] = ()
+    warnings: tuple[Message, ...] = ()
+    problems: tuple[Message, ...] = ()
     dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """The services that must be healthy or completed before each service starts."""
     keep_previous: bool = True
@@ -71,7 +70,7 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         secrets = tuple(_counted(options, tally) for options in _contents(project, SECRET, read, tally))
         configs = tuple(_counted(options, tally) for options in _contents(project, CONFIG, read, tally))
     except OverLimit as error:
-        raise SwarmError(str(error)) from None
+        raise InvalidFile(*error.args) from None
     learn_contents(secrets)
     names = tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves)
     all_warnings = (*project.warnings, *warnings, *tally.warnings)
@@ -102,7 +101,7 @@ def _dependencies(project: Project) -> dict[str, tuple[str, ...]]:
 
 def _counted(options: Json, tally: Tally) -> Json:
     """Return the options of an object. They repeat the options of volumes, and the content of files."""
-    tally.count_copy(options["name"], options)
+    tally.count_copy(Place(options["name"], folder="", home=""), options)
     return options
 
 
@@ -179,30 +178,31 @@ def _contents(project: Project, family: Family, read: ReadContent, tally: Tally)
     for name, options in getattr(project, section).items():
         if options.get("external"):
             continue
-        where = f"stack {project.name}: {section}.{name}"
+        path = f"{section}.{name}"
         found = {"name": object_name(project, section, name), "labels": {**options.get("labels", {}), STACK_LABEL: project.name}}
         if "template_driver" in options:
             found["template_driver"] = options["template_driver"]
         if options.get("file", "").endswith(SUFFIX) and TEMPLATE not in options:
             fix = f"To render it, add `{TEMPLATE}: true` to this {family.noun}. To keep it as it is, add `{TEMPLATE}: false`."
-            tally.warn(f"{where}: the file ends with {SUFFIX}, but is deployed without rendering. {fix}")
+            tally.warn(project.message(path, f"the file ends with {SUFFIX}, but is deployed without rendering. {fix}"))
         try:
-            yield {**found, **_content(options, family, read, where)}
+            yield {**found, **_content(options, family, read, partial(project.message, path))}
         except OSError as error:
-            problem = f"{where}.file: cannot read {options['file']} on the controller ({error.strerror})."
+            problem = f"cannot read {options['file']} on the controller ({error.strerror})."
             if name in used or not isinstance(error, FileNotFoundError):
-                raise SwarmError(f"{problem} {'Create the file' if isinstance(error, FileNotFoundError) else 'Check its path'}.") from None
-            tally.warn(f"{problem} No service uses this {family.noun}, and it is ignored.")
+                fix = "Create the file" if isinstance(error, FileNotFoundError) else "Check its path"
+                raise InvalidFile(project.message(f"{path}.file", f"{problem} {fix}.")) from None
+            tally.warn(project.message(f"{path}.file", f"{problem} No service uses this {family.noun}, and it is ignored."))
 
 
-def _content(options: Mapping[str, Any], family: Family, read: ReadContent, where: str) -> Json:
+def _content(options: Mapping[str, Any], family: Family, read: ReadContent, message: Callable[[str], Message]) -> Json:
     if "driver" in options:
         return {"driver": {"name": options["driver"], "options": options.get("driver_opts", {})}}
     if "content" in options:
-        _check_size(len(options["content"]), family, where)
+        _check_size(len(options["content"]), family, message)
         return {"content": options["content"]}
     content = read(options)
-    _check_size(len(content.data), family, where)
+    _check_size(len(content.data), family, message)
     found = {"content_base64": base64.b64encode(content.data).decode()}
     # Docker does not return a secret, so the module needs this text to recognize one that an earlier version did not decrypt
     if family is SECRET and 0 < len(content.vault_text) < family.limit:
@@ -210,9 +210,7 @@ def _content(options: Mapping[str, Any], family: Family, read: ReadContent, wher
     return found
 
 
-def _check_size(size: int, family: Family, where: str) -> None:
+def _check_size(size: int, family: Family, message: Callable[[str], Message]) -> None:
     if size >= family.limit:
-        fix = "Put large files into the image or a volume"
-        raise SwarmError(
-            f"{where}: the content is too large, since a {family.noun} must be smaller than {family.limit // 1024} KiB. {fix}."
-        )
+        reason = f"the content is too large, since a {family.noun} must be smaller than {family.limit // 1024} KiB"
+        raise InvalidFile(message(f"{reason}. Put large files into the image or a volume."))

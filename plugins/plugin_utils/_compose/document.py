@@ -124,16 +124,18 @@ class _Reader:
                 "the template inserts a text with a $ before a name that is not set, so the value would lose that part. "
                 "To keep the dollar sign, add the filter `| replace('$', '$$')`. For a variable of Compose, write ${NAME}."
             )
-        self._root.unset(name)
+        text = f"the variable {name} is not set, and an empty string replaces it. Set it, or use ${{{name}:-default}}."
+        self._root.tally.warn(self._root.message(text, variable=name), unset=True)
 
     def _mapping(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Json:
         own: Json = {}
         inherited: Json = {}
         for key, child in node.items():
             if key.kind != "scalar":
-                raise place.error(f"line {key.line} has a list or a mapping as the name of an option. Put a value with braces in quotes.")
+                fix = "Put a value with braces in quotes."
+                raise place.at(key.line).error(f"line {key.line} has a list or a mapping as the name of an option. {fix}")
             if len(key.text) > MAX_NAME:
-                raise place.error(f"line {key.line} has a name with more than {MAX_NAME} characters. Use a shorter name.")
+                raise place.at(key.line).error(f"line {key.line} has a name with more than {MAX_NAME} characters. Use a shorter name.")
             place.tally.count(place, characters=len(key.text))
             if key.text == "<<":
                 for merged in self._merged(child, place, path):

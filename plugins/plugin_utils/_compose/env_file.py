@@ -38,9 +38,9 @@ def parse_env_file(text: str, variables: Mapping[str, str], found: dict[str, str
         if written is None and name not in variables:
             continue
         try:
-            value = variables[name] if written is None else _value(quote, written, known, partial(_unset, place, line, name))
+            value = variables[name] if written is None else _value(quote, written, known, partial(_unset, place.at(line), name))
         except ValueError as error:
-            raise place.error(f"line {line}: {error}") from None
+            raise place.at(line).error(str(error)) from None
         place.tally.count(place, characters=len(value))
         found[name] = _checked(value, line, place)
 
@@ -55,16 +55,16 @@ def _statements(text: str, place: Place) -> Iterator[tuple[int, str, str, str | 
         line, counted = line + text.count("\n", counted, position), position
         start = _NAME.match(text, position)
         if start is None:
-            raise place.error(f"line {line} is not valid. Use NAME=value, with the same quote before and after the value.")
+            raise place.at(line).error(f"line {line} is not valid. Use NAME=value, with the same quote before and after the value.")
         if last >= 0 and text.find("\n", last, position) < 0:
             place.tally.count(place, 1)
-            place.warn(f"line {line}: the text after the closing quote is not a part of the value. Put the whole value in quotes.")
+            place.at(line).warn("the text after the closing quote is not a part of the value. Put the whole value in quotes.")
         quote, written, position = _written(text, start.end(), line, place) if start[2] else ("", None, start.end())
         last = position
         if start[1]:
             yield line, start[1], quote, written
         else:
-            place.warn(f"line {line} has no name, and is ignored. Use NAME=value, or begin a comment with #.")
+            place.at(line).warn(f"line {line} has no name, and is ignored. Use NAME=value, or begin a comment with #.")
 
 
 def _written(text: str, start: int, line: int, place: Place) -> tuple[str, str, int]:
@@ -73,10 +73,10 @@ def _written(text: str, start: int, line: int, place: Place) -> tuple[str, str, 
     if quote in _QUOTE_OR_ESCAPE:
         end = next((mark.start() for mark in _QUOTE_OR_ESCAPE[quote].finditer(text, start + 1) if mark[1]), None)
         if end is None:
-            raise place.error(f"line {line}: the value has no closing quote. Add {quote} after it.")
+            raise place.at(line).error(f"the value has no closing quote. Add {quote} after it.")
         return quote, text[start + 1 : end], end + 1
     if quote == "#" and text[start - 1].isspace():
-        place.warn(f"line {line}: Docker reads the comment as the value, since no value is before it. Use NAME='' # comment.")
+        place.at(line).warn("Docker reads the comment as the value, since no value is before it. Use NAME='' # comment.")
     end = text.find("\n", start)
     end = len(text) if end < 0 else end
     return "", text[start:end].partition(" #")[0].rstrip(), end
@@ -88,12 +88,10 @@ def _value(quote: str, written: str, variables: Mapping[str, str], unset: Callab
     return substitute(_ESCAPE.sub(_unescape, written) if quote else written, variables, unset)
 
 
-def _unset(place: Place, line: int, name: str, _variable: str) -> None:
+def _unset(place: Place, name: str, _variable: str) -> None:
     """Warn about an unset variable without its name, since the name after a dollar sign can be the rest of a password."""
     fix = "Put the value in single quotes to keep the dollar sign, or set the variable."
-    place.tally.warn(
-        f"{place}: line {line}: the value of {name} has a $ before a name that is not set, and loses that part. {fix}", unset=True
-    )
+    place.tally.warn(place.message(f"the value of {name} has a $ before a name that is not set, and loses that part. {fix}"), unset=True)
 
 
 def _unescape(found: re.Match[str]) -> str:
@@ -108,7 +106,8 @@ def parse_raw_file(text: str, variables: Mapping[str, str], place: Place) -> dic
     Raises InvalidFile.
     """
     if line := _line_that_is_not_raw(text):
-        raise place.error(f"line {line} is not valid. Use NAME=value without `export` and without spaces, or remove `format: raw`.")
+        fix = "Use NAME=value without `export` and without spaces, or remove `format: raw`."
+        raise place.at(line).error(f"line {line} is not valid. {fix}")
     found = {}
     for line, name, value in _raw_lines(text):
         if value is not None or name in variables:
@@ -126,7 +125,7 @@ def parse_short_file(text: str, variables: Mapping[str, str], found: dict[str, s
         return
     if line := next((line for line, _name, value in _raw_lines(text) if _MEANT_FOR_COMPOSE.search(value or "")), 0):
         fix = "To remove them as docker compose does, write the entry of env_file as `- path: FILE`. To keep them, add `format: raw` to it"
-        place.warn(f"line {line}: quotes, comments and spaces are a part of the value, as with docker stack deploy. {fix}.")
+        place.at(line).warn(f"quotes, comments and spaces are a part of the value, as with docker stack deploy. {fix}.")
     found.update(parse_raw_file(text, variables, place))
 
 
@@ -146,5 +145,5 @@ def _raw_lines(text: str) -> Iterator[tuple[int, str, str | None]]:
 def _checked(value: str, line: int, place: Place) -> str:
     """Return the value if its encoding is valid. Only comments can have any encoding."""
     if NOT_TEXT.search(value):
-        raise place.error(f"line {line} is not text in UTF-8. Save the file as UTF-8.")
+        raise place.at(line).error(f"line {line} is not text in UTF-8. Save the file as UTF-8.")
     return value

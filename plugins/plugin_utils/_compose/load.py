@@ -16,10 +16,10 @@ from ...module_utils._base.core.errors import SwarmError
 from .._runtime.known_secrets import learn
 from .._runtime.vault import is_vault, plain_content
 from .document import YamlNode
-from .limits import MAX_NESTING, OverLimit, Tally
+from .limits import MAX_NESTING
 from .lost_values import FOR_YAML, check_yaml
 from .merge_files import Texts
-from .model import Place, Project
+from .model import InvalidFile, OverLimit, Place, Project, Tally
 from .project import build_project
 
 # with libyaml, large files load ten times as fast
@@ -47,14 +47,14 @@ def load_project(
     try:
         return build_project(Texts(read, _parse), files, environment, profiles, name, tally or Tally())
     except OverLimit as error:
-        raise SwarmError(str(error)) from None
+        raise InvalidFile(*error.args) from None
 
 
 def _parse(text: str, place: Place) -> list[YamlNode]:
     """Return the root nodes of all YAML documents. Raises InvalidFile, without the text of the file: it can contain secrets."""
     if wrong := _NOT_YAML.search(text):
         line = text.count("\n", 0, wrong.start()) + 1
-        raise place.error(f"line {line} has a control character, or is not text in UTF-8. Save the file as UTF-8.")
+        raise place.at(line).error(f"line {line} has a control character, or is not text in UTF-8. Save the file as UTF-8.")
     composer = _Composer(yaml.parse(text, _Loader), place)
     try:
         roots = [composer.node(next(composer.events), 1) for event in composer.events if isinstance(event, yaml.DocumentStartEvent)]
@@ -64,10 +64,10 @@ def _parse(text: str, place: Place) -> list[YamlNode]:
         if "nesting depth" in (error.problem or ""):
             composer.check_nesting(MAX_NESTING + 1, line + 1)
         if re.match(r" *\t", "".join(text.split("\n", line + 1)[line : line + 1])):
-            raise place.error(f"line {line + 1} is indented with a tab. YAML allows only spaces.") from None
+            raise place.at(line + 1).error(f"line {line + 1} is indented with a tab. YAML allows only spaces.") from None
         if wrong := re.search("^ *\xa0|:\xa0|^ *-\xa0", text, re.MULTILINE):
-            line = text.count("\n", 0, wrong.start())
-            raise place.error(f"line {line + 1} has a no-break space, as in text from a web page. Replace it with a space.") from None
+            line = text.count("\n", 0, wrong.start()) + 1
+            raise place.at(line).error(f"line {line} has a no-break space, as in text from a web page. Replace it with a space.") from None
         problem = _without_found_text(error.problem or "")
         lines = {line}
         if problem == "could not find expected ':'" and error.context_mark:
@@ -76,7 +76,7 @@ def _parse(text: str, place: Place) -> list[YamlNode]:
             lines.add(line)
         has_inserted = any(value.line in lines for value in place.tally.inserted.get(place.file, ()))
         fix = FOR_YAML if has_inserted else "Correct the YAML syntax there."
-        raise place.error(f"line {line + 1}: {problem}. {fix}") from None
+        raise place.at(line + 1).error(f"{problem}. {fix}") from None
     if place.tally.inserted.get(place.file):
         check_yaml(list(yaml.scan(text, _Loader)), place)
     return roots
@@ -123,26 +123,28 @@ class _Composer:
     def _decrypted(self, value: str, line: int) -> str:
         """Return the text of a value of `ansible-vault encrypt_string`. A dollar sign in it is no variable."""
         if not is_vault(value.encode()):
-            raise self._place.error(f"line {line}: the value of !vault is not encrypted. Use the output of `ansible-vault encrypt_string`.")
-        plain = plain_content(value.encode(), f"{self._place}: line {line}", "value")
+            raise self._place.at(line).error("the value of !vault is not encrypted. Use the output of `ansible-vault encrypt_string`.")
         try:
+            plain = plain_content(value.encode(), "", "value")
             learn([plain.decode()])
             return plain.decode().replace("$", "$$")
+        except SwarmError as error:
+            raise InvalidFile(self._place.at(line).message(str(error))) from None
         except UnicodeDecodeError:
-            raise self._place.error(f"line {line}: the value of !vault is not text in UTF-8. Use an encrypted file for it.") from None
+            raise self._place.at(line).error("the value of !vault is not text in UTF-8. Use an encrypted file for it.") from None
 
     def _alias(self, anchor: str, line: int, level: int) -> YamlNode:
         found = self._anchors.get(anchor)
         if found is None:
             # without the name, which can be a password that begins with an asterisk
-            raise self._place.error(f"line {line}: found undefined alias. Define its anchor before it, or put the value in quotes.")
+            raise self._place.at(line).error("found undefined alias. Define its anchor before it, or put the value in quotes.")
         if not found.size:
-            raise self._place.error(f"line {line}: the alias refers to the value that contains it. Remove the alias.")
+            raise self._place.at(line).error("the alias refers to the value that contains it. Remove the alias.")
         self.check_nesting(level - 1 + found.height, line)
-        self._place.tally.count(f"{self._place}: line {line}", found.size)
+        self._place.tally.count(self._place.at(line), found.size)
         return found
 
     def check_nesting(self, level: int, line: int) -> None:
         """Raise InvalidFile if the level is too deep."""
         if level > MAX_NESTING:
-            raise self._place.error(f"line {line}: lists and mappings are nested more than {MAX_NESTING} levels deep. Use fewer levels.")
+            raise self._place.at(line).error(f"lists and mappings are nested more than {MAX_NESTING} levels deep. Use fewer levels.")

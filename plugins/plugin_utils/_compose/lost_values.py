@@ -34,9 +34,9 @@ def check_yaml(tokens: Sequence[Any], place: Place) -> None:
             continue
         syntax = _dropped_syntax(own, value, aliases)
         if syntax:
-            raise place.error(f"{_where(value)} YAML reads as {syntax}, so it would be lost. {FOR_YAML}")
+            raise place.at(value.line + 1).error(f"{_where(value)} YAML reads as {syntax}, so it would be lost. {FOR_YAML}")
         if _is_changed(own, value):
-            _report(value, place, f"{_where(value)} YAML changes, since it has special characters. {FOR_YAML}")
+            _report(value, place.at(value.line + 1), f"{_where(value)} YAML changes, since it has special characters. {FOR_YAML}")
 
 
 def check_env_file(values: Collection[str], place: Place) -> None:
@@ -45,7 +45,7 @@ def check_env_file(values: Collection[str], place: Place) -> None:
         # the parser reports the variables that are not set
         if "$" in value.text or " #" in value.before or any(value.text in found for found in values):
             continue
-        _report(value, place, f"{_where(value)} loses a comment, quotes or a backslash in an env file. {FOR_ENV_FILE}")
+        _report(value, place.at(value.line + 1), f"{_where(value)} loses a comment, quotes or a backslash in an env file. {FOR_ENV_FILE}")
 
 
 def _report(value: Inserted, place: Place, message: str) -> None:

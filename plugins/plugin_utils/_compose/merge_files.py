@@ -15,9 +15,9 @@ from typing import Any, Callable
 from .._runtime.known_secrets import learn, learn_definitions
 from .document import YamlDocument, YamlNode, read_document, within, without
 from .env_file import parse_env_file, parse_raw_file, parse_short_file
-from .limits import MAX_LEVELS, OverLimit, Tally
+from .limits import MAX_LEVELS
 from .lost_values import check_env_file
-from .model import Json, Place
+from .model import Json, OverLimit, Place, Tally
 from .schema import COMPOSE, OBJECTS, SERVICE
 
 Extended = dict[tuple[str, str, str], tuple[Json, int]]
@@ -103,7 +103,7 @@ class Files:
     def _with_environment(self, service: Json) -> Json:
         """Return the service, with the values of the variables that it passes on to its containers."""
         passed = {name: self.variables.get(name) for name, value in service.get("environment", {}).items() if value is None}
-        self.tally.count(self.folder, characters=sum(len(value or "") for value in passed.values()))
+        self.tally.count(self.place(self.folder), characters=sum(len(value or "") for value in passed.values()))
         self.tally.absent.update(name for name, value in passed.items() if value is None)
         if not passed:
             return service
@@ -221,7 +221,8 @@ class Files:
             raise place.error(f"service {base} does not exist in {file}. Use one of {', '.join(sorted(found)) or 'another file'}.")
         extended, levels = self._extend(base, source, chain, done) if len(chain) <= MAX_LEVELS else ({}, MAX_LEVELS)
         if levels == MAX_LEVELS:
-            raise OverLimit(f"{place}: `extends` is nested more than {MAX_LEVELS} levels deep. Extend a service of an earlier level.")
+            fix = "Extend a service of an earlier level."
+            raise OverLimit(place.message(f"`extends` is nested more than {MAX_LEVELS} levels deep. {fix}"))
         self.tally.count_copy(place, extended)
         extended = without(extended, within(document.replaced, "services", name))
         done[key] = SERVICE.merge(extended, without(service, {"extends": True})), levels + 1

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The content of Compose files after parsing, and the place of a value in them.
+"""The content of Compose files after parsing, the place of a value in them, and the messages about such places.
 
 Source of the rules in this folder: the Compose specification (github.com/compose-spec/compose-spec). Where it leaves a question open, the
 answer is that of `docker compose` (github.com/compose-spec/compose-go) or `docker stack` (github.com/docker/cli).
@@ -12,12 +12,13 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ...module_utils._base.core.errors import SwarmError
-from .limits import Tally
+from ...module_utils._base.core.errors import InvalidOptions, SwarmError
+from .inserted import Inserted
+from .limits import EXPANDED, MAX_DOCUMENTS, MAX_MESSAGES, MAX_TEXT, MAX_VALUES, MIB
 
 NOT_TEXT = re.compile("[\0\ud800-\udfff]")
 """Characters that no environment variable can have. Surrogates stand for bytes that are not UTF-8."""
@@ -59,9 +60,13 @@ class Project:
     volumes: Section = field(repr=False)
     configs: Section = field(repr=False)
     secrets: Section = field(repr=False)
-    warnings: tuple[str, ...] = ()
+    warnings: tuple[Message, ...] = ()
     source_fixes: Mapping[str, str] = field(default_factory=dict)
     """The fix for each source of a bind mount that the user has probably not meant."""
+
+    def message(self, path: str, text: str) -> Message:
+        """Return a message about the option at a path, which any of the files can have."""
+        return Message(f"stack {self.name}: {path}: {text}", path=path)
 
 
 @dataclass(frozen=True)
@@ -72,11 +77,95 @@ class Content:
     vault_text: bytes = b""
 
 
-class InvalidFile(SwarmError):
-    """A Compose file, or a file that it uses, is not valid. The message begins with the file and the option."""
+@dataclass(frozen=True)
+class Message:
+    """The `text` follows the `file`. It is about the option at a `path` ("services.web.ports[0]"), a `line`, or an unset `variable`."""
 
-    def __init__(self, place: object, text: str) -> None:
-        super().__init__(f"{place}: {text}")
+    text: str
+    file: str = ""
+    path: str = ""
+    line: int = 0
+    variable: str = ""
+
+    def __str__(self) -> str:
+        adds_line = self.line and not self.text.startswith(f"line {self.line} ")
+        return ": ".join(filter(None, [self.file, f"line {self.line}" if adds_line else "", self.text]))
+
+
+class InvalidFile(SwarmError):
+    """A Compose file, or a file that it uses, is not valid. Each argument is a Message."""
+
+    def __str__(self) -> str:
+        return "\n".join(map(str, self.args))
+
+
+def messages_of(error: SwarmError) -> Iterator[Message]:
+    """Yield a message for each line of an error."""
+    for each in error.errors if isinstance(error, InvalidOptions) else [error]:
+        for message in each.args if isinstance(each, InvalidFile) else [Message(str(each))]:
+            first, *others = message.text.splitlines()
+            yield from (replace(message, text=first), *map(Message, others))
+
+
+class OverLimit(Exception):
+    """Ends the load with its messages. It is no SwarmError, since those are collected while the work continues."""
+
+
+@dataclass
+class Tally:
+    """What the files of a project have used of the limits, and the messages about them. `unset` has the warnings about variables."""
+
+    warnings: list[Message] = field(default_factory=list)
+    unset: list[Message] = field(default_factory=list)
+    mistakes: list[Message] = field(default_factory=list)
+    values: int = 0
+    characters: int = 0
+    documents: int = 0
+    inserted_names: set[str] = field(default_factory=set, repr=False)
+    """The names after dollar signs that Jinja has put into a template. Each can be the rest of a password."""
+    inserted: dict[str, list[Inserted]] = field(default_factory=dict, repr=False)
+    """The values with special characters that Jinja has put into each template."""
+    absent: set[str] = field(default_factory=set, repr=False)
+    """The unset variables that the Compose files use, also those with a default."""
+    encrypted: set[str] = field(default_factory=set)
+    """The files that are in the vault."""
+
+    def count(self, where: Place, values: int = 0, characters: int = 0, documents: int = 0) -> None:
+        """Add to the totals. Raises OverLimit if the project is then too large."""
+        self.values += values
+        self.characters += characters
+        self.documents += documents
+        if self.values > MAX_VALUES:
+            raise OverLimit(where.message(f"the stack has more than {MAX_VALUES} values, {EXPANDED}"))
+        if self.characters > MAX_TEXT:
+            raise OverLimit(where.message(f"the stack has more than {MAX_TEXT // MIB} MiB of text, {EXPANDED}"))
+        if self.documents > MAX_DOCUMENTS:
+            raise OverLimit(where.message(f"the stack has more than {MAX_DOCUMENTS} Compose files and YAML documents. Split the stack."))
+
+    def count_copy(self, where: Place, value: Any) -> None:
+        """Count a value that is used once more, with all values in it."""
+        self.count(where, 1, len(value) if isinstance(value, str) else 0)
+        if isinstance(value, dict):
+            self.count(where, characters=sum(map(len, value)))
+        if isinstance(value, (dict, list)):
+            children = value.values() if isinstance(value, dict) else value
+            for child in children:
+                self.count_copy(where, child)
+
+    def mistake(self, message: Message) -> None:
+        """Record a mistake. Raises OverLimit with the first mistakes if there are too many."""
+        if len(self.mistakes) == MAX_MESSAGES:
+            raise OverLimit(*self.mistakes, Message(f"The files have more than these {MAX_MESSAGES} mistakes. Correct these first."))
+        self.mistakes.append(message)
+
+    def warn(self, message: Message, unset: bool = False) -> None:
+        """Add a warning, once."""
+        if len(self.warnings) >= MAX_MESSAGES:
+            message = Message(f"The Compose files have more warnings than the first {MAX_MESSAGES}. Correct these first.")
+            unset = False
+        if message not in self.warnings:
+            self.warnings.append(message)
+            self.unset += [message] if unset else []
 
 
 @dataclass
@@ -91,11 +180,7 @@ class Place:
     home: str
     tally: Tally = field(default_factory=Tally, repr=False)
     path: tuple[str | int, ...] = ()
-
-    @property
-    def warnings(self) -> list[str]:
-        """Return the warnings of the project."""
-        return self.tally.warnings
+    line: int = 0
 
     def option(self, name: str) -> Place:
         """Return the place of an option in this mapping."""
@@ -115,21 +200,20 @@ class Place:
             return path
         return posixpath.normpath(posixpath.join(self.folder, path))
 
+    def at(self, line: int) -> Place:
+        """Return the place of a line of this file."""
+        return replace(self, line=line)
+
+    def message(self, text: str, variable: str = "") -> Message:
+        """Return a message about this place. `text` says what is wrong, and how to fix it. A short form of the inventory has no file."""
+        path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in self.path).removeprefix(".")
+        return Message(f"{path}: {text}", self.file, path) if path and self.file else Message(text, self.file, "", self.line, variable)
+
     def error(self, text: str) -> InvalidFile:
-        """Return the error for the value at this place. `text` says what is wrong, and how to fix it."""
-        error = InvalidFile(self, text)
-        self.tally.mistake(str(error))
-        return error
+        """Return the error for the value at this place."""
+        self.tally.mistake(self.message(text))
+        return InvalidFile(self.message(text))
 
     def warn(self, text: str) -> None:
         """Add a warning about the value at this place, once."""
-        self.tally.warn(f"{self}: {text}")
-
-    def unset(self, variable: str) -> None:
-        """Add a warning about a variable without a value. Such a variable can be the cause of another mistake."""
-        fix = f"Set it, or use ${{{variable}:-default}}."
-        self.tally.warn(f"{self}: the variable {variable} is not set, and an empty string replaces it. {fix}", unset=True)
-
-    def __str__(self) -> str:
-        path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in self.path).removeprefix(".")
-        return f"{self.file}: {path}" if path else self.file
+        self.tally.warn(self.message(text))

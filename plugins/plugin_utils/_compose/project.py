@@ -18,9 +18,8 @@ from .controller_paths import overridden, source_fixes
 from .document import name_in
 from .interpolate import substitute
 from .kinds import invalid
-from .limits import Tally
 from .merge_files import Files, Texts
-from .model import DECRYPT, TEMPLATE, Json, Place, Project
+from .model import DECRYPT, TEMPLATE, Json, Place, Project, Tally
 from .names import references
 
 NAME = "COMPOSE_PROJECT_NAME"

@@ -15,12 +15,11 @@ from typing import Any
 from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
 from ansible.template import trust_as_template
 
-from ...module_utils._base.core.errors import SwarmError, sentence
+from ...module_utils._base.core.errors import sentence
 from .._runtime.vault import is_vault, is_vault_file, plain_content
 from .inserted import inserted_values
 from .interpolate import bare_names
-from .limits import Tally
-from .model import DECRYPT, SUFFIX, TEMPLATE, Content
+from .model import DECRYPT, SUFFIX, TEMPLATE, Content, InvalidFile, Message, Tally
 from .read_files import read_bytes, read_text, with_linux_line_ends
 
 Template = Callable[[Any], Any]
@@ -70,29 +69,32 @@ class StackFiles:
         try:
             rendered = self.template(lookup)
         except AnsibleError as error:
-            raise SwarmError(f"{path}: {_explained(error, source)}") from None
+            raise InvalidFile(_explained(error, path, source)) from None
         return "" if rendered is None else str(rendered)
 
 
-def _explained(error: AnsibleError, source: str) -> str:
+def _explained(error: AnsibleError, path: str, source: str) -> Message:
     """Return the problem of a template. The details of Jinja and of filters can quote a secret, so they are left out."""
     causes: list[BaseException] = [error]
     while cause := causes[-1].__cause__:
         causes.append(cause)
     for cause in causes:
         if isinstance(cause, AnsibleUndefinedVariable):
-            return f"Ansible cannot render this template. {sentence(str(cause)[:300])} Set the variable in the inventory, or with -e."
+            text = f"Ansible cannot render this template. {sentence(str(cause)[:300])} Set the variable in the inventory, or with -e."
+            # Ansible has no field for the name
+            return Message(text, path, variable=next(iter(re.findall(r"'(\w+)' is undefined", str(cause))), ""))
         if isinstance(cause, AnsibleTemplateSyntaxError):
-            return _syntax_problem(source, getattr(causes[-1], "lineno", 0))
+            return _syntax_problem(path, source, getattr(causes[-1], "lineno", 0))
     reason = sentence(str(causes[0]).partition(": ")[0])
-    return f"Ansible cannot render this template. {reason} The lookup template in the module debug shows the reason."
+    return Message(f"Ansible cannot render this template. {reason} The lookup template in the module debug shows the reason.", path)
 
 
-def _syntax_problem(source: str, line: int) -> str:
+def _syntax_problem(path: str, source: str, line: int) -> Message:
     without_kept = _KEPT.sub(lambda kept: "\n" * kept[0].count("\n"), source)
     if of_docker := _OF_DOCKER.search(without_kept):
         line = without_kept.count("\n", 0, of_docker.start()) + 1
         fix = "To keep it for Docker, write it as a Jinja string, as in {{ '{{.Task.Slot}}' }}."
-        return f"line {line} has a template of Docker, which Ansible reads as Jinja. {fix}"
+        return Message(f"line {line} has a template of Docker, which Ansible reads as Jinja. {fix}", path, line=line)
     place = f" in line {line}" if line else ""
-    return f"the template has a syntax error{place}. Correct it. For a text with {{{{, {{% or {{#, use {{% raw %}} and {{% endraw %}}."
+    fix = "Correct it. For a text with {{, {% or {#, use {% raw %} and {% endraw %}."
+    return Message(f"the template has a syntax error{place}. {fix}", path)

@@ -13,10 +13,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from ...module_utils._base.core.plan import Problem
 from ...module_utils._services.spec.model import JOBS, PREDEFINED
 from .convert_service import image_name, security_option
-from .model import Project
+from .model import Message, Project
 from .names import used_names
 
 _IGNORED = """
@@ -51,7 +50,7 @@ OF_NETWORKS = ("interface_name", "ipv4_address", "ipv6_address", "link_local_ips
 LOCAL_DRIVERS = ("macvlan", "ipvlan", "host", "none")
 
 
-def find_unsupported(project: Project, ignored: Collection[str], jobs: Collection[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def find_unsupported(project: Project, ignored: Collection[str], jobs: Collection[str]) -> tuple[tuple[Message, ...], tuple[Message, ...]]:
     """Return the warning about ignored options, if there are any, and the problems. The options in `ignored` are no problems."""
     where = f"stack {project.name}"
     found: dict[str, list[str]] = {}
@@ -65,18 +64,21 @@ def find_unsupported(project: Project, ignored: Collection[str], jobs: Collectio
             if option in ignored:
                 found.setdefault(option, []).append(name)
             else:
-                problems.append(_problem(f"{where}: services.{name}", option, value))
+                problems.append(project.message(f"services.{name}", _problem(option, value)))
     used = used_names(project, "networks")
     for name, network in project.networks.items():
         driver = network.get("driver")
         if driver in LOCAL_DRIVERS and name in used and not network.get("external"):
-            problems.append(_local_network(f"{where}: networks.{name}.driver", driver))
-    shown = ", ".join(f"{option} ({', '.join(dict.fromkeys(names))})" for option, names in sorted(found.items()))
-    warnings = [f"{where}: Docker Swarm ignores these options: {shown}."] if found else []
-    built = [image_name(name, project) for name, service in project.services.items() if not service.get("image")]
-    if built:
-        warnings.append(f"{where}: these images have no name in the file: {', '.join(built)}. Build them, and load them on all nodes.")
-    return tuple(warnings), tuple(map(str, problems))
+            fix = "Create it with swarm_local_networks and swarm_networks, and set `external: true` and its `name` here."
+            problems.append(project.message(f"networks.{name}.driver", f"a stack cannot create a network with the driver {driver}. {fix}"))
+    warnings = []
+    if found:
+        shown = ", ".join(f"{option} ({', '.join(dict.fromkeys(names))})" for option, names in sorted(found.items()))
+        first = f"services.{found[min(found)][0]}.{min(found).removesuffix(': no')}"
+        warnings.append(Message(f"{where}: Docker Swarm ignores these options: {shown}.", path=first))
+    if built := ", ".join(image_name(name, project) for name, service in project.services.items() if not service.get("image")):
+        warnings.append(Message(f"{where}: these images have no name in the file: {built}. Build them, and load them on all nodes."))
+    return tuple(warnings), tuple(problems)
 
 
 def _ignored_options(service: Mapping[str, Any], job: bool) -> Iterator[str]:
@@ -105,13 +107,7 @@ def _dangerous_options(service: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     yield from (("image_volume", volume["target"]) for volume in service.get("volumes") or () if volume["type"] == "image")
 
 
-def _problem(where: str, option: str, value: str) -> Problem:
+def _problem(option: str, value: str) -> str:
     shown = f"{option} ({value})" if value else option
     reason = f"Docker Swarm does not support {shown}, and {({**DANGEROUS, **DANGEROUS_VALUES})[option]}"
-    return Problem(where, reason, f"Remove the option, or add {option} to `ignore` to deploy the service without it")
-
-
-def _local_network(where: str, driver: str) -> Problem:
-    """Return the problem of a network that Docker creates on one host only, so that services cannot use it."""
-    fix = "Create it with swarm_local_networks and swarm_networks, and set `external: true` and its `name` here"
-    return Problem(where, f"a stack cannot create a network with the driver {driver}", fix)
+    return f"{reason}. Remove the option, or add {option} to `ignore` to deploy the service without it."

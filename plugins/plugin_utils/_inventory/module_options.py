@@ -162,4 +162,4 @@ def _short(place: str, expand: Any, *arguments: str) -> Any:
     try:
         return expand(*arguments)
     except (SwarmError, ValueError) as error:
-        raise SwarmError(f"{place}: " + re.sub(r"^(: \[0\])?: ", "", str(error))) from None
+        raise SwarmError(f"{place}: {error}") from None

@@ -281,7 +281,7 @@ class Reader:
         try:
             return expand(text)
         except (SwarmError, ValueError) as error:
-            self._problem(at, re.sub(r"^(: \[0\])?: |(?<=\S{60})\S+", "", str(error)))
+            self._problem(at, re.sub(r"(?<=\S{60})\S+", "", str(error)))
             return ()
 
     def _dict(self, at: At, spec: Spec, option: str) -> Any:

@@ -94,8 +94,8 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
         options = {**options, "_site": {"new_swarm": {"has_hostnames": has_hostnames}}}
     if phase.name == "stacks":
         stacks = load_stacks(options, run.own.template)
-        found.problems += stacks.problems
-        found.warnings += stacks.warnings
+        found.problems += map(str, stacks.problems)
+        found.warnings += map(str, stacks.warnings)
         yield from stacks.entries
     else:
         yield {"name": phase.name, "module": phase.module, "options": options}

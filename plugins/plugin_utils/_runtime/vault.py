@@ -35,7 +35,7 @@ def plain_content(content: bytes, where: str, noun: str = "file") -> bytes:
     """Return the content, decrypted if it is in the vault. Raises SwarmError, whose message begins with `where`."""
     if not is_vault(content):
         return content
-    problem = f"{where}: the {noun} is encrypted with Ansible Vault"
+    problem = ": ".join(filter(None, [where, f"the {noun} is encrypted with Ansible Vault"]))
     if not has_vault_password():
         raise SwarmError(f"{problem}, and this run has no vault password. Add {PASSWORD_OPTIONS}.")
     try:

@@ -17,6 +17,7 @@ from ...module_utils._services.rollout.fingerprints import differing, places
 from ...module_utils._services.rollout.history import Deploy
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
+from .._compose.model import Message
 
 LAST_DEPLOY = "_last_deploy"
 """A private key of an entry: the `kept` values in the swarm, those of its completed `jobs`, and the names that the run has `set`."""
@@ -78,7 +79,7 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
 
     deploy = Deploy(values, inherited=[name for name in inherited if name in values])
     stack = _with_completed_jobs(_with_deploy(stack, deploy, load_with), last.get("jobs", {}), deploy, load_with)
-    return replace(stack, warnings=(*stack.warnings, *warnings))
+    return replace(stack, warnings=(*stack.warnings, *map(Message, warnings)))
 
 
 def _hidden_variables(entry: Document, env: Mapping[str, str], shell: Mapping[str, str]) -> list[str]:

@@ -22,8 +22,8 @@ from ...module_utils._services.spec.image_names import with_references
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized
-from .._compose.limits import Tally
 from .._compose.load import load_project
+from .._compose.model import Message, Tally, messages_of
 from .._compose.options import stack_options, with_stack_options
 from .._compose.plan import PREFIX, module_runs, old_objects, plan_entries
 from .._compose.read_sources import StackFiles, Template
@@ -60,8 +60,8 @@ class StackRequest:
 
     stacks: tuple[Stack, ...]
     entries: tuple[dict[str, Any], ...]
-    problems: tuple[str, ...]
-    warnings: tuple[str, ...]
+    problems: tuple[Message, ...]
+    warnings: tuple[Message, ...]
 
 
 def load_stacks(options: Mapping[str, Any], template: Template | None = None, files: StackFiles | None = None) -> StackRequest:
@@ -79,7 +79,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
             entry[LAST_DEPLOY] = given.get(LAST_DEPLOY)
             stack = _load(entry, options.get("image_references") or {}, tally, sources)
         except SwarmError as error:
-            problems += [*str(error).splitlines(), *tally.unset]
+            problems += [*messages_of(error), *tally.unset]
             continue
         stacks.append(stack)
         problems += stack.problems
@@ -114,7 +114,7 @@ def apply_stacks(
     With `run_all`, only the modules after a failure need `run_module`.
     """
     services_plan = plans.get(f"{PREFIX}services", {})
-    deploy = StackDeploy(request.stacks, request.warnings, services_plan, run_module)
+    deploy = StackDeploy(request.stacks, [*map(str, request.warnings)], services_plan, run_module)
     stacks = waits_last(periodic_jobs_last(request.stacks, services_plan), services_plan, waits)
     runs = [(module, options) for module, options in module_runs(stacks, request.entries, plans) if options[module]]
     runs = as_one_release(runs, stacks, services_plan)
@@ -167,7 +167,7 @@ def _load_files(
     entry: Mapping[str, Any], image_references: Mapping[str, str], tally: Tally, sources: StackFiles, environment: Mapping[str, str]
 ) -> Stack:
     name = str(entry["name"])
-    files = find_files(entry["files"], sources.template, tally.warn)
+    files = find_files(entry["files"], sources.template, lambda text: tally.warn(Message(text)))
     project = load_project(files, partial(sources.text, tally), environment, entry.get("profiles") or (), name, tally)
     stack = convert_project(project, sources.content, entry.get("ignore") or ())
     references = {normalized(image): reference for image, reference in image_references.items()}
@@ -205,6 +205,7 @@ def _variables(env: Mapping[Any, Any], where: str, tally: Tally) -> dict[str, st
         else:
             typed = sources.number(value)
         if typed is None and isinstance(value, float):
-            tally.warn(f"{where}.{name}: YAML reads the value as a number and can change it, such as 1.10 to 1.1. Put it in quotes.")
+            reason = "YAML reads the value as a number and can change it, such as 1.10 to 1.1"
+            tally.warn(Message(f"{where}.{name}: {reason}. Put it in quotes."))
         found[str(name)] = str(value) if typed is None else typed
     return found

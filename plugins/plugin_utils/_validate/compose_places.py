@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from ...module_utils._base.core.errors import SwarmError
-from .._compose.model import SUFFIX
+from .._compose.model import SUFFIX, Message
 from .._compose.read_files import read_text
 from .._inventory.file_kinds import yaml_root
 from .._inventory.source import located, short_path
@@ -29,19 +29,7 @@ COMPOSE_NAMES = {
     "subnets": "ipam",
 }
 """The name in a Compose file for an option of our modules."""
-_MESSAGE = re.compile(r"(?:(?P<files>/.+?): )?(?P<text>(?:stack \S+: )?(?:(?P<path>\S+): )?.*)")
-_LINE = re.compile(r"line (\d+)(: )?")
-_UNSET = re.compile(r"the variable (\w+) is not set|'(\w+)' is undefined")
-_IGNORED = re.compile(r"ignores these options: (\w+)[^(]*\(([^,)]+)")
 _STATEMENT = re.compile(r"\{%.*?%\}|\{#.*?#\}|^ *\{\{[^\n:]*\}\} *$", re.DOTALL | re.MULTILINE)
-
-
-class Message(NamedTuple):
-    """A message of the Compose parser. Its `text` lacks the `files`, and has the `path` of the option."""
-
-    files: list[str]
-    path: str
-    text: str
 
 
 class Found(NamedTuple):
@@ -50,15 +38,6 @@ class Found(NamedTuple):
     node: Any
     line: int
     rest: str
-
-
-def split_message(message: str) -> Message:
-    """Return the parts of a message."""
-    parts = _MESSAGE.fullmatch(message)
-    if not parts:
-        return Message([], "", message)
-    files = re.split(", (?=/)", parts["files"]) if parts["files"] else []
-    return Message(files, parts["path"] or "", parts["text"])
 
 
 def option_place(files: Sequence[str], path: str, options: Sequence[str]) -> str:
@@ -70,19 +49,17 @@ def option_place(files: Sequence[str], path: str, options: Sequence[str]) -> str
     return _place(files[::-1], [f"{path}{section}.{inner}" for section in ("", ".deploy", ".deploy.resources")])
 
 
-def with_compose_line(message: str, files: Sequence[str], stack_place: str) -> str:
+def with_compose_line(message: Message, files: Sequence[str], stack_place: str) -> str:
     """Return a message of the Compose parser with the line of its option, else with the place of its stack."""
-    named, path, text = split_message(message)
-    if named and (line := _LINE.match(text)):
-        return located(f"{short_path(named[0])}:{line[1]}", text[line.end() :] if line[2] else text)
-    if ignored := _IGNORED.search(text):
-        path = f"services.{ignored[2]}.{ignored[1]}"
     place = ""
-    if path:
-        place = _place((named or files)[::-1], [path])
-    elif named and (unset := _UNSET.search(text)):
-        place = _first_use(named[0], unset[1] or unset[2])
-    return located(place, text) if place else located(stack_place, message)
+    if message.line:
+        place = f"{short_path(message.file)}:{message.line}"
+    elif message.path:
+        is_of_all = message.file in ("", ", ".join(files))
+        place = _place(files[::-1] if is_of_all else [message.file], [message.path])
+    elif message.variable:
+        place = _first_use(message.file, message.variable)
+    return located(place, message.text) if place else located(stack_place, str(message))
 
 
 def find_node(node: Any, path: str, line: int = 0) -> Found:

@@ -16,15 +16,14 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._compose.interpolate import names_without_default
-from .._compose.limits import Tally
-from .._compose.model import SUFFIX, Content
+from .._compose.model import SUFFIX, Content, Tally
 from .._compose.project import NAME
 from .._compose.read_sources import StackFiles
 from .._inventory.file_kinds import yaml_root
 from .._inventory.templates import UNKNOWN
 from .._runtime.vault import PASSWORD_OPTIONS, plain_content
 from .._stacks.request import StackRequest, load_stacks
-from .compose_places import find_node, split_message
+from .compose_places import find_node
 
 MAX_ROUNDS = 10
 _CONTENT_VARIABLE = re.compile(r"\benvironment: *[\"']?(\w+)")
@@ -92,15 +91,15 @@ def load_with_placeholders(stack: Json, files: PartlyLocked, has_unknown_env: bo
             placeholders.update(dict.fromkeys(missing, UNKNOWN))
             request = load()
             continue
-        unfit = {split_message(problem).path for problem in request.problems if UNKNOWN in problem}
-        if unfit <= {"", *files.left_out} or any(UNKNOWN not in problem for problem in request.problems):
+        unfit = {problem.path for problem in request.problems if UNKNOWN in str(problem)}
+        if unfit <= {"", *files.left_out} or any(UNKNOWN not in str(problem) for problem in request.problems):
             break
         files.left_out.update(unfit - {""})
         request = load()
     # an entry can need the option that was left out
     around = {path.rpartition(".")[0] for path in files.left_out} - {""}
     if not request.stacks:
-        return replace(request, problems=tuple(text for text in request.problems if split_message(text).path not in around))
+        return replace(request, problems=tuple(problem for problem in request.problems if problem.path not in around))
     return request
 
 

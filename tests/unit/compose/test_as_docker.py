@@ -29,7 +29,7 @@ def container(request: StackRequest, name: str = "s_a") -> Any:
 
 def warned(request: StackRequest, text: str) -> None:
     """The stack has one warning with this text, or none if the text is empty."""
-    assert [text in warning for warning in request.warnings] == ([True] if text else []), request.warnings
+    assert [text in str(warning) for warning in request.warnings] == ([True] if text else []), request.warnings
 
 
 @pytest.mark.parametrize(
@@ -215,7 +215,7 @@ def test_folder_named_dotenv_is_skipped(tmp_path: Path) -> None:
 )
 def test_a_lost_dotenv_does_not_count_as_an_empty_one(tmp_path: Path, files: dict[str, str], unknown: str) -> None:
     (tmp_path / ".env").symlink_to("../shared/prod.env")
-    problems = load_folder(tmp_path, files).problems
+    problems = [*map(str, load_folder(tmp_path, files).problems)]
     assert bool(problems) == (f"can set {unknown}." in str(problems)) == bool(unknown)
 
 

@@ -20,7 +20,7 @@ def test_the_plan_names_the_home_of_the_controller(tmp_path, monkeypatch, source
     request = load_folder(tmp_path, files(source), env={})
     fix = request.stacks[0].source_fixes["/home/ci/acme.json"]
     assert "${HOME} of the controller" in fix and "`env` of the stack" in fix
-    assert sum(fix in warning for warning in request.warnings) == 1
+    assert sum(fix in str(warning) for warning in request.warnings) == 1
 
 
 def test_env_of_the_stack_is_the_fix(tmp_path, monkeypatch):

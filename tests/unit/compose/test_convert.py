@@ -174,7 +174,7 @@ def test_ignored_options_are_one_warning() -> None:
     services = {"web": {"image": "x", "container_name": "web", "shm_size": "1g"}, "db": {"build": ".", "container_name": "db"}}
     stack = converted({"services": services})
     assert stack.problems == ()
-    assert stack.warnings == (
+    assert tuple(map(str, stack.warnings)) == (
         "stack shop: Docker Swarm ignores these options: build (db), container_name (web, db), shm_size (web).",
         "stack shop: these images have no name in the file: shop-db. Build them, and load them on all nodes.",
     )
@@ -193,15 +193,15 @@ def test_ignored_options_are_one_warning() -> None:
 )
 def test_options_that_are_dangerous_to_ignore_are_problems(written: dict[str, Any], option: str, shown: str) -> None:
     content = {"services": {"web": {"image": "nginx", **written}}}
-    (problem,) = converted(content).problems
+    (problem,) = map(str, converted(content).problems)
     assert problem.startswith(f"stack shop: services.web: Docker Swarm does not support {shown}")
     assert problem.endswith(f"Remove the option, or add {option} to `ignore` to deploy the service without it.")
     allowed = converted(content, option)
-    assert allowed.problems == () and f"{option} (web)" in " ".join(allowed.warnings)
+    assert allowed.problems == () and f"{option} (web)" in " ".join(map(str, allowed.warnings))
 
 
 def test_a_macvlan_network_must_exist() -> None:
-    (problem,) = converted({"services": {"web": {"image": "nginx"}}, "networks": {"default": {"driver": "macvlan"}}}).problems
+    (problem,) = map(str, converted({"services": {"web": {"image": "nginx"}}, "networks": {"default": {"driver": "macvlan"}}}).problems)
     assert problem == (
         "stack shop: networks.default.driver: a stack cannot create a network with the driver macvlan. "
         "Create it with swarm_local_networks and swarm_networks, and set `external: true` and its `name` here."

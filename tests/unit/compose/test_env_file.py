@@ -14,5 +14,5 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.model impo
 def test_warning_about_a_dollar_sign_names_only_the_line(value):
     place = Place(".env", "/", "/")
     parse_env_file(f"A=1\nPASSWORD={value}\n", {}, {}, place)
-    (warning,) = place.warnings
+    (warning,) = map(str, place.tally.warnings)
     assert warning.startswith(".env: line 2: the value of PASSWORD has a $") and "hunter" not in warning and "abc" not in warning

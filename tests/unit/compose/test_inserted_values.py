@@ -51,14 +51,14 @@ def load(folder, option, password):
 def test_no_password_is_lost_in_silence(tmp_path, place):
     for password in PASSWORDS:
         request = load(tmp_path, place, password)
-        messages = " ".join([*request.problems, *request.warnings])
+        messages = " ".join(map(str, [*request.problems, *request.warnings]))
         assert "tide" not in messages
         assert messages or request.stacks[0].services[0]["env"]["A"] == password, password
 
 
 @pytest.mark.parametrize("password", ["&tide", "#tide", "!tide", "low #tide"])
 def test_a_lost_value_is_refused_with_its_fix(tmp_path, password):
-    (problem,) = load(tmp_path, PLACES[0], password).problems
+    (problem,) = map(str, load(tmp_path, PLACES[0], password).problems)
     assert "line 5" in problem and "to_json" in problem and "`env` of the stack" in problem
 
 

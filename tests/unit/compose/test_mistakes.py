@@ -183,6 +183,6 @@ def test_password_that_looks_like_an_alias_is_not_in_the_message(monkeypatch: py
 
 
 def test_unset_variable_is_a_warning() -> None:
-    assert load_files({"compose.yml": "services: {web: {image: 'a:$TAG$TAG'}}"}).warnings == (
+    assert tuple(map(str, load_files({"compose.yml": "services: {web: {image: 'a:$TAG$TAG'}}"}).warnings)) == (
         "/shop/compose.yml: the variable TAG is not set, and an empty string replaces it. Set it, or use ${TAG:-default}.",
     )

@@ -59,7 +59,7 @@ def test_saved_files_give_the_same_service(tmp_path: Path, save: Callable[[str],
 
 @pytest.mark.parametrize(("name", "line"), [("compose.yml", 1), (".env", 4), ("raw.env", 3), ("quoted.env", 3)])
 def test_code_page_is_not_guessed(tmp_path: Path, name: str, line: int) -> None:
-    (problem,) = load_folder(tmp_path, {**FILES, name: FILES[name].encode("cp1252")}).problems
+    (problem,) = map(str, load_folder(tmp_path, {**FILES, name: FILES[name].encode("cp1252")}).problems)
     assert problem.startswith(f"{tmp_path / name}: line {line} ")
     assert problem.endswith("Save the file as UTF-8.")
 
@@ -71,5 +71,5 @@ def test_content_of_a_secret_stays_as_it_is(tmp_path: Path) -> None:
 
 def test_pipe_is_refused_without_a_wait(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / ".env")
-    (problem,) = load_folder(tmp_path, {"compose.yml": "services: {a: {image: a}}"}).problems
+    (problem,) = map(str, load_folder(tmp_path, {"compose.yml": "services: {a: {image: a}}"}).problems)
     assert ".env cannot be read: Not a regular file." in problem

@@ -115,7 +115,7 @@ def test_parse_env_file() -> None:
 def test_lines_have_the_values_of_docker_compose(text: str, expected: dict[str, str], warning: str) -> None:
     place = Place(".env", "/", "/")
     assert parsed(text, place) == expected
-    assert [warning in each for each in place.warnings] == ([True] if warning else [])
+    assert [warning in str(each) for each in place.tally.warnings] == ([True] if warning else [])
 
 
 def test_raw_format_keeps_quotes_and_dollar_signs() -> None:

@@ -87,7 +87,7 @@ def test_an_encrypted_value_in_a_compose_file_keeps_its_dollar_signs(tmp_path: P
 @pytest.mark.parametrize("password", ["pa$hidden", "$apr1$hidden$x"])
 def test_a_password_that_a_template_would_cut_is_refused_and_not_shown(tmp_path: Path, password: str) -> None:
     request = rendered(tmp_path, {"compose.yml.j2": APP + '    environment: {A: "{{ password }}"}\n'}, password=password)
-    (problem,) = request.problems
+    (problem,) = map(str, request.problems)
     assert "services.app.environment.A: the template inserts a text with a $" in problem
     assert "hidden" not in f"{problem} {request.warnings}"
 
@@ -106,9 +106,9 @@ def test_variables_of_compose_still_work_in_a_template(tmp_path: Path) -> None:
 def test_without_the_password_the_problem_names_the_file(tmp_path: Path, passwords: list[Any], name: str) -> None:
     files = {"compose.yml": SHOP, ".env": "A=1", "app.env": "B=1", "db_password": "x"}
     encrypted = {**files, name: vault(files[name], VaultSecret(b"other"))}
-    (wrong,) = load_folder(tmp_path, encrypted).problems
+    (wrong,) = map(str, load_folder(tmp_path, encrypted).problems)
     passwords.clear()
-    (missing,) = load_folder(tmp_path, encrypted).problems
+    (missing,) = map(str, load_folder(tmp_path, encrypted).problems)
     assert wrong.startswith(f"{tmp_path / name}: the file is encrypted with Ansible Vault, and no vault password of this run opens it.")
     assert missing.startswith(f"{tmp_path / name}: the file is encrypted with Ansible Vault, and this run has no vault password. Add --")
 
@@ -152,7 +152,7 @@ def test_a_template_can_include_others_and_its_env_file_can_be_one(tmp_path: Pat
 
 def test_a_template_of_docker_gets_a_fix_that_works(tmp_path: Path) -> None:
     text = APP + '    environment:\n      A: "{{ \'{{.Node.ID}}\' }}"\n      B: "SLOT"\n'
-    (problem,) = rendered(tmp_path, {"compose.yml.j2": text.replace("SLOT", "{{.Task.Slot}}")}).problems
+    (problem,) = map(str, rendered(tmp_path, {"compose.yml.j2": text.replace("SLOT", "{{.Task.Slot}}")}).problems)
     fix = problem.partition("as in ")[2].removesuffix(".")
     request = rendered(tmp_path, {"compose.yml.j2": text.replace("SLOT", fix)})
     assert problem.startswith(f"{tmp_path}/compose.yml.j2: line 6 has a template of Docker")
@@ -168,7 +168,7 @@ def test_a_template_of_docker_gets_a_fix_that_works(tmp_path: Path) -> None:
     ],
 )
 def test_a_mistake_in_a_template_has_its_file_and_no_secret(tmp_path: Path, value: str, expected: str) -> None:
-    (problem,) = rendered(tmp_path, {"compose.yml.j2": f"{APP}    hostname: {value}\n"}, password="hunter2").problems
+    (problem,) = map(str, rendered(tmp_path, {"compose.yml.j2": f"{APP}    hostname: {value}\n"}, password="hunter2").problems)
     assert problem.startswith(f"{tmp_path}/compose.yml.j2: ")
     assert expected in problem
     assert "hunter2" not in problem
@@ -182,12 +182,12 @@ def test_a_secret_is_rendered_only_on_request(tmp_path: Path, option: str, conte
     files = {"compose.yml.j2": f"{APP}secrets:\n  a:\n    file: a.j2\n    {option}\n", "a.j2": vault("a\\n={{ a }}\n")}
     request = rendered(tmp_path, files, a=1)
     assert secret(request) == content
-    assert any("add `x-template: true`" in warning for warning in request.warnings) is warns
+    assert any("add `x-template: true`" in str(warning) for warning in request.warnings) is warns
 
 
 @pytest.mark.parametrize("options", ["content: a, x-template: true", "file: a, x-template: true, x-decrypt: false"])
 def test_a_request_to_render_is_never_ignored(tmp_path: Path, options: str) -> None:
-    (problem,) = load_folder(tmp_path, {"compose.yml": f"{APP}    secrets: [a]\nsecrets:\n  a: {{{options}}}\n"}).problems
+    (problem,) = map(str, load_folder(tmp_path, {"compose.yml": f"{APP}    secrets: [a]\nsecrets:\n  a: {{{options}}}\n"}).problems)
     assert "secrets.a: x-template " in problem
 
 

@@ -244,7 +244,7 @@ class Trip:
     def _deploy(self, engine: SchedulingEngine, options: Json) -> Json:
         request = load_stacks({**options, "docker_host": "tcp://127.0.0.1:9"})
         plans = plan_modules(request.entries)
-        problems = [*request.problems, *(problem for plan in plans.values() for problem in plan["problems"])]
+        problems = [*map(str, request.problems), *(problem for plan in plans.values() for problem in plan["problems"])]
         if problems:
             return {"failed": True, "msg": "\n".join(problems)}
         return apply_stacks(request, plans, True, lambda name, given: self.run_module(name, engine, given))

@@ -43,7 +43,7 @@ def test_the_environment_sets_a_kept_variable(app, monkeypatch):
 
 def test_a_hidden_variable_of_the_environment_gets_a_warning_without_its_value(app, monkeypatch):
     monkeypatch.setenv("DB_PASSWORD", "planted-other")
-    (warning,) = app.load().warnings
+    (warning,) = map(str, app.load().warnings)
     assert "the environment variable DB_PASSWORD is ignored" in warning
     assert "planted" not in warning
 

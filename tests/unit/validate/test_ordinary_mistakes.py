@@ -9,7 +9,7 @@ from __future__ import annotations
 from textwrap import indent
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose import limits
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose import model
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import compose_places
 
 from .validating import assert_messages, encrypted, project
@@ -178,7 +178,7 @@ def test_each_message_is_in_the_file_of_its_option() -> None:
 
 
 def test_a_stack_above_the_limit_is_not_parsed_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(limits, "MAX_VALUES", 5)
+    monkeypatch.setattr(model, "MAX_VALUES", 5)
     monkeypatch.setattr(compose_places, "yaml_root", lambda _text: pytest.fail("parses the file again"))
     assert_messages(project(STACK, files={"compose.yml": WEB}).problems, ("swarm.yml:1", "more than 5 values"))
 

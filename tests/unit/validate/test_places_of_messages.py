@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A new wording of a message cannot change its place."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Problem
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import compose_places, stacks
+
+from .validating import assert_messages, project
+
+WEB = "services:\n  web:\n    image: app\n"
+MISTAKES = {
+    "option": ({"compose.yml": f"{WEB}    user: app\n    imagee: app\n"}, "compose.yml:5"),
+    "option with a space": ({"compose.yml": f"{WEB}    user: app\n    stop signal: TERM\n"}, "compose.yml:5"),
+    "merged files": ({"compose.yml": f"{WEB}    secrets: [key]\n"}, "compose.yml:4"),
+    "syntax": ({"compose.yml": f"{WEB}\tuser: app\n"}, "compose.yml:4"),
+    "env file": ({"compose.yml": WEB, ".env": "A=1\nB='2\n"}, ".env:2"),
+    "unset variable": ({"compose.yml": f"{WEB}    user: app$NOT_SET\n"}, "compose.yml:4"),
+    "undefined variable": ({"compose.yml.j2": f"{WEB}    user: {{{{ not_defined }}}}\n"}, "compose.yml.j2:4"),
+    "ignored option": ({"compose.yml": f"{WEB}    restart: 'no'\n"}, "compose.yml:4"),
+    "dangerous option": ({"compose.yml": f"{WEB}    privileged: true\n"}, "compose.yml:2"),
+    "missing content": ({"compose.yml": f"{WEB}secrets:\n  key:\n    file: key.txt\n"}, "compose.yml:6"),
+    "whole file": ({"compose.yml": "networks: {}\n"}, "group_vars/swarm.yml:1"),
+}
+WORDINGS = ("other words.", "line 1: services.web.image: the variable A is not set.", "services.web.image: services[0] (a) is wrong.")
+
+
+@pytest.mark.parametrize("wording", WORDINGS)
+@pytest.mark.parametrize("mistake", MISTAKES)
+def test_a_message_about_a_compose_file_keeps_its_place(mistake: str, wording: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    files, place = MISTAKES[mistake]
+    locate = compose_places.with_compose_line
+    monkeypatch.setattr(stacks, "with_compose_line", lambda message, *others: locate(replace(message, text=wording), *others))
+    report = project(f"swarm_stacks: [{{name: app, files: [{next(iter(files))}]}}]", files=files)
+    assert_messages([*report.problems, *report.warnings], (place, wording))
+
+
+@pytest.mark.parametrize("wording", WORDINGS)
+def test_a_problem_of_an_entry_keeps_its_place(wording: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    initialize = Problem.__init__
+    monkeypatch.setattr(Problem, "__init__", lambda problem, item, *_texts: initialize(problem, item, wording, "Correct it"))
+    networks = ["  - {name: a, subnet: 10.20.0.0/24}", "  - {name: b, subnet: 192.0.2.0/24}"]
+    assert_messages(project("swarm_networks:", *networks).problems, ("swarm.yml:3: network b", "Correct it."))
