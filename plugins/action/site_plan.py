@@ -141,7 +141,7 @@ def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]], edge_lines: lis
     lines += [(censored_message(line), "cyan") for line in edge_lines]
     for line, color in lines:
         Display().display(line, color=color or None)
-    count_warnings(plan.warnings)
+    count_warnings(plan.warnings, plan.without_hosts)
     for diff in diffs:
         Display().display(f"\n{diff['after_header']}")
         for line in diff_lines(diff):

@@ -75,6 +75,8 @@ class SitePlan:
     """What the plan is limited to, such as "stack shop"."""
     scope: str = ""
     """The sentence that names what was compared, if tags or `--limit` leave something out."""
+    without_hosts: tuple[str, ...] = ()
+    """The warnings as the modules return them, without the hosts that `warnings` puts before each."""
 
     @property
     def status(self) -> str:
@@ -147,6 +149,7 @@ def plan_site(
         warnings=_texts(warning_hosts, len(hosts)),
         hosts=len(hosts),
         phases=frozenset((*by_phase, *other_phases)),
+        without_hosts=tuple(warning_hosts),
     )
 
 

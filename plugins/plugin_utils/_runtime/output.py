@@ -36,7 +36,7 @@ from .messages import without_positions
 from .node_names import with_node_names
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
-OMITTED, WARNINGS = "omitted", "warnings"
+OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
 FOLLOWING = "following"
 """The commands that the routes of the edge need after this run."""
 UNCHECKED = "unchecked"
@@ -144,9 +144,10 @@ def warn(warning: str) -> None:
     count_warnings([warning])
 
 
-def count_warnings(warnings: Iterable[str]) -> None:
-    """Record printed warnings for the result."""
+def count_warnings(warnings: Iterable[str], without_hosts: Iterable[str] = ()) -> None:
+    """Record printed warnings for the result. A module repeats those of a plan `without_hosts`."""
     remember(WARNINGS, warnings)
+    remember(WITHOUT_HOSTS, map(censored_message, without_hosts))
 
 
 def leave_out(omitted: Sequence[str]) -> None:
@@ -159,6 +160,7 @@ def leave_out(omitted: Sequence[str]) -> None:
 def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Sequence[str] = ()) -> None:
     """Print the last lines of a playbook: what it did, what it left out, and the next commands."""
     left_out = list(dict.fromkeys([*take(OMITTED), *omitted]))
+    take(WITHOUT_HOSTS)
     count = len(set(take(WARNINGS)).difference(left_out))
     warnings = [f"{count}, see above."] if count else []
     parts = (

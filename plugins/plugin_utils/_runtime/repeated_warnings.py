@@ -11,13 +11,12 @@ from collections.abc import Iterable
 from ansible.utils.display import Display
 
 from .known_secrets import censored_message
-from .output import WARNINGS, recall
+from .output import WARNINGS, WITHOUT_HOSTS, recall
 
 
 def is_printed(warning: str) -> bool:
-    """Return whether this playbook has shown a warning. A plan puts the hosts before it."""
-    text = censored_message(warning)
-    return any(line == text or line.endswith(f": {text}") for line in recall(WARNINGS))
+    """Return whether this playbook has shown a warning, alone or in its plan."""
+    return censored_message(warning) in (*recall(WARNINGS), *recall(WITHOUT_HOSTS))
 
 
 def warn_once(warnings: Iterable[str]) -> None:

@@ -24,3 +24,11 @@ def test_each_warning_is_printed_and_counted_once(play):
     for text in ("its subnet is nearly full", "it allows each client", "Only the run can know this"):
         assert done.text.count(text) == 1, done.output
     assert "Warnings: 3, see above." in done.output
+
+
+def test_a_warning_is_not_taken_for_another_one_that_ends_with_its_words(play):
+    plans = {"*": {"*": {}, "networks": {**CHANGED, "warnings": WARNINGS["networks"]}}}
+    nodes = {"m1": Node("manager", results={"networks": {"warnings": ["its subnet is nearly full."]}})}
+    done = play("site", nodes, plans=plans, swarm_networks=[{"name": "back"}])
+    assert done.returncode == 0, done.output
+    assert done.text.count("its subnet is nearly full") == 2, done.output
