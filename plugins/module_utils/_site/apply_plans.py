@@ -6,14 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
 
 from .._base.core.context import Context
+from .._base.core.errors import EngineUnreachable, MissingLibrary
+from .._base.core.item import STACK_LABEL, owned
 from .._base.core.table import Json
+from .._base.engine import client
 from .._base.engine.client import SOCKET
 from .._base.engine.plain import reading_engine
 from .model import DeployReport, DeployRequest
-from .read_unlisted import with_unlisted
 
 LOCAL_ENGINE = {"docker_host": SOCKET, "timeout": 60}
 
@@ -37,3 +40,59 @@ def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[
     if "plans" in result:
         result.update(with_unlisted(result["plans"], entries, context.unlisted))
     return result
+
+
+def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> DeployReport:
+    """Return the return values of the module `host_plan`."""
+    if not kinds:
+        return {"plans": plans}
+    return {"plans": plans, "_unlisted": _read_unlisted(kinds, entries, plans)}
+
+
+def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping[str, Json]) -> list[Json]:
+    """Return the objects of these kinds, such as "services", that no entry names, and that none of the `plans` removes.
+
+    The swarm has them, but the inventory does not. No run changes these objects, so a deleted entry would be forgotten.
+    """
+    hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
+    try:
+        engine = reading_engine({"docker_host": hosts[0] if hosts else client.SOCKET, "timeout": 60})
+    except (EngineUnreachable, MissingLibrary):
+        return []
+    removed = {step.get("item") for plan in plans.values() for step in plan["steps"] if step["action"] == "remove"}
+    found: dict[tuple[str, str], str] = {}
+    for kind in kinds:
+        listed = {item.get("name") for entry in entries if entry["module"] == kind for item in entry["options"][kind]}
+        noun = kind.removesuffix("s")
+        objects = _containers(engine) if kind == "containers" else _objects(engine, kind)
+        for own, name, stack in objects:
+            if name not in listed and f"{noun} {own}" not in removed:
+                found[noun, name] = stack
+    return [{"kind": noun, "name": name, "stack": stack} for (noun, name), stack in sorted(found.items())]
+
+
+def _containers(engine: Any) -> Iterator[tuple[str, str, str]]:
+    """Yield the containers that this collection created, as `_objects` does. A host can have any others."""
+    for document in engine.get("/containers/json", {"all": "true"}) or ():
+        if owned(document.get("Labels") or {}):
+            # the other names are links of other containers
+            yield from ((name[1:], name[1:], "") for name in document.get("Names") or () if name.count("/") == 1)
+
+
+def _objects(engine: Any, kind: str) -> Iterator[tuple[str, str, str]]:
+    """Yield the name of each object in Docker and in an inventory, and its stack.
+
+    Without those that Docker or a run creates for its own use.
+    """
+    # only one host compiles these
+    from .._base.engine.lock import NAME as LOCK
+    from .._base.engine.releases import is_record
+    from .._networks.definitions.parallel import PARALLEL_LABEL
+    from .._services.secrets.model import NAME_LABEL
+
+    query = {"filters": {"scope": ["swarm"]}} if kind == "networks" else None
+    for document in engine.get(f"/{kind}", query) or ():
+        spec: Mapping[str, Any] = document.get("Spec") or document
+        labels, name = spec.get("Labels") or {}, str(spec["Name"])
+        if not (spec.get("Ingress") or PARALLEL_LABEL in labels or is_record(document) or (kind, name) == ("configs", LOCK)):
+            yield name, str(labels.get(NAME_LABEL) or name), str(labels.get(STACK_LABEL) or "")

@@ -12,7 +12,7 @@ from functools import cached_property
 from typing import Any
 
 from ...module_utils._services.spec.ports import merge_ports, parse_ports, show_ports
-from .._members.listed_placement import may_run
+from .._members.placement import service_may_run
 
 Shown = Mapping[str, Any]
 
@@ -52,7 +52,7 @@ class Swarm:
 
     def can_run(self, service: str, node_id: str) -> bool:
         """Return whether no constraint is known to keep a service from a node."""
-        return node_id in self._nodes and may_run(self.by_name[service], self._nodes[node_id])
+        return node_id in self._nodes and service_may_run(self.by_name[service], self._nodes[node_id])
 
     def answering(self, node_id: str, port: int) -> list[str]:
         """Return the service that has a port of a node now, if there is one."""

@@ -16,8 +16,7 @@ from .._roles.firewall_role.hidden_clients import client_warnings
 from .._roles.firewall_role.limits import missed_limits
 from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
-from .._roles.services_role.former_jobs import former_job_warnings
-from .._roles.services_role.jobs import omitted_timers
+from .._roles.services_role.jobs import former_job_warnings, omitted_timers
 from .._roles.stacks_role.one_manager import deploy_warnings
 from .._roles.stacks_role.stack_templates import template_warnings
 from .._roles.volume_backups_role.backup_warnings import backup_warnings

@@ -7,15 +7,18 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 from itertools import combinations
 from typing import Any
 
+from ...module_utils._base.core.bridge_subnets import GWBRIDGE, ipv4
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from ...module_utils._base.core.values import host_part
+from ...module_utils._cluster.membership.model import Membership, show_membership
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
 from .._compose.plan import planned_networks
@@ -24,15 +27,17 @@ from .._inventory.source import located, where
 from .._members.local_networks import UNREAD, overlapping_ranges, parse_host
 from .._members.shared_addresses import SharedAddresses
 from .._model.groups import no_hosts
-from .._model.run import Run
+from .._model.run import Hosts, Run
 from .._model.site import OF_MANAGER, Site
-from .._model.variables import variables_by_role
+from .._model.variables import Variables, variables_by_role
 from .._model.without_effect import files_for_no_host, variables_without_effect
 from .._plan.on_each_host import LISTS
 from .._plan.phases import PHASES, Phase
+from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW
 from .._roles.checks_role.answers import plan_warnings
 from .._roles.cluster_role.same_machine import same_machines
 from .._roles.firewall_role.limits import misplaced_limits, missed_limits
+from .._roles.live_manager_role.tasks import compare_reports
 from .._roles.networks_role.addresses import host_addresses
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.requested import requested_local
@@ -40,7 +45,6 @@ from .._roles.services_role.ports import listeners_option
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.loaded_inventory import inventory_of_task
 from .._runtime.messages import with_variables
-from .assumed import assumed_run, used_subnets
 from .contradictions import check_absent_objects, check_addresses, check_drivers, check_interfaces, check_names_of_stacks
 from .entries import Entry, entries_of, find_problems, names_placeholder, with_place
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
@@ -49,8 +53,14 @@ from .places import has_place, typed_value, variable_place
 from .planners import MODULES, module_messages
 from .report import Report
 from .stacks import stack_objects
-from .unknown import LOCKED_FILES
+from .unknown import LOCKED_FILES, tolerant_template
 
+ANY_PEER = "192.0.2.1"
+"""The options of the firewall need one peer."""
+HOST_KEYS = (
+    *("address_here", "address_interface", "certificate", "clock", "clock_offset"),
+    *("manager_addr", "manager_addr_here", "routing_mesh"),
+)
 LIST_OPTIONS = {"firewall": "published", "_volume_backups": "backups"}
 """The option with the entries, for the modules that it is not named after."""
 NOUNS = {
@@ -254,3 +264,57 @@ class _PhaseCheck:
             variables = (*MAIN_VARIABLES.get(self._phase.name, ()), *variables_by_role()[self._phase.role])
             place = variable_place(own, variables, message)
         return located(place, with_variables(message, own.source))
+
+
+def assumed_run(site: Site, templar: Any, report: Report) -> Run:
+    """Return the run for all hosts of the swarm, whatever the play, `--limit` and `--tags` select. Raises SwarmError.
+
+    It is the run that `site` would plan if all hosts were new.
+    """
+    variables: list[Json] = []
+
+    def as_new(own: Variables) -> Variables:
+        raw = {**own.raw, LIVE_MANAGER_INFO.name: _new_host(), "live_manager_host": "", "live_manager_needs": ["swarm"]}
+        variables.append(raw)
+        return Variables(raw, tolerant_template(templar, raw, report), strict=True)
+
+    names = site.groups.hosts
+    run = Run(site.changed(as_new), names[0], names, names, check_mode=True, planning=True)
+    results = _compared(run, report)
+    for raw in variables:
+        raw.update(results)
+    return replace(run, host=site.groups.managers[0])
+
+
+def used_subnets(run: Run) -> list[Json]:
+    """Return the option of the same name, with what the inventory alone says about the hosts."""
+    used: dict[str, str] = {}
+    for name in run.active:
+        own = run.site[name]
+        for address in ipv4([host_part(run.configured_address(name)), own.cluster_data_path_addr or ""]):
+            used.setdefault(str(address), f"address of {name}")
+        gwbridge = own.host_gwbridge or {}
+        for subnet in ipv4(pool["subnet"] for pool in gwbridge.get("subnets", ())):
+            used.setdefault(str(subnet), f"network {GWBRIDGE} of {name}")
+    return [{"subnet": subnet, "used_by": user} for subnet, user in used.items()]
+
+
+def _new_host() -> Json:
+    """Return the result of cluster_info for a host of which nothing is known."""
+    membership = show_membership(Membership(state="inactive"))
+    host = dict.fromkeys(HOST_KEYS)
+    return {"membership": membership, "host": host, "nodes": [], "_listeners": None}
+
+
+def _compared(run: Run, report: Report) -> Mapping[str, Any]:
+    """Return the variables that the role live_manager would set."""
+    compared = compare_reports(run)
+    if not run.site.groups.managers:
+        raise SwarmError("\n".join(compared["problems"]))
+    hosts = Hosts(**compared["hosts"])
+    results: Json = {LIVE_MANAGER_VIEW.name: compared["view"]}
+    if hosts.address_problems:
+        report.skip("The addresses of the hosts: only a host knows the address of an interface or of its name.")
+        results["networks_skip_encryption_check"] = True
+    hosts = replace(hosts, address_problems=(), join_problems=(), peers=hosts.peers or [ANY_PEER])
+    return {**results, LIVE_MANAGER_HOSTS.name: {"hosts": asdict(hosts)}}

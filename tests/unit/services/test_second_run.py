@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releas
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import read_documents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.unverified import Unverified, before_releases
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
 from fakes import documents
 from fakes.releases import CheckedStack, http_server
 from fakes.week import run_on_running

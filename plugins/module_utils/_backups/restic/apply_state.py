@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import fcntl
 import json
+import os
 import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict, replace
 from typing import IO, Any
 
@@ -20,8 +21,7 @@ from ..._base.core.node_names import describe_hostname
 from ..._base.core.read_inventory import HOSTS
 from .apply_files import private_file, save
 from .apply_programs import Container, Ended, Programs, Result
-from .apply_sftp import sftp_options
-from .model import FORMAT_VERSION, Busy, Failed, Settings, Status, TimedOut
+from .model import FORMAT_VERSION, Busy, Failed, Settings, Status, TimedOut, ssh_destination
 from .records import read_record
 from .refusals import refusal
 from .snapshots import Snapshot, read_snapshot
@@ -190,3 +190,30 @@ class Backup:
                 programs.run("docker", "unpause", container)
         with self.recording() as status:
             status.paused = ()
+
+
+@contextmanager
+def sftp_options(settings: Settings) -> Iterator[list[str]]:
+    """Yield the options of restic for `ssh_key` and `ssh_known_hosts`.
+
+    ssh gets the key and the host keys of the entry, so that a new node needs no files of its own.
+    """
+    options = []
+    with ExitStack() as stack:
+        if settings.ssh_key:
+            options += ["-oIdentitiesOnly=yes", f"-oIdentityFile={_in_memory(stack, settings.ssh_key)}"]
+        if settings.ssh_known_hosts:
+            options += ["-oStrictHostKeyChecking=yes", "-oUpdateHostKeys=no"]
+            options.append(f"-oUserKnownHostsFile={_in_memory(stack, settings.ssh_known_hosts)}")
+        command = ["ssh", "-oBatchMode=yes", "-oServerAliveInterval=60", *options, *ssh_destination(settings.repository), "-s", "sftp"]
+        # sftp.args came with restic 0.16.1
+        yield [f"--option=sftp.command={' '.join(command)}"] if options else []
+
+
+def _in_memory(stack: ExitStack, text: str) -> str:
+    """Return the path of a private file that ends with this process. ssh refuses a key without its last newline."""
+    file = stack.enter_context(os.fdopen(os.memfd_create("ssh"), "w", encoding="utf-8"))
+    os.fchmod(file.fileno(), 0o600)
+    file.write("\n".join(text.strip().splitlines()) + "\n")
+    file.flush()
+    return f"/proc/{os.getpid()}/fd/{file.fileno()}"

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the systemd units of a backup run."""
+"""What the systemd units of a backup run.
+
+A worker cannot create a service, so the drill of the timer copies the running task into a container.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +16,20 @@ from pathlib import Path
 
 from ..._base.core.waiting import look_until
 from ..._base.timers.send_notice import notify
-from .apply_backup import NothingHere, make_backup, storage_of
-from .apply_drill import finish_drill, run_drill
-from .apply_load import health
+from .apply_backup import NothingHere, folders_in_use, lineage_of, make_backup, storage_of
+from .apply_build import Builder
+from .apply_container import copy_of, start_container
+from .apply_load import Loader, check_repository, health, record_drill, recording_failure
 from .apply_programs import POLL_SECONDS, Programs, next_run
-from .apply_state import Backup, alone
+from .apply_state import Backup, alone, load, store
+from .job import FILES, SCHEDULED_DRILL, Job
 from .model import Busy, Failed
-from .snapshots import DUMP_FILE
+from .mounts import read_mounts, temporary_mounts
+from .read_task import swarm_id
+from .records import read_record
+from .snapshots import DUMP_FILE, Snapshot, choose
 
+DRILL_START_SECONDS = 600
 BOOT_SECONDS = 600
 """A timer that was missed fires at boot. The tasks of the node get this long after the boot to start."""
 
@@ -138,3 +147,64 @@ def _finish_drill(backup: Backup) -> None:
     finally:
         if was_interrupted:
             _notify_drill(backup, backup.status().test_error)
+
+
+def run_drill(backup: Backup) -> Snapshot:
+    """Check the repository, and restore the last snapshot of this host's data beside it. Raises Failed."""
+    settings = backup.settings
+    tasks = backup.tasks()
+    has_data = bool(tasks) if settings.service else bool(backup.status().last_success)
+    if not has_data:
+        raise NothingHere("this host does not have the data of the backup")
+    with recording_failure(backup):
+        snapshots = backup.snapshots()
+    if not snapshots and not backup.status().last_success:
+        with backup.recording() as status:
+            status.test_due = next_run(settings.test_schedule)
+        raise NothingHere("the backup has no snapshot yet")
+    with backup.recording() as status:
+        status.testing = True
+    with recording_failure(backup):
+        snapshot = _last_snapshot(backup, snapshots)
+        check_repository(backup)
+        builder = Builder(backup, SCHEDULED_DRILL)
+        mounts = read_mounts(tasks[0]["HostConfig"].get("Mounts") or ()) if tasks else ()
+        job = builder.job(snapshot, mounts)
+        store(_job_file(backup), job)
+        prepared = builder.prepare(job)
+        if job.method != FILES or settings.test_command:
+            new_mounts = temporary_mounts(tasks[0]["HostConfig"].get("Mounts") or (), prepared.replacements, job.temporary_name)
+            start_container(backup.programs, job.temporary_name, copy_of(tasks[0], new_mounts, job.temporary_name, settings.service))
+            Loader(builder, job, DRILL_START_SECONDS).run(settings.test_command)
+    record_drill(backup)
+    return snapshot
+
+
+def finish_drill(backup: Backup, result: str) -> None:
+    """Remove what a drill has built, also after a kill or a timeout."""
+    if backup.status().testing:
+        record_drill(backup, f"it was interrupted ({result})")
+    document = load(_job_file(backup))
+    if document:
+        builder = Builder(backup, SCHEDULED_DRILL)
+        builder.discard(read_record(Job, document).sources)
+        builder.storage.release()
+        os.unlink(_job_file(backup))
+
+
+def _job_file(backup: Backup) -> str:
+    return f"{backup.folder}/drill.json"
+
+
+def _last_snapshot(backup: Backup, snapshots: list[Snapshot]) -> Snapshot:
+    """Choose the last complete snapshot, if possible of the data that this host has."""
+    lineage = lineage_of(backup, folders_in_use(backup))
+    complete = [snapshot for snapshot in snapshots if not snapshot.is_incomplete]
+    swarm = swarm_id(backup.programs)
+    of_swarm = [snapshot for snapshot in complete if snapshot.swarm in ("", swarm)]
+    candidates = [snapshot for snapshot in of_swarm if snapshot.lineage == lineage] or of_swarm
+    if backup.settings.restore_only or not candidates:
+        candidates = complete
+    if not candidates:
+        raise Failed("its repository has no complete snapshot of it")
+    return choose(candidates, candidates[-1].id, os.uname().nodename)

@@ -31,9 +31,8 @@ from .apply_history import read_history
 from .apply_node import check_bind_sources, is_local
 from .apply_switch import Switcher
 from .history import kept_entries
-from .layers import Layers, layer_of
 from .model import UNCHANGED, Layer, Location, RestorePlan, RestoreRequest, Switch
-from .plan_restore import Target, plan_restore
+from .plan_restore import Layers, Target, layer_of, plan_restore
 
 STARTING_SECONDS = 60
 

@@ -2,26 +2,34 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The steps of a move. The old node plans and packs, and the new one unpacks."""
+"""The steps of a move. The old node plans and packs, and the new one unpacks.
+
+The files of each volume or folder travel in an archive, and the unpacked copy must be identical.
+"""
 
 from __future__ import annotations
 
+import hashlib
 import os
 import shutil
+import stat
 from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
 
 from ..._base.core.table import Json
 from ..restic import apply_files as files
+from ..restic.apply_programs import Programs
 from ..restic.apply_storage import Staging, Storage, check_replaceable
 from ..restic.model import Failed
 from ..restic.mounts import within
 from ..restic.records import read_record
-from . import apply_archive
 from .apply_node import TRANSFER, check_bind_sources, is_local
 from .apply_switch import Switcher
 from .model import MOVE, Cargo, Cause, Location, MovePlan, Switch
+
+TAR = ("tar", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*")
+BLOCK = 1 << 20
 
 
 def plan_move(module: Any) -> Json:
@@ -153,7 +161,7 @@ def pack(module: Any) -> Json:
             raise Failed(f"{item.source} had files while the service ran, and is empty now. Check how it is mounted")
         # with the same origin, doctor and the backups know the copy from a new volume
         files.ensure_origin(path)
-        packed.append(replace(item, digest=apply_archive.pack(switcher.programs, path, archive)))
+        packed.append(replace(item, digest=pack_archive(switcher.programs, path, archive)))
         os.chown(archive, module.params["owner"], -1)
     return {"plan": asdict(replace(plan, cargo=tuple(packed))), "archives": _archives(plan)}
 
@@ -162,7 +170,7 @@ def unpack(module: Any) -> Json:
     """Unpack the archives beside the current data, and compare them with the original."""
     plan, switcher = _opened(module)
     for item, archive in zip(plan.cargo, _archives(plan)):
-        apply_archive.unpack(switcher.programs, archive, switcher.storage.reach(item.source), item.digest)
+        unpack_archive(switcher.programs, archive, switcher.storage.reach(item.source), item.digest)
     return {}
 
 
@@ -188,3 +196,48 @@ STEPS = {
     "unpack": unpack,
     "clean": clean,
 }
+
+
+def digest(root: str) -> str:
+    """Hash all names, contents, owners, modes, times, links, ACLs and attributes."""
+    total = hashlib.sha256()
+    hard_links: dict[tuple[int, int], str] = {}
+    for path, status in files.walk(root):
+        name = path.removeprefix(root)
+        facts: list[object] = [name, status.st_mode, status.st_uid, status.st_gid, int(status.st_mtime)]
+        facts += [status.st_rdev, files.attributes(path)]
+        if stat.S_ISLNK(status.st_mode):
+            facts.append(os.readlink(path))
+        if stat.S_ISREG(status.st_mode):
+            facts.append(_content_digest(path))
+        if status.st_nlink > 1:
+            name = hard_links.setdefault((status.st_dev, status.st_ino), name)
+        total.update(ascii([*facts, name]).encode())
+    return total.hexdigest()
+
+
+def _content_digest(path: str) -> str:
+    content = hashlib.sha256()
+    with open(path, "rb") as file:
+        while block := file.read(BLOCK):
+            content.update(block)
+    return content.hexdigest()
+
+
+def pack_archive(programs: Programs, path: str, archive: str) -> str:
+    """Write a path to an archive, and return its digest."""
+    folder, name = os.path.split(path)
+    excluded = ["--anchored", "--no-wildcards", *(f"--exclude=./{name}/{entry}" for entry in files.NO_DATA)]
+    programs.run(*TAR, "--create", "--format=posix", "--sparse", *excluded, "-I", "gzip -1", "-f", archive, "-C", folder, f"./{name}")
+    return digest(path)
+
+
+def unpack_archive(programs: Programs, archive: str, path: str, expected: str) -> None:
+    """Unpack the new data of a path beside it. Raises Failed if it differs from the original."""
+    staging = Staging.of(path)
+    staging.create()
+    programs.run(*TAR, "--extract", "--gzip", "--same-permissions", "--delay-directory-restore", "-f", archive, "-C", staging.work)
+    (name,) = os.listdir(staging.work)
+    if digest(f"{staging.work}/{name}") != expected:
+        raise Failed(f"the copy for {path} differs from the original. Check that this file system supports its attributes and ACLs")
+    os.rename(f"{staging.work}/{name}", staging.ready)

@@ -60,7 +60,7 @@ class Cause:
 
 @dataclass(frozen=True)
 class Layer:
-    """What a backup adds to the data of a service that awaits its restore. See layers.py."""
+    """What a backup adds to the data of a service that awaits its restore. See `Layers` in plan_restore.py."""
 
     service_id: str = ""
     kind: str = ""

@@ -6,18 +6,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+import hashlib
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..restic.job import FILES, INTO_COPY, INTO_EMPTY, INTO_SERVICE, Job
-from ..restic.model import Failed
+from ..restic.model import Failed, Settings
 from ..restic.mounts import within
-from .model import NO_SINGLE_NODE, UNCHANGED, Cause, Location, RestorePlan, RestoreRequest, Switch
+from .model import NO_SINGLE_NODE, UNCHANGED, Cause, Layer, Location, RestorePlan, RestoreRequest, Switch
 
 DEFAULT_SETTINGS = (
     "A dump lacks the settings in the data folder of PostgreSQL. "
     "If you have edited pg_hba.conf or postgresql.conf there, or used ALTER SYSTEM, repeat that."
 )
+WHOLE = "whole"
+"""A dump of all databases, or files of one moment."""
+UNPAUSED = "unpaused"
+"""Files that were saved while they changed. Any dump is the better copy of a database."""
+PART = "part"
 
 
 @dataclass(frozen=True)
@@ -247,3 +253,55 @@ def _after_failure(request: RestoreRequest, job: Job, location: Location) -> str
     if job.method == INTO_COPY and not request.other_dumps:
         text += " To load the dump into empty storage in place of a copy, add -e restore_volume_empty=true."
     return text
+
+
+def layer_of(service_id: str, job: Job, settings: Settings, time: float) -> Layer:
+    """Describe what a job restores."""
+    if job.method == FILES:
+        return Layer(service_id, WHOLE if settings.pause else UNPAUSED, time)
+    if job.snapshot.database:
+        return Layer(service_id, WHOLE, time)
+    # a command can have a password
+    return Layer(service_id, PART, time, hashlib.sha256(repr((service_id, settings.command)).encode()).hexdigest()[:16])
+
+
+def _outranks(earlier: Layer, new: Layer) -> bool:
+    if new.kind == UNPAUSED and earlier.kind != UNPAUSED:
+        return True
+    has_same_data = earlier.kind == WHOLE or (earlier.kind, earlier.command_digest) == (new.kind, new.command_digest)
+    return has_same_data and earlier.time >= new.time
+
+
+@dataclass(frozen=True)
+class Layers:
+    """The switches that have already restored data for this first start.
+
+    Several backups of one service add up. Of two whole copies of the same data, the newer one counts. The dump of a user's command can be
+    a part, such as one database, so it is loaded on top of what the others have restored.
+    Data that no backup has put there is never replaced.
+    """
+
+    switches: Sequence[Switch] = ()
+
+    @property
+    def backups(self) -> set[str]:
+        return {switch.cause.backup for switch in self.switches}
+
+    def of(self, source: str) -> list[Switch]:
+        """List the switches that have written to a source."""
+        return [switch for switch in self.switches if any(within(source, own) or within(own, source) for own in switch.sources)]
+
+    def better_backup(self, source: str, new: Layer) -> str:
+        """Name the backup that has restored a better copy of all of a source, "" if none has."""
+        for switch in self.switches:
+            if any(within(source, own) for own in switch.sources) and _outranks(switch.layer, new):
+                return switch.cause.backup
+        return ""
+
+    def is_base(self, source: str, new: Layer, databases: Collection[str]) -> bool:
+        """Return whether the dump of a command must be loaded into a copy of this source."""
+        for switch in self.of(source):
+            is_torn = switch.layer.kind == UNPAUSED and source in databases
+            if not is_torn and switch.layer.command_digest != new.command_digest:
+                return True
+        return False

@@ -25,7 +25,6 @@ from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.system.host import Host
 from ..._base.system.packages import installed, libraries
 from .apply_start import RolledBack, find_reason, has_credentials, previous_file, remove_previous, restart_or_roll_back, save_previous
-from .certificates import certificate_files
 from .config_file import DEFAULT_FILE, read_settings
 from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
@@ -33,7 +32,7 @@ from .image_store import read_choice
 from .model import effects, known_keys, merge, render, same_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
-from .plan_role import follow_swarm, plan_role, role_results, starts_engine
+from .plan_role import certificate_files, follow_swarm, plan_role, role_results, starts_engine
 from .read_data_folder import open_folder, process_arguments, read_containers, read_copy, read_folder, same_folder, stranded_folder
 from .read_nested_overlay import read_nested_overlay
 from .read_next_start import read_trust, read_zones

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import re
+import ssl
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, replace
 from typing import Any
@@ -15,7 +17,6 @@ from ..._base.core.commands import Command, Commands, RemoveFile, WriteFile
 from ..._base.core.ipsec_versions import LATEST, has_other_spi
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
-from .certificates import plan_certificates
 from .data_folder import stranded_problem
 from .installation import (
     Installation,
@@ -35,6 +36,8 @@ from .series import series, untested_lines
 from .start_order import plan_start_order
 from .versions import ENGINES, major, matches, newest, upstream
 
+CERTIFICATE_FILE = "/etc/docker/certs.d/{}/ca.crt"
+_REGISTRY = re.compile(r"([a-z0-9]([a-z0-9.-]*[a-z0-9])?|\[[0-9a-f:]+\])(:\d{1,5})?", re.IGNORECASE)
 ONLY_AS_SOURCE = 25
 """Docker's repository does not have the late releases of this series."""
 
@@ -248,3 +251,43 @@ def first_engine_warnings(role: Role, installation: Installation, system: System
         f"The run installs Docker {version}, whose encrypted networks do not work with 29.2.1 or newer (moby/moby#51798). "
         "So a later upgrade interrupts them. For a new swarm, set `engine_source: docker`."
     ]
+
+
+def certificate_files(requested: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return the files of the registries with a valid name."""
+    return tuple(CERTIFICATE_FILE.format(name) for name in requested if _REGISTRY.fullmatch(name))
+
+
+def plan_certificates(requested: Mapping[str, Any], files: Mapping[str, str | None]) -> tuple[list[Step], list[Problem]]:
+    """Return the steps and the problems. `files` has the content of `certificate_files`. None removes a certificate.
+
+    Docker reads the CA certificates of private registries for each connection, so they need no restart.
+    """
+    steps, problems = [], []
+    for name, text in requested.items():
+        path, problem = CERTIFICATE_FILE.format(name), _certificate_problem(name, text)
+        current = files.get(path)
+        if problem:
+            problems.append(problem)
+        elif text is None and current is not None:
+            impact = "Docker can no longer pull from it, unless the system trusts its CA"
+            steps.append(Step("remove", path, f"remove the CA certificate of registry {name}", Commands((RemoveFile(path),)), impact))
+        elif text is not None and (current or "").strip() != text.strip():
+            description = f"{'install' if current is None else 'replace'} the CA certificate of registry {name}"
+            steps.append(Step("write", path, description, Commands((WriteFile(path, text.strip() + "\n"),))))
+    return steps, problems
+
+
+def _certificate_problem(name: str, text: Any) -> Problem | None:
+    where = f"engine_registry_cas[{name}]"
+    if not _REGISTRY.fullmatch(name):
+        return Problem(where, "this is not the name of a registry", "use HOST or HOST:PORT, as in the names of its images")
+    if text is None:
+        return None
+    if "PRIVATE KEY" in str(text):
+        return Problem(where, "the value contains a private key", "use only the certificate of the CA")
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
+    except (ssl.SSLError, TypeError, ValueError):
+        return Problem(where, "the value is not a certificate in PEM format", "use the content of the file, as from the lookup `file`")
+    return None

@@ -14,8 +14,19 @@ from glob import glob
 from ..._base.core.commands import Command
 from ..._base.core.mount_paths import unescape
 from ..._base.system.host import Host
-from .automounts import NOTE, PATTERNS, Mount, automount_file
-from .start_order import INTERFACES_FILE, MOUNTS_FILE, StartOrder, late_mounts, nested_mounts, read_fstab, read_mount_unit
+from .start_order import (
+    INTERFACES_FILE,
+    MOUNTS_FILE,
+    NOTE,
+    PATTERNS,
+    Mount,
+    StartOrder,
+    automount_file,
+    late_mounts,
+    nested_mounts,
+    read_fstab,
+    read_mount_unit,
+)
 
 ENABLED_MOUNTS = ("/etc/systemd/system/*.wants/*.mount", "/etc/systemd/system/*.requires/*.mount")
 VIRTUAL = "/sys/devices/virtual/net"

@@ -20,21 +20,19 @@ from ..._networks.definitions.traits import with_planned
 from ..endpoints.port_change import as_port_change
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
-from ..jobs.entries import JobEntries
-from ..jobs.scheduled import with_schedules
+from ..jobs.entries import JobEntries, with_schedules
 from ..local_data.auto_pins import KEEPS_TASKS, AutoPins
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
 from ..secrets.model import sops_problems
 from ..spec.dead_ports import dead_alias_warnings, dead_port_warnings
-from ..spec.host_network import check_host_network
 from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.node_size import check_sizes
 from ..spec.references import fill_in_ids, with_names
 from ..spec.schedule import has_running_run
-from ..spec.scheduling import Candidates, check_new_constraints, check_placement, check_windows, task_count
+from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_windows, task_count
 from ..spec.spec import (
     all_options,
     exact_spec,

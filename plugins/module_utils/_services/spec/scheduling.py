@@ -288,3 +288,37 @@ def check_windows(
         else:
             warnings.append(str(problem))
     return problems, warnings
+
+
+def check_host_network(changed: Sequence[Item], before: Mapping[str, Item], after: Mapping[str, Item]) -> tuple[list[Problem], list[str]]:
+    """Return problems for services that would begin to fail, and warnings for those that fail already or have no task.
+
+    A container on the network host can join no other network. Docker accepts such a service, and each of its tasks fails.
+    """
+    problems = []
+    warnings: list[str] = []
+    for item in changed:
+        found = _host_network_conflicts(item.where, after[item.name].values)
+        old = before.get(item.name)
+        fails_already = old and _host_network_conflicts(item.where, old.values) and task_count(old.values, 1)
+        if fails_already or not task_count(after[item.name].values, 1):
+            warnings += map(str, found)
+        else:
+            problems += found
+    return problems, warnings
+
+
+def _host_network_conflicts(where: str, values: Mapping[str, Any]) -> list[Problem]:
+    names = [network["name"] for network in values.get("networks") or ()]
+    if "host" not in names:
+        return []
+    found = []
+    if others := [name for name in names if name != "host"]:
+        reason = f"a task on the network host cannot also use {', '.join(others)}"
+        fix = "use only host, or remove host and publish the ports in host mode"
+        found.append(Problem(f"{where}.networks", reason, fix))
+    if any(port.mode == "ingress" for port in values.get("publish") or ()):
+        reason = "a task on the network host cannot publish ports through the routing mesh"
+        fix = "remove the ports, since the program listens on its node itself, or use another network"
+        found.append(Problem(f"{where}.publish", reason, fix))
+    return found

@@ -13,7 +13,7 @@ from ....module_utils._base.core.table import Document, Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._cluster.nodes.stale import without_stale
 from ....module_utils._services.spec.ports import Port
-from ..._members.listed_placement import may_run
+from ..._members.placement import service_may_run
 from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..services_role.ports import ports_of
@@ -72,7 +72,7 @@ def opening_on(run: Run, name: str, nodes: Sequence[Document], services: Sequenc
         labels = own.value("nodes_labels") or {}
         later = [{**node, "role": role, "labels": {**kept, **labels}} for node in nodes for kept in (node.get("labels") or {}, {})]
         nodes = [*nodes, *later]
-    suitable = [service for service in services if any(may_run(service, node) for node in nodes)]
+    suitable = [service for service in services if any(service_may_run(service, node) for node in nodes)]
     elsewhere = ports_of(services).keys() - ports_of(suitable).keys()
     return [port for port in ports if port.mode != "host" or f"{port.published}/{port.protocol}" not in elsewhere]
 

@@ -15,7 +15,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import Programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_storage import Staging
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.model import Failed
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_archive import digest, pack, unpack
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_move import (
+    digest,
+    pack_archive,
+    unpack_archive,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.apply_switch import Switcher
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import DataNode, Switch
 
@@ -72,8 +76,8 @@ def test_a_copy_has_all_that_the_original_has_and_a_difference_is_found(tmp_path
     os.setxattr(old / "hard", "system.posix_acl_access", ACL)
     os.setxattr(old / "sub", "system.posix_acl_default", ACL)
     origin = apply_files.ensure_origin(str(old))
-    expected = pack(programs, str(old), archive)
-    unpack(programs, archive, str(new), expected)
+    expected = pack_archive(programs, str(old), archive)
+    unpack_archive(programs, archive, str(new), expected)
     (kept,) = switcher(new).forward()
     copy = (new / "hard").stat()
     assert (copy.st_uid, copy.st_gid, copy.st_mode, copy.st_nlink) == (999, 998, (old / "hard").stat().st_mode, 2)
@@ -81,7 +85,7 @@ def test_a_copy_has_all_that_the_original_has_and_a_difference_is_found(tmp_path
     assert Path(kept, "earlier").read_text() == "old" and not (new / ".meshwork-swarm/replaced-earlier").exists()
     os.removexattr(old / "hard", "user.a")
     with pytest.raises(Failed, match="differs from the original"):
-        unpack(programs, archive, str(new), digest(str(old)))
+        unpack_archive(programs, archive, str(new), digest(str(old)))
     with pytest.raises(Failed, match="is gone"):
         switcher(new).forward()
     assert digest(str(new)) == expected

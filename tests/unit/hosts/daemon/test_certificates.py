@@ -9,7 +9,7 @@ import subprocess
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.certificates import certificate_files, plan_certificates
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import certificate_files, plan_certificates
 
 NAME = "registry.example.org:5000"
 FILE = f"/etc/docker/certs.d/{NAME}/ca.crt"

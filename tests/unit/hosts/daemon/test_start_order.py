@@ -11,23 +11,21 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished, WriteFile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import read_start_order as reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.automounts import (
-    BOOT_FILE,
-    NOTE,
-    automount_file,
-    automount_files,
-    unit_name,
-)
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.start_order import (
+    BOOT_FILE,
     INTERFACES_FILE,
     MOUNTS_FILE,
+    NOTE,
     Mount,
     StartOrder,
+    automount_file,
+    automount_files,
     late_mounts,
     nested_mounts,
     plan_start_order,
     read_fstab,
     read_mount_unit,
+    unit_name,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import start_needs
 from fakes.site import run_of

@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volu
     choose_snapshot_hosts,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role import jobs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.former_jobs import former_job_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.jobs import former_job_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of

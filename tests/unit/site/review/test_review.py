@@ -19,7 +19,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read, read_digests, read_plans
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.approval import parse_plan
