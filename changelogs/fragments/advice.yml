@@ -1,7 +1,8 @@
 ---
 minor_changes:
   - doctor - if traffic fails on one node for an unknown cause, the advice is a restart of Docker by ``mend``, and then a new join. After both,
-    it says what was tried.
+    it says what was tried. That includes tasks that only one node cannot connect to their networks. Where a service or the network
+    can be the cause, too, the advice has these steps in words.
   - doctor - the evidence has the dropping rules whose counters rose during the tests, and the differences with a port of the error come first.
   - trace - shows the findings and hints of ``doctor`` for its port, the SNAT of a load balancer, and clients behind the gateway of a second interface.
 bugfixes:

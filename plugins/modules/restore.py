@@ -116,7 +116,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.gateway_bridge import find_gwbridge
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.balancers import find_gwbridge
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.local_addresses import read_local_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import (

@@ -13,7 +13,7 @@ from typing import Any
 
 from .._base.core.context import FirewallContext
 from .._base.core.plan import Plan, Problem
-from .._base.engine.gateway_bridge import find_gwbridge
+from .._base.engine.balancers import find_gwbridge
 from .._base.system.host import Host
 from .._base.system.port_limits import read_limits
 from .apply import FirewallWork

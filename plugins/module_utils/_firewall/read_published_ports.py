@@ -16,8 +16,7 @@ from .._base.core.commands import Command
 from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
-from .._base.engine.balancers import find_balancer
-from .._base.engine.gateway_bridge import find_gwbridge
+from .._base.engine.balancers import find_balancer, find_gwbridge
 from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
@@ -131,7 +130,7 @@ def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool) -> Dock
     ruleset = from_iptables(saved)
     forwards = docker_rules.has_jumps(ruleset)
     mesh = _read_mesh(host, bridge) if firewalld or writes else None
-    found = parse_rules(saved, mesh, bridge)
+    found = parse_rules(saved, mesh, bridge or GWBRIDGE)
     if found.missing and forwards:
         # Docker writes the rules of a port one after the other, and from Engine 29.10 on that in the mesh first.
         found = look_until(lambda: _read_again(host, bridge), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
@@ -162,7 +161,7 @@ def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool) -> Dock
 
 def _read_again(host: Host, bridge: str) -> DockerRules:
     mesh = _read_mesh(host, bridge)
-    return parse_rules(host.output(Command(("iptables-save",))), mesh, bridge)
+    return parse_rules(host.output(Command(("iptables-save",))), mesh, bridge or GWBRIDGE)
 
 
 def _must_have_rules(host: Host, bridge: str) -> bool:
@@ -224,7 +223,7 @@ def _has_lost_encryption(host: Host, saved: str) -> bool:
     return any(RuleKey(vni, MARKING, 4) not in again for vni in unmarked)
 
 
-def parse_rules(saved: str, mesh: str | None = None, bridge: str = "") -> DockerRules:
+def parse_rules(saved: str, mesh: str | None = None, bridge: str = GWBRIDGE) -> DockerRules:
     """Parse Docker's rules from the output of iptables-save on the host and, if it has a routing mesh, in the namespace of the mesh.
 
     Each node of a swarm has docker_gwbridge, so its isolation chain has rules.
@@ -236,8 +235,7 @@ def parse_rules(saved: str, mesh: str | None = None, bridge: str = "") -> Docker
     existing = {ENCRYPTION: marks, ISOLATION: bool(isolates)}
     no_isolation = mesh is not None and isolates is False
     of_mesh = {(found.port, found.protocol) for found in docker_rules.mesh_ports(from_iptables(mesh or ""))}
-    unpublished = of_mesh - published
-    missing = port_names(frozenset(port for port in unpublished if not docker_rules.reaches_gwbridge(ruleset, bridge or GWBRIDGE, *port)))
+    missing = port_names(frozenset(port for port in of_mesh - published if not docker_rules.reaches_gwbridge(ruleset, bridge, *port)))
     others = tuple(name for name, exists in existing.items() if exists)
     if no_isolation:
         missing.append(ISOLATION)

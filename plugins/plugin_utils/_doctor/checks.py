@@ -136,7 +136,7 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = (), undeployed: Ma
 
     @cache
     def cases_of(check: Check) -> list[Case]:
-        return [case for case in check(cluster) if not (case.closes_mesh and case.finding.host in cluster.answering)]
+        return [case for case in check(cluster) if case.closes not in cluster.passed]
 
     def run(checks: tuple[Check, ...]) -> list[Case]:
         return [case for check in checks for case in cases_of(check)]
@@ -150,8 +150,7 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = (), undeployed: Ma
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
     cases = fold_dependents(cases, lambda case: _lost_managers(cluster, case))
     cases.extend(check_certificates(answers))
-    failing = {host for case in run(PROBES) for host in case.suspects.union(*case.all_scopes)}
-    named = with_next_steps(cluster, [case for case in cases if case.finding.id], failing)
+    named = with_next_steps(cluster, [case for case in cases if case.finding.id], run(PROBES))
     troubled = {service for case in named for service in case.services}
     return tuple(with_observations(case, observed, troubled) for case in named)
 

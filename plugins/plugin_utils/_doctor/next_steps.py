@@ -9,15 +9,15 @@ a probe fails --> the fix of its cause --> restart Docker --> the node joins aga
 
 from __future__ import annotations
 
-from collections.abc import Sequence, Set
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ...module_utils._base.system.docker_process import IN_VAIN
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from .findings.cases import Case
+from .findings.cases import TASKS, Case
 from .findings.model import UNKNOWN, Finding
-from .findings.repairs import RESTART, RESTART_FIX
-from .findings.restarts import RECENT_SECONDS, new_join, recent_join
+from .findings.repairs import REMOVE, RESTART, RESTART_FIX
+from .findings.restarts import RECENT_SECONDS, new_join, recent_join, steps_by_hand
 from .host_checks.failed_units import unit_of
 from .mend import needs_restart, reason
 
@@ -25,25 +25,38 @@ JUST_NOW_SECONDS = 900.0
 """A fault can have another finding after a restart. For so long, the restart counts for all findings of its node."""
 
 
-def with_next_steps(cluster: Cluster, cases: Sequence[Case], failing: Set[str]) -> list[Case]:
-    """Return the cases with the step that was not tried yet. A probe fails on the `failing` hosts."""
-    suspects = {case.finding.host for case in cases if _lacks_cause(case)}
+def with_next_steps(cluster: Cluster, cases: Sequence[Case], probes: Sequence[Case]) -> list[Case]:
+    """Return the cases with the step that was not tried yet. `probes` are those that have failed."""
+    suspects = {case.finding.host for case in cases if case.blames_node and _lacks_cause(case)}
     advised = []
     for case in cases:
         finding = case.finding
-        if _lacks_cause(case):
+        candidates = [host for host in map(cluster.by_name.get, case.candidates) if host and host.active]
+        if _lacks_cause(case) and case.blames_node:
             # several nodes that fail probably have a cause in common, so mend restarts none
             is_alone = len(suspects) == 1 and finding.host in cluster.by_name
             finding = replace(finding, fix=f"{finding.fix}. If that does not help: {RESTART_FIX}", repair=RESTART if is_alone else None)
-        if finding.host in cluster.by_name and needs_restart(finding.shown()):
-            finding = replace(finding, may_interrupt=finding.may_interrupt or finding.host in failing)
-            finding = _after_attempts(cluster, cluster.by_name[finding.host], finding)
+        elif _lacks_cause(case) and candidates:
+            finding = replace(finding, fix=f"{finding.fix}. {steps_by_hand(cluster, candidates)}")
+        if finding.host in cluster.by_name and finding.repair:
+            may_interrupt = finding.may_interrupt or case.blames_node or _has_failed_probe(case, probes)
+            # to remove a container interrupts, too, and only a restart waits for a test that fails
+            if not may_interrupt and any(command[:-1] == REMOVE for command in finding.repair.commands):
+                finding = replace(finding, fix=RESTART_FIX, repair=RESTART)
+            if needs_restart(finding.shown()):
+                finding = _after_attempts(cluster, cluster.by_name[finding.host], replace(finding, may_interrupt=may_interrupt))
         advised.append(replace(case, finding=finding))
     return advised
 
 
 def _lacks_cause(case: Case) -> bool:
-    return case.blames_node and case.finding.cause.startswith(UNKNOWN) and not case.finding.repair
+    return case.finding.cause.startswith(UNKNOWN) and not case.finding.repair
+
+
+def _has_failed_probe(case: Case, probes: Sequence[Case]) -> bool:
+    """Return whether a probe fails on the host of a case. Tasks also fail on healthy nodes, so they count only for a possible cause."""
+    counted = (probe for probe in probes if probe.kind != TASKS or case.explains(probe))
+    return any(case.finding.host in probe.suspects.union(*probe.all_scopes) for probe in counted)
 
 
 def _after_attempts(cluster: Cluster, host: HostState, finding: Finding) -> Finding:

@@ -8,7 +8,7 @@ from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import gateway_bridge
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import balancers
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply_isolation
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_published_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import check_limits
@@ -30,21 +30,21 @@ def node(host, monkeypatch):
     host.paths |= {SANDBOX, "/var/run/docker.sock", f"/sys/class/net/{BRIDGE}", "/sys/class/net/br-ffffffffffff"}
     host.files |= {"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd\0"}
     host.mesh = without(MESH, "9000")
-    monkeypatch.setattr(gateway_bridge, "local_engine", lambda: nullcontext(SimpleNamespace(get=lambda *_request: NETWORKS)))
+    monkeypatch.setattr(balancers, "local_engine", lambda: nullcontext(SimpleNamespace(get=lambda *_request: NETWORKS)))
     monkeypatch.setattr(read_published_ports, "_has_lost_encryption", lambda *_state: False)
     monkeypatch.setattr(read_published_ports, "_has_lost_ipsec", lambda _host: False)
     return host
 
 
 def test_only_an_interface_that_exists_counts(node):
-    assert gateway_bridge.find_gwbridge(node) == BRIDGE
+    assert balancers.find_gwbridge(node) == BRIDGE
     node.paths.remove(f"/sys/class/net/{BRIDGE}")
-    assert gateway_bridge.find_gwbridge(node) == ""
+    assert balancers.find_gwbridge(node) == ""
 
 
 def test_a_stopped_engine_is_not_asked(node, monkeypatch):
-    monkeypatch.setattr(gateway_bridge, "docker_pid", lambda _host: "")
-    assert gateway_bridge.find_gwbridge(node) == ""
+    monkeypatch.setattr(balancers, "docker_pid", lambda _host: "")
+    assert balancers.find_gwbridge(node) == ""
 
 
 def test_the_node_needs_the_limits(node):

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the namespaces of the load balancers of this node. That of the ingress network is the ingress sandbox."""
+"""Finds the namespaces of the load balancers of this node, such as the ingress sandbox, and the bridge that leads to that one."""
 
 from __future__ import annotations
 
@@ -10,13 +10,16 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
+from ..core.bridge_subnets import GWBRIDGE, bridge_interface
 from ..core.docker_names import INGRESS_SANDBOX, balancer_name, is_balancer, network_vnis
 from ..core.errors import SwarmError
 from ..core.overlay_links import Links
 from ..kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..kernel.namespaces import has_namespace
-from .client import Engine
-from .plain import local_engine
+from ..system.docker_process import docker_pid
+from ..system.host import Host
+from .client import SOCKET, Engine
+from .plain import UNIX, local_engine
 
 OVERLAYS = {"filters": {"driver": ["overlay"]}}
 
@@ -65,3 +68,16 @@ def has_ingress_sandbox(engine: Engine) -> bool | None:
     # only the API can show that the sandbox is missing, and not just its name
     ingress = next((network for network in engine.get("/networks", OVERLAYS) or () if network.get("Ingress")), None)
     return bool(_balancer_endpoints(engine, ingress["Id"])) if ingress else None
+
+
+def find_gwbridge(host: Host) -> str:
+    """Return the interface of docker_gwbridge, "" if there is none. Only a running Engine knows that of one that was created by hand."""
+    if host.exists(f"/sys/class/net/{GWBRIDGE}"):
+        return GWBRIDGE
+    # a connection to its socket would start a stopped Engine
+    if host.exists(SOCKET.removeprefix(UNIX)) and docker_pid(host):
+        with suppress(SwarmError), local_engine() as engine:
+            networks = engine.get("/networks", {"filters": {"driver": ["bridge"]}}) or ()
+            names = [bridge_interface(network) for network in networks if network["Name"] == GWBRIDGE]
+            return next((name for name in names if host.exists(f"/sys/class/net/{name}")), "")
+    return ""

@@ -27,7 +27,7 @@ WAITING_SECONDS = 15.0
 """How long a task can wait for a node, and how long it must run to count as stable."""
 SYNCHRONIZED_SECONDS = 15.0
 """Smaller differences between clocks are the time that the modules needed to start."""
-IPSEC = "ipsec"
+IPSEC, MESH, OVERLAY = "ipsec", "mesh", "overlay"
 CURRENT, ENDED = ("ready", "running", "complete"), ("failed", "rejected", "complete")
 """The desired states of the tasks that a service needs, and the states of tasks that the swarm has not stopped itself."""
 
@@ -187,15 +187,20 @@ class Cluster:
         return {address: host for host in owners_last for address in (host.vtep, host.address) if address}
 
     @cached_property
-    def answering(self) -> dict[str, set[str]]:
-        """Return the ports of the routing mesh, such as 8080/tcp, that have answered all connections of another node, by host."""
+    def passed(self) -> set[tuple[str, ...]]:
+        """Return what probes have passed, each after its host: 8080/tcp, MESH, an address, and OVERLAY with a network (and a peer)."""
         mesh = {port["published"] for service in self.services for port in service["ports"] if port["mode"] == "ingress"}
-        found: dict[str, set[str]] = {}
+        found: set[tuple[str, ...]] = set()
         for host in self.active:
             for request in host.evidence.get("requests") or ():
                 target = self.by_address.get(request["address"], host)
-                if target is not host and request["port"] in mesh and not request["failed"]:
-                    found.setdefault(target.name, set()).add(f"{request['port']}/tcp")
+                if target is not host and not request["failed"]:
+                    found.add((target.name, f"{request['port']}/tcp"))
+                    found.update([(target.name, MESH)] if request["port"] in mesh else ())
+            for ping in host.evidence.get("pings") or ():
+                if ping["small"] and ping["vtep"] in self.by_address:
+                    peer, overlay = self.by_address[ping["vtep"]].name, (OVERLAY, ping["network"])
+                    found.update([(host.name, *overlay), (peer, *overlay), (host.name, *overlay, peer), (peer, ping["address"])])
         return found
 
     @cached_property

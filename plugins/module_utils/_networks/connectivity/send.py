@@ -16,9 +16,8 @@ from ..._base.core.docker_names import balancer_name
 from ..._base.core.errors import SwarmError, sentence
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
-from ..._base.engine.balancers import find_balancer
+from ..._base.engine.balancers import find_balancer, find_gwbridge
 from ..._base.engine.client import Engine
-from ..._base.engine.gateway_bridge import find_gwbridge
 from ..._base.kernel.host_network import interfaces
 from ..._base.kernel.ipvs import Endpoint, backends
 from ..._base.kernel.links import egress_interfaces, vteps

@@ -13,9 +13,8 @@ from typing import Any
 
 from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.core.waiting import look_until
-from ..._base.engine.balancers import has_ingress_sandbox
+from ..._base.engine.balancers import find_gwbridge, has_ingress_sandbox
 from ..._base.engine.client import Engine
-from ..._base.engine.gateway_bridge import find_gwbridge
 from ..._base.system.host import Host
 from ..._networks.gwbridge.read import has_lost_bridge
 from .send_traffic import answering, mesh_problems

@@ -71,10 +71,12 @@ class Case:
     """The seconds since its tasks have started. An error that had ended before is no evidence."""
     effects: frozenset[str] = frozenset()
     """The IDs of findings that it can explain, although it does not explain all of their kind."""
-    closes_mesh: bool = False
-    """Whether no port of the routing mesh can answer on its host. A port that does answer proves the finding wrong."""
+    closes: tuple[str, ...] = ()
+    """What no probe can pass if the finding is right, in the form of `Cluster.passed`. A probe that does pass proves it wrong."""
     blames_node: bool = False
     """Whether its probes fail on the hosts of the finding, and pass on other nodes."""
+    candidates: tuple[str, ...] = ()
+    """The nodes that can have the fault, if a service or the network can have it, too. Only the user restarts these."""
     ports: frozenset[tuple[str, str]] = frozenset()
     """The published ports that it is about, each with its host ("" for all)."""
 

@@ -20,6 +20,7 @@ BY_MEND = "Restart Docker. The playbook mend drains the node first"
 WITHOUT_LEADER = "The swarm has no leader during the restart"
 RUN_MEND = run_playbook("mend")[0].line
 CAN_WAIT = "No test of the doctor fails on this node, so a restart can wait"
+LOOK_OUTSIDE = "Look for the cause outside of Docker, in the errors and differences that `-v` lists"
 RECENT_SECONDS = 86400.0
 """An older attempt can have been for another fault with the same finding."""
 
@@ -48,18 +49,31 @@ def new_join(cluster: Cluster, host: HostState, finding: Finding, tried: str, ot
     """Advise a new join after what was `tried`, but only once. The fix is `otherwise` if the swarm cannot do without the node."""
     join = recent_join(host)
     if join:
-        fix = (
-            f"{tried}, and a new join {duration(join['age'])} ago did not help. This still fails: {finding.seen}. Look for the cause "
-            "outside of Docker, in the errors and differences that `-v` lists. Until then, drain the node"
-        )
-        return replace(finding, fix=fix, commands=())
+        fix = f"{tried}, and a new join {duration(join['age'])} ago did not help. This still fails: {finding.seen}. {LOOK_OUTSIDE}"
+        return replace(finding, fix=f"{fix}. Until then, drain the node", commands=())
+    if not _rejoin(cluster, host):
+        return replace(finding, fix=otherwise, commands=())
+    fix = f"{tried}. If the evidence shows no cause, let the node join again. It keeps its role, labels and data, and its tasks restart"
+    return replace(finding, fix=fix, commands=_rejoin(cluster, host))
+
+
+def steps_by_hand(cluster: Cluster, hosts: Sequence[HostState]) -> str:
+    """Return all steps at once, for nodes that no playbook restarts. Nothing records a restart by hand."""
+    untried = [host for host in hosts if not recent_join(host)]
+    if not untried:
+        return f"A new join of {listed([host.name for host in hosts])} did not help. {LOOK_OUTSIDE}"
+    names = ", and then on ".join(host.name for host in untried)
+    restart = f"If that does not help, restart Docker on {names}: drain the node, run `systemctl restart docker`, and set it active again"
+    joins = (f". If it still fails, let {host.name} join again: `{step.line}`" for host in untried for step in _rejoin(cluster, host))
+    return restart + "".join(joins)
+
+
+def _rejoin(cluster: Cluster, host: HostState) -> tuple[Command, ...]:
     voters = {node["id"]: node["reachability"] for node in cluster.nodes if node["role"] == "manager" and node["reachability"]}
     others = [node for node, state in voters.items() if state == "reachable" and node != host.node_id]
     if len(others) < majority(len(voters)):
-        return replace(finding, fix=otherwise, commands=())
-    fix = f"{tried}. If the evidence shows no cause, let the node join again. It keeps its role, labels and data, and its tasks restart"
-    commands = run_playbook("readdress", "-e", f"readdress_rejoin={host.name}", "-e", "swarm_allow_interruption=true")
-    return replace(finding, fix=fix, commands=commands)
+        return ()
+    return run_playbook("readdress", "-e", f"readdress_rejoin={host.name}", "-e", "swarm_allow_interruption=true")
 
 
 def restarts_last(cluster: Cluster, findings: Sequence[Finding]) -> list[Finding]:

@@ -14,7 +14,7 @@ from ipaddress import ip_network
 
 from ....module_utils._base.core.bridge_subnets import SMALLEST_SUMMARY
 from ....module_utils._base.core.values import overlap
-from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, MESH, Cluster, HostState, addresses_of
 from ....module_utils._firewall.ruleset.matches import inside
 from ....module_utils._hosts.settings import files
 from ..._members.uplink import DEFAULT_ROUTES, uplink
@@ -42,7 +42,7 @@ def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
     """Check the state, the address, the MTU and the subnet of docker_gwbridge."""
     for host in cluster.active:
         yield from _taken_ports(host)
-        yield from (replace(case, closes_mesh=True) for case in bridge_faults(host))
+        yield from (replace(case, closes=(host.name, MESH)) for case in bridge_faults(host))
         if host.gwbridge in host.links:
             subnets = host.networks.get(GWBRIDGE, {}).get("subnets", ())
             yield from _surroundings(cluster, host, host.links[host.gwbridge]["mtu"], subnets)

@@ -236,7 +236,7 @@ def check_docker_rules(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         if "published" not in host.firewall:
             continue
-        of_traffic = [*_mesh_ports(cluster, host), *_host_mode(host), *_egress(host), *_accepting(host)]
+        of_traffic = [*_mesh_ports(cluster, host), *_host_mode(host), *_egress(host), *_accepting(cluster, host)]
         missing = [*of_traffic, *map(Missing, _encryption(host))]
         if not missing:
             continue
@@ -263,7 +263,6 @@ def _is_lost(passages: Iterable[Passage]) -> bool:
 def _mesh_ports(cluster: Cluster, host: HostState) -> Iterator[Missing]:
     links = host.sandbox["links"].values() if host.sandbox else ()
     own = {address for link in links for address in addresses_of(link)}
-    answering = cluster.answering.get(host.name, ())
     for service in cluster.services:
         names = [f"{port['published']}/{port['protocol']}" for port in service["ports"] if port["mode"] == "ingress"]
         # since Engine 29.8, a taken port leaves a service without its sockets and rules, until its next task
@@ -272,7 +271,7 @@ def _mesh_ports(cluster: Cluster, host: HostState) -> Iterator[Missing]:
         for name in names:
             found = host.firewall["published"].get(name)
             is_unforwarded = found and own and found["to"].partition(":")[0] not in own
-            if is_unforwarded and name not in answering and _is_lost(host.passages_to(name, *CLIENTS)):
+            if is_unforwarded and (host.name, name) not in cluster.passed and _is_lost(host.passages_to(name, *CLIENTS)):
                 yield Missing(f"the one that forwards port {name} of {service['name']}", commands)
 
 
@@ -308,11 +307,13 @@ def _egress(host: HostState) -> Iterator[Missing]:
         )
 
 
-def _accepting(host: HostState) -> Iterator[Missing]:
+def _accepting(cluster: Cluster, host: HostState) -> Iterator[Missing]:
     """Yield what ends at a rule or the policy with which Docker drops all that it has not accepted."""
     subjects = []
     for passage in host.passages:
         flow, end = passage.flow, passage.end
+        if flow.is_inbound and (host.name, flow.named_port) in cluster.passed:
+            continue
         if end and end.kind == flows.LOST and end.place and flow.kind in (*CLIENTS, flows.EGRESS):
             subjects.append(f"port {flow.named_port}" if flow.is_inbound else "connections of containers to other networks")
     return (Missing(f"the one that accepts {subject}") for subject in dict.fromkeys(subjects))

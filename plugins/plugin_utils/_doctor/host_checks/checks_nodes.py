@@ -161,7 +161,7 @@ def check_nodes(cluster: Cluster) -> Iterator[Case]:
         seen, impact = f"the managers list the node as {node['state']}", "its tasks were started on other nodes"
         finding = Finding("F45", name, "node", seen, "ready", cause, impact, fix, change)
         # a problem between the node and a manager explains it, too
-        yield Case(finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),))
+        yield Case(finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),), candidates=(name,))
 
 
 def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | None]:
@@ -173,7 +173,7 @@ def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | Non
     started = (((host.evidence.get("units") or {}).get("docker") or {}).get("uptime") or STARTED_SECONDS) >= STARTED_SECONDS
     if started and (host.membership.get("live_manager") or (answered is not None and answered < HEARTBEAT_SECONDS)):
         return "its Engine is connected to a manager and gets answers, but the managers have not set the node ready", RESTART_FIX, RESTART
-    fix = "Read `journalctl -u docker` on the node and on the leader. If nothing else helps, restart Docker on the node"
+    fix = "Read `journalctl -u docker` on the node and on the leader"
     return f"{UNKNOWN}. Its Engine runs, and the doctor has seen no answer of a manager to it", fix, None
 
 

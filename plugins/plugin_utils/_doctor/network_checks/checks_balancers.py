@@ -13,7 +13,7 @@ from typing import Any
 from ....module_utils._base.core.docker_names import INGRESS_SANDBOX
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
-from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, WAITING_SECONDS, Cluster, HostState, addresses_of
+from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, MESH, WAITING_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.evidence.namespaces import is_balancer_hidden
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
@@ -176,7 +176,8 @@ def _without_sandbox(host: HostState) -> Case:
         fix="Run the playbook site, or restart Docker on this node",
         repair=RESTART,
     )
-    return Case(finding, BALANCER, frozenset((host.name,)), causes=frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE)), closes_mesh=True)
+    causes = frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE))
+    return Case(finding, BALANCER, frozenset((host.name,)), causes=causes, closes=(host.name, MESH))
 
 
 def _parameters(host: HostState, network: str, namespace: str, state: Document) -> Iterator[Case]:
@@ -232,7 +233,8 @@ def _interfaces(host: HostState, network: str, settings: Document, namespace: st
     for address, endpoint in settings["endpoints"].items():
         name = next((name for name, link in state["links"].items() if link["mac"] == endpoint["mac"]), "")
         if not name and not endpoint["name"]:
-            yield _case(host, network, "F114", f"its interface is missing in {namespace}", "it has one", RESTART)
+            case = _case(host, network, "F114", f"its interface is missing in {namespace}", "it has one", RESTART)
+            yield replace(case, closes=(host.name, address))
         if name and not endpoint["name"] and address not in addresses_of(state["links"][name]):
             prefix = next((subnet for subnet in settings["subnets"] if overlap(f"{address}/32", subnet)), "/24").rpartition("/")[2]
             change = repair(("ip", "address", "add", f"{address}/{prefix}", "dev", name), namespace=namespace)

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ....module_utils._base.core.ipsec_versions import has_other_spi
 from ....module_utils._cluster.membership.ipsec_address import IpsecAddress, reported_ipsec_address
-from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from ....module_utils._diagnosis.evidence.cluster import OVERLAY, SETTLED_SECONDS, Cluster, HostState
 from ..._roles.cluster_role.ipsec_addresses import RUN_READDRESS
 from ..findings.cases import PATH, SIZE, TUNNEL, Case
 from ..findings.model import HINT, Finding, Note, Repair, observed
@@ -157,4 +157,6 @@ def _not_accepted(host: HostState, other: HostState, names: frozenset[str], has_
     if has_states and has_other_spi(host.engine["version"]) != has_other_spi(other.engine["version"]):
         cause = f"Docker {host.engine['version']} and {other.engine['version']} derive different IPsec states from the same key"
         finding = replace(finding, id="F50", cause=cause, fix="Upgrade Docker to 29.2.1 or newer", repair=None)
-    return Case(finding, TUNNEL, frozenset((host.name, other.name)), names, frozenset((PATH, SIZE)))
+    # all encrypted networks between two nodes share the states
+    closes = (host.name, OVERLAY, min(names), other.name)
+    return Case(finding, TUNNEL, frozenset((host.name, other.name)), names, frozenset((PATH, SIZE)), closes=closes)

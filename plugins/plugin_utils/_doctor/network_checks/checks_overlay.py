@@ -7,13 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from ....module_utils._base.core.docker_names import NEW_VXLAN
 from ....module_utils._base.core.overlay_links import vxlan_of
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
-from ....module_utils._diagnosis.evidence.cluster import Cluster, Endpoint, HostState
+from ....module_utils._diagnosis.evidence.cluster import OVERLAY, Cluster, Endpoint, HostState
 from ....module_utils._diagnosis.evidence.namespaces import bridges_of, is_hidden, is_overlay_hidden
 from ..findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
 from ..findings.model import NOT_CHECKED, Finding, Note, listed, observed
@@ -111,7 +112,9 @@ def _missing(host: HostState, network: str, seen: str) -> Case:
         fix=RESTART_FIX,
         repair=RESTART,
     )
-    return _network_case(host, network, finding, FORWARDING, INTERFACE, BALANCER)
+    case = _network_case(host, network, finding, FORWARDING, INTERFACE, BALANCER)
+    # each subnet has its own interfaces, and a ping passes only those of one
+    return case if len(host.networks[network]["subnets"]) > 1 else replace(case, closes=(host.name, OVERLAY, network))
 
 
 def _states(host: HostState, network: str, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:

@@ -178,6 +178,7 @@ def _unknown_tasks(host: HostState, name: str, services: Sequence[str], count: i
         expected="it knows each task on its networks",
         cause=f"{UNKNOWN}. Docker before 29.8 has errors with which a node misses messages of the others",
         impact=f"containers on this node do not reach all tasks of {', '.join(services)}, and names can fail to resolve",
-        fix=f"Run `docker service update --force {services[0]}` on a manager. If that does not help, restart Docker on this node",
+        fix=f"Run `docker service update --force {services[0]}` on a manager",
     )
-    return Case(finding, GOSSIP, frozenset((host.name,)), frozenset((name,)), frozenset((PATH, SIZE, "forwarding", "balancer")))
+    causes = frozenset((PATH, SIZE, FORWARDING, BALANCER))
+    return Case(finding, GOSSIP, frozenset((host.name,)), frozenset((name,)), causes, candidates=(host.name,))

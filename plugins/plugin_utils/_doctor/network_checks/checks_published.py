@@ -231,6 +231,8 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
         services = frozenset(failure.service["name"] for failure in failures)
         case = Case(finding, REQUEST, place, networks, frozenset((CHECK,)), suspects=frozenset(hosts), services=services)
         blames_node = all(failure.is_of_node for failure in failures)
+        if len(hosts) == 1 and all(failure.works_elsewhere and not failure.outside for failure in failures):
+            case = replace(case, candidates=tuple(hosts))
         yield replace(case, blames_node=blames_node, ports=frozenset((failure.host.name, failure.name) for failure in failures))
 
 

@@ -6,13 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from ....module_utils._diagnosis.evidence.counted import INSIDE
+from ....module_utils._diagnosis.evidence.counted import ESP, INSIDE
 from ..findings.cases import Case
 from ..findings.differences import state_of
 from ..findings.model import UNKNOWN, listed
@@ -80,6 +80,16 @@ def where_lost(cluster: Cluster, name: str, others: Sequence[str], large: bool) 
     drops = [f"{node.name}: counters of the kernel rose: {_drops(node)}" for node in (host, *peers[:1]) if _drops(node)]
     counts = [f"counted {sender.name} -> {receiver.name} (left, arrived): {_totals(sender, receiver)}" for sender, receiver in ways[:2]]
     return Where(f"{UNKNOWN}. The counts at both ends show no kind of packets that is lost between the hosts", lines=(*counts, *drops))
+
+
+def is_mute(cluster: Cluster, name: str, others: Iterable[str]) -> bool:
+    """Return whether no ping of a host has even left it, although the other nodes send it the packets of overlay networks."""
+    host = cluster.by_name[name]
+    unanswered = {ping["vtep"] for ping in host.evidence.get("pings") or () if not ping["small"]}
+    carriers = {ESP, f"{cluster.data_path_port}/udp"}
+    peers = [cluster.by_name[other] for other in others]
+    is_tested = all(peer.vtep in unanswered and _counted(host, peer) and carriers & _kinds(peer, "sent", host).keys() for peer in peers)
+    return is_tested and all(carriers.isdisjoint(_kinds(host, "sent", peer)) for peer in peers)
 
 
 def _entries(host: HostState, side: str, other: HostState) -> list[Document]:

@@ -15,7 +15,7 @@ from ..findings.cases import CONNECT, ESP, GOSSIP, SIZE, UNDERLAY, Case
 from ..findings.model import UNKNOWN, Finding, listed
 from ..findings.repairs import gossip_join
 from .checks_paths import GOSSIP_TCP, GOSSIP_UDP, INSIDE, NO_ROUTE, failed_probes
-from .counts import Where, where_lost
+from .counts import Where, is_mute, where_lost
 
 LARGE = "large packets"
 ANSWERS: Mapping[str, str] = {"small": "ping", "full": "large ping", "tcp": "TCP", "udp": "UDP"}
@@ -24,7 +24,6 @@ FORGOTTEN = (
     "{manager} is the only manager, so it calls no other node when Docker starts. The workers call only the managers that they knew at "
     "their own start, and only if they see none of them"
 )
-EITHER_END = "If that does not help, restart Docker on {0}, and then on {1}: no test shows which of the two has the fault"
 RESTART_WORKERS = (
     "Run the playbook mend, which lets the manager call the workers. So that this does not happen at its next start, "
     "restart Docker on the workers, one at a time, if they were managers: the playbook reboot with --limit drains them first"
@@ -38,10 +37,11 @@ def losses(cluster: Cluster, symptoms: Sequence[Case]) -> list[Case]:
         ports = _ports(cluster, case)
         for host in case.hosts:
             pairs_of.setdefault(host, {}).setdefault(case.hosts, set()).update(ports)
+    mute = {host for host, pairs in pairs_of.items() if is_mute(cluster, host, frozenset().union(*pairs) - {host})}
     found = []
     while any(pairs_of.values()):
         # a host in the most pairs is the likely place. Of two equal hosts, the one whose packets were lost first is named
-        worst = max(pairs_of, key=lambda host: (len(pairs_of[host]), host))
+        worst = max(pairs_of, key=lambda host: (len(pairs_of[host]), host in mute, host))
         own = pairs_of.pop(worst)
         for pair in own:
             for other in pair - {worst}:
@@ -90,8 +90,6 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         fix=_fix(where, between),
         evidence=(*_directions(cluster, host, others), *where.lines),
     )
-    if len(others) == 1 and finding.cause.startswith(UNKNOWN):
-        finding = replace(finding, fix=f"{finding.fix}. {EITHER_END.format(host, *others)}")
     if ports == {GOSSIP_UDP} and not where.between:
         if not where.fix and (manager := _forgotten_manager(cluster, hosts)):
             finding = replace(_interruption(finding, shown), cause=FORGOTTEN.format(manager=manager), fix=RESTART_WORKERS)
@@ -102,8 +100,10 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
     unanswered = {ping["vtep"] for ping in cluster.by_name[host].evidence.get("pings") or () if not ping["small"]}
     # without counts, a firewall between the hosts is as likely as the node
-    blames_node = bool(where.cause) and len(others) > 1 and len(unanswered) > 1
-    return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others), blames_node=blames_node)
+    blames_node = bool(where.cause) and ((len(others) > 1 and len(unanswered) > 1) or is_mute(cluster, host, others))
+    case = Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others), blames_node=blames_node)
+    # nothing says which end of the only pair has the fault
+    return replace(case, candidates=tuple(hosts) if len(others) == 1 else (host,))
 
 
 def _kind(ports: set[str], lost: str) -> tuple[str, str, str]:
@@ -187,5 +187,5 @@ def _interruption(finding: Finding, others: str) -> Finding:
         seen=f"{finding.host} and {others} reach each other, but do not know all networks of each other",
         expected="each node knows the others on its networks",
         cause=f"{UNKNOWN}. The journals show that a node did not answer in the last hour, after which the others remove it",
-        fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
+        fix="The nodes compare their state every 30 seconds, so wait for two minutes",
     )

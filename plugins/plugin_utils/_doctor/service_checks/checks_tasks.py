@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -19,6 +20,7 @@ from ..host_checks.checks_engines import has_full_disk
 from ..network_checks.checks_modes import blocks_own_port
 from .checks_errors import KILLED, MOVED, TERMINATED, Cause, find_cause, free, lacking, placement
 
+OF_DOCKER = re.compile(r"container networking|sandbox join|\b(?:on|create) endpoint|endpoint with name|ttrpc|containerd\.sock")
 STARTING_SECONDS = 90.0
 """How long a task can start, which includes the download of its image."""
 FAILURES, RECENT_SECONDS = 2, 600.0
@@ -58,7 +60,8 @@ def check_tasks(cluster: Cluster) -> Iterator[Case]:
             nodes = sorted({cluster.host_name(failed["node"]) for _cause, _trouble, failed in group if failed["node"]})
             where = f"On {', '.join(nodes)}, {trouble.what}" if nodes else trouble.what.capitalize()
             seen = f"{_count(cluster, service)}. {where}" + (f": {task['error']}" if task["error"] else "")
-            yield _with_history(_case(cluster, service, cause, seen, nodes), nodes, trouble.tasks)
+            case = _with_history(_case(cluster, service, cause, seen, nodes), nodes, trouble.tasks)
+            yield _of_node(cluster, service, task, case) if len(nodes) == 1 else case
         lost = placement(cluster, service) if service["mode"] == "global" and service.get("suitable") == [] else None
         if lost and not groups and any(not task.get("outdated") for task in tasks):
             yield _case(cluster, service, lost, "it had tasks, and has none now", ())
@@ -66,6 +69,14 @@ def check_tasks(cluster: Cluster) -> Iterator[Case]:
             fix = f"Read `journalctl -u docker` on the leader, and run `docker service update --force {service['name']}`"
             cause = Cause("F110", f"{UNKNOWN}. The managers have not created the other tasks", fix)
             yield _case(cluster, service, cause, _count(cluster, service), ())
+
+
+def _of_node(cluster: Cluster, service: Document, task: Document, case: Case) -> Case:
+    """A task that fails on one node can need what this node lacks, unless Docker does not take it, connect it, or reach containerd."""
+    runs_elsewhere = any(other["node"] != task["node"] for other in cluster.running(service["name"]))
+    is_of_docker = bool(OF_DOCKER.search(task["error"]) if task["error"] else task["state"] == "assigned")
+    candidates = (case.finding.host,) if runs_elsewhere or is_of_docker else ()
+    return replace(case, blames_node=runs_elsewhere and is_of_docker, candidates=candidates)
 
 
 def _lacks_tasks(cluster: Cluster, service: Document) -> bool:

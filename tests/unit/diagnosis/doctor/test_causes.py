@@ -24,6 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report impo
 from fakes.evidence import RECORDED, Hosts, container, recorded
 
 from .findings import diagnose
+from .test_diagnose import lose_pings
 
 ADDRESSES = {"node1": "10.97.0.11", "node2": "10.97.0.12", "node3": "10.97.0.13"}
 
@@ -205,6 +206,7 @@ def test_only_some_versions_have_other_ipsec_states(hosts: Hosts, version: str, 
     hosts["node2"]["engine"]["version"] = version
     for state in hosts["node2"]["kernel"]["ipsec"]["states"]:
         state["spi"] = 1 if state["from"] == ADDRESSES["node1"] else state["spi"]
+    lose_pings(hosts, "node2", "back", peer="node1")
     assert (only(hosts).id, bool(only(hosts).repair)) == (identity, identity == "F47")
 
 

@@ -33,11 +33,11 @@ def hosts() -> Hosts:
     return recorded()
 
 
-def lose_pings(hosts: Hosts, host: str, *networks: str, size: str = "small") -> None:
+def lose_pings(hosts: Hosts, host: str, *networks: str, size: str = "small", peer: str = "") -> None:
     """Packets over these networks do not arrive at a host, or do not leave it."""
     for name, evidence in hosts.items():
         for ping in evidence["pings"]:
-            if ping["network"] in networks and host in (name, node_at(hosts, ping["vtep"])):
+            if ping["network"] in networks and {host, peer or host} <= {name, node_at(hosts, ping["vtep"])}:
                 ping.update({"full": False, size: False})
 
 
@@ -431,7 +431,7 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
         "ip route add 10.20.1.0/24",
     ),
     "a load balancer without an interface": (
-        lambda hosts: balancer(hosts, "node3", "front")["links"].clear(),
+        lambda hosts: (balancer(hosts, "node3", "front")["links"].clear(), lose_pings(hosts, "node3", "front")),
         "F114",
         "node3",
         "Restart Docker",
@@ -443,7 +443,7 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
         "bridge link set dev vxlan0 state 3",
     ),
     "another VXLAN port": (
-        lambda hosts: network(hosts, "node1", "back")["links"]["vxlan0"].update(port=8472),
+        lambda hosts: (network(hosts, "node1", "back")["links"]["vxlan0"].update(port=8472), lose_pings(hosts, "node1", "back")),
         "F105",
         "node1",
         "port 8472, not to 4789",

@@ -276,3 +276,101 @@ def test_a_join_counts_for_the_faults_before_it_and_only_if_the_node_is_a_new_on
     found = read_host.read_rejoin(Host(), evidence)
     assert (found and found["unrepaired"]) == expected
     assert not found or found["age"] >= HOUR
+
+
+def break_task(hosts, error="", state="preparing", on=("node2",)):
+    nodes = [hosts[name]["membership"]["node_id"] for name in on]
+    for task in hosts["node1"]["swarm"]["tasks"]:
+        if task["service"] == "agent" and task["node"] in nodes:
+            task.update(state=state, age=200.0, error=error)
+
+
+@pytest.mark.parametrize(
+    ("error", "phase"),
+    [
+        ("", "assigned"),
+        ("starting container failed: failed to set up container networking: Address already in use", "preparing"),
+        ("network sandbox join failed: subnet sandbox join failed: bridge creation in sandbox failed: file exists", "preparing"),
+        ("starting container failed: failed to create task for container: ttrpc: closed", "preparing"),
+    ],
+)
+def test_a_node_whose_docker_cannot_start_what_runs_on_the_others_restarts_and_then_joins(hosts, error, phase):
+    break_task(hosts, error, phase)
+    assert (lines(advised(hosts)[0]), list(state(hosts)["restarts"])) == ([MEND], ["node2"])
+    restart(hosts, "node2")
+    assert (lines(advised(hosts)[0]), state(hosts)["restarts"]) == ([REJOIN], {})
+    break_task(hosts, error, phase, on=ADDRESSES)
+    assert [(lines(found), "restart Docker" in found.fix) for found in advised(hosts)] == [([], False)]
+
+
+def mark_down(hosts):
+    node = next(node for node in hosts["node1"]["swarm"]["nodes"] if node["id"] == hosts["node2"]["membership"]["node_id"])
+    node["state"] = "down"
+    hosts["node2"].setdefault("details", {})["answered"] = None
+
+
+@pytest.mark.parametrize(
+    "inject",
+    [
+        lambda hosts: fail_port(hosts, "node2", count=1),
+        lambda hosts: fail_port(hosts, "node2", port=9100),
+        lambda hosts: lose_pings(hosts, "node2", "ingress", "front"),
+        lambda hosts: break_task(hosts, "an error that no version has had"),
+        mark_down,
+    ],
+    ids=["some connections", "host mode", "no counts", "a task", "heartbeats"],
+)
+def test_a_node_that_is_not_the_only_candidate_gets_all_steps_in_words(hosts, inject):
+    inject(hosts)
+    (found,) = advised(hosts)
+    assert (found.repair, state(hosts)["restarts"]) == (None, {})
+    assert found.fix.index("restart Docker on node2") < found.fix.index(REJOIN)
+    rejoin(hosts, "node2")
+    (last,) = advised(hosts)
+    assert "A new join of node2 did not help" in last.fix
+    assert "restart" not in last.fix
+
+
+def lose_only_pair(hosts, **sent):
+    """Each host has sent so many packets of overlay networks, and all have arrived."""
+    lose_pings(hosts, "node1", "ingress", "front", peer="node2")
+    kinds = {name: {"4789/udp": {"5": count}} if count else {} for name, count in sent.items()}
+    for name, other in (("node1", "node2"), ("node2", "node1")):
+        left, came = ({ADDRESSES[other]: {"kinds": kinds[by], "sources": [], "largest": 0}} for by in (name, other))
+        hosts[name]["packets"] = {"sent": left, "received": came, "began": 0.0, "ended": 10.0, "complete": True, "drops": {}}
+
+
+@pytest.mark.parametrize(("mute", "other"), [("node1", "node2"), ("node2", "node1")])
+def test_of_two_nodes_the_one_that_sends_nothing_restarts(hosts, mute, other):
+    lose_only_pair(hosts, **{mute: 0, other: 20})
+    assert list(state(hosts)["restarts"]) == [mute]
+
+
+@pytest.mark.parametrize("count", [0, 20])
+def test_two_nodes_that_are_alike_get_the_steps_in_words_and_the_only_manager_stays(hosts, count):
+    lose_only_pair(hosts, node1=count, node2=count)
+    (found,) = advised(hosts)
+    assert state(hosts)["restarts"] == {}
+    assert "restart Docker on node2, and then on node1" in found.fix
+    assert found.fix.endswith(f"`{REJOIN}`")
+
+
+def test_a_service_that_fails_is_no_reason_to_restart_for_a_conclusion(hosts):
+    lose_masquerade(hosts)
+    break_task(hosts, "path /mnt is mounted on / but it is not a shared mount")
+    assert ({found.id for found in advised(hosts)}, state(hosts)["restarts"]) == ({"F61", "F110"}, {})
+
+
+def test_no_container_is_removed_while_no_probe_fails(hosts):
+    hosts["node2"]["engine"]["version"] = "28.5.2"
+    ipsec = hosts["node2"]["kernel"]["ipsec"]
+    ipsec["states"] = [each for each in ipsec["states"] if each["from"] != ADDRESSES["node1"]]
+    next(task for task in hosts["node2"]["containers"] if task["service"] == "agent")["networks"]["back"] = ""
+    lose_pings(hosts, "node2", "back", peer="node1")
+    assert lines(advised(hosts)[0])[0].startswith("docker rm -f")
+    for host in hosts.values():
+        host["pings"] = []
+    assert ([(found.id, lines(found), found.repair.commands) for found in advised(hosts)], state(hosts)["restarts"]) == (
+        [("F72", [], ())],
+        {},
+    )

@@ -20,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace
 from fakes.evidence import destroy, network, recorded
 
 from .findings import diagnose
+from .test_diagnose import lose_pings
 
 
 @pytest.fixture
@@ -57,12 +58,14 @@ def test_a_sandbox_that_has_lost_only_its_name_is_not_restarted(hosts):
 def test_a_namespace_that_is_gone_gets_one_restart(hosts):
     (name,) = (name for name, state in hosts["node2"]["namespaces"].items() if state is network(hosts, "node2", "front"))
     destroy(hosts, "node2", name)
+    lose_pings(hosts, "node2", "front")
     findings = [finding.shown() for finding in diagnose(hosts)]
     assert plan_repairs(findings)["restarts"] == {"node2": "F105: network front"}
     hosts["node2"]["unrepaired"] = mend_state(findings)["reasons"]["node2"]
     again = plan_repairs([finding.shown() for finding in diagnose(hosts)])
     assert again["restarts"] == {}
-    assert "The last restart of Docker did not help" in again["remaining"][0]
+    assert "A restart of Docker did not help" in again["remaining"][0]
+    assert "readdress_rejoin=node2" in again["remaining"][0]
 
 
 @pytest.mark.parametrize(("name", "path"), [("overlay/0-abc", "/var/run/docker/netns/overlay/0-abc"), ("/srv/abc", "/srv/abc")])

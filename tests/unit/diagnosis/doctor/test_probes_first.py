@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks impo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.report import render
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
-from fakes.evidence import balancer, container, destroy
+from fakes.evidence import balancer, container, destroy, network
 
 from .advice import ADDRESSES, MEND, advised, answering, fail_port, lines
 from .test_diagnose import lose_pings
@@ -76,6 +76,27 @@ def test_nothing_is_missing_that_a_connection_has_passed(hosts, inject, identity
     assert [(found.id, found.host) for found in advised(hosts)] == [(identity, "node2")]
 
 
+def lose_incoming_states(hosts):
+    ipsec = hosts["node2"]["kernel"]["ipsec"]
+    ipsec["states"] = [state for state in ipsec["states"] if state["to"] != ADDRESSES["node2"]]
+
+
+@pytest.mark.parametrize(
+    ("inject", "name", "identity"),
+    [
+        (lambda hosts: network(hosts, "node2", "front")["links"].pop("vxlan0"), "front", "F105"),
+        (lambda hosts: network(hosts, "node2", "front")["links"]["vxlan0"].update(port=8472), "front", "F105"),
+        (lambda hosts: [link.update(mac="") for link in balancer(hosts, "node2", "front")["links"].values()], "front", "F114"),
+        (lose_incoming_states, "back", "F72"),
+    ],
+)
+def test_nothing_is_missing_that_a_ping_has_passed(hosts, inject, name, identity):
+    inject(hosts)
+    assert advised(hosts) == []
+    lose_pings(hosts, "node2", name)
+    assert {(found.id, found.host) for found in advised(hosts)} == {(identity, "node2")}
+
+
 def behind_nat(hosts):
     """node2 advertises a public address, and Docker encrypts with its private one."""
     own = json.dumps(hosts["node2"]["kernel"]), json.dumps(hosts["node2"]["addresses"])
@@ -116,8 +137,8 @@ def test_an_address_that_no_node_reaches_is_gone(hosts):
 def test_of_two_nodes_with_one_address_the_one_that_lacks_it_has_the_finding(hosts):
     hosts["node2"]["membership"].update(node_addr=ADDRESSES["node1"], data_path_addr=ADDRESSES["node1"])
     hosts["node2"]["host"].update(address_here=False, address_interface="")
-    for network in hosts["node1"]["networks"].values():
-        network["peers"] = {name: address for name, address in network["peers"].items() if address != ADDRESSES["node1"]}
+    for known in hosts["node1"]["networks"].values():
+        known["peers"] = {name: address for name, address in known["peers"].items() if address != ADDRESSES["node1"]}
     fail_port(hosts, "node1")
     (found,) = advised(hosts)
     assert (found.id, found.host) == ("F12", "node2")
