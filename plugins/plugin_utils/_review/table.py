@@ -7,9 +7,9 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
 from dataclasses import replace
 
+from ...module_utils._base.core.wording import list_names
 from .._plan.combined import SWARM, Change, SitePlan, places_text
 from .._runtime.text_table import Line, text_table, wrapped
 
@@ -58,16 +58,12 @@ def unlisted_text(plan: SitePlan) -> str:
     kinds: dict[str, list[str]] = {kind: [] for kind in ("node", "stack", "service", "container", "network", "secret", "config")}
     for entry in plan.unlisted:
         kinds[entry["kind"]].append(f"{entry['name']} on {entry['host']}" if "host" in entry else entry["name"])
-    parts = [f"{_noun(kind, len(names))} {_names(names)}" for kind, names in kinds.items() if names]
+    parts = [f"{_noun(kind, len(names))} {list_names(names, MAX_NAMES)}" for kind, names in kinds.items() if names]
     return f"In the swarm, but not in the inventory: {'; '.join(parts)}."
 
 
 def _noun(singular: str, count: int) -> str:
     return singular if count == 1 else f"{singular}s"
-
-
-def _names(names: Sequence[str]) -> str:
-    return ", ".join(names[:MAX_NAMES]) + (f" and {len(names) - MAX_NAMES} more" if len(names) > MAX_NAMES else "")
 
 
 def summary(plan: SitePlan, details: bool = False) -> str:
@@ -82,7 +78,7 @@ def summary(plan: SitePlan, details: bool = False) -> str:
         return f"Nothing to do. {plan.scope}"
     nodes = [entry["name"] for entry in plan.unlisted if entry["kind"] == "node"]
     if not plan.changes and nodes:
-        return f"Nothing to do on {hosts}, but the inventory lacks {_noun('node', len(nodes))} {_names(nodes)}."
+        return f"Nothing to do on {hosts}, but the inventory lacks {_noun('node', len(nodes))} {list_names(nodes, MAX_NAMES)}."
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
         return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."
@@ -118,4 +114,4 @@ def _place(change: Change, hosts: int) -> tuple[str, str]:
     if len(place) <= PLACE_WIDTH:
         return place, text
     count = len(change.where)
-    return f"{count} {_noun('host', count)}", f"{text}, on {_names(change.where)}"
+    return f"{count} {_noun('host', count)}", f"{text}, on {list_names(change.where, MAX_NAMES)}"

@@ -214,7 +214,7 @@ class DaemonWork(Reconciliation[Daemon]):
             self._write_marker(to_reload, to_restart)
             # if an earlier change still waits for a restart, the saved file is the one that the Engine runs with
             if before.running and (after.has_previous or after.restarted) and not (before.has_previous and before.restart):
-                save_previous(self._host.read(self.requested.path))
+                save_previous(self._host, self._host.read(self.requested.path))
             write_settings(self.requested.path, render(after.settings or {}))
         elif step.action == "reload":
             self._host.output(Command(("systemctl", "reload", "docker.service")))

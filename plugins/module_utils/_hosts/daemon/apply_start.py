@@ -8,12 +8,11 @@ from __future__ import annotations
 
 import os
 import re
-import tempfile
 import time
 from collections.abc import Iterator
 from typing import Any, Callable, NoReturn
 
-from ..._base.core.commands import Command, RemoveFile
+from ..._base.core.commands import Command, RemoveFile, WriteFile
 from ..._base.core.errors import CommandFailed, SwarmError, sentence
 from ..._base.core.private import mask
 from ..._base.core.renames import stored_name, stored_names
@@ -51,20 +50,9 @@ def remove_previous(host: Host) -> None:
         host.remove(RemoveFile(path))
 
 
-def save_previous(text: str | None) -> None:
+def save_previous(host: Host, text: str | None) -> None:
     """Save the text of the file, readable only by root. Raises CommandFailed."""
-    folder = os.path.dirname(PREVIOUS)
-    try:
-        os.makedirs(folder, mode=0o755, exist_ok=True)
-        # mkstemp creates the file with mode 0600
-        handle, temporary = tempfile.mkstemp(dir=folder, prefix=".meshwork-")
-        with os.fdopen(handle, "w", encoding="utf-8") as file:
-            file.write(text or "")
-            file.flush()
-            os.fsync(file.fileno())
-        os.replace(temporary, PREVIOUS)
-    except OSError as error:
-        raise CommandFailed(f"Cannot write {PREVIOUS}: {error}") from None
+    host.write(WriteFile(PREVIOUS, text or ""), 0o600)
 
 
 def restart_or_roll_back(host: Host, path: str, write: Callable[[str, str], None], lost: Callable[[], str]) -> None:

@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from typing import Any
 
 from ..._base.core.engine_changes import EngineVersion
+from ..._base.core.errors import EngineError
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name, platform
@@ -21,6 +23,16 @@ from .read_overlays import container_name
 from .traits import networks_of
 
 NOT_FOUND = 404
+
+
+def inspect_object(engine: Engine, path: str) -> Any:
+    """Return the JSON of an object; None if it does not exist, or was removed in the meantime."""
+    try:
+        return engine.get(path)
+    except EngineError as error:
+        if error.status != NOT_FOUND:
+            raise
+        return None
 
 
 def list_networks(engine: Engine, windows: bool = False, ignored_containers: Collection[str] = ()) -> Networks:

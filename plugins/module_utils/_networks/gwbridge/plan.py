@@ -23,6 +23,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, Table, differences, parse
 from ..._base.core.values import overlap
+from ..._base.core.wording import list_names
 from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, SUBNET_OPTION
 from ..._cluster.membership.model import Membership, majority
 from ..._cluster.membership.problems import own_problem
@@ -142,7 +143,7 @@ def plan_bridge(requested: Item, current: GatewayBridge, drained: bool, assume_d
             else:
                 fix = DRAIN
                 if current.standalone:
-                    fix = f"Stop {_shorten(current.standalone)} first: a drain does not stop containers without a service"
+                    fix = f"Stop {list_names(current.standalone, SHOWN_NAMES)} first: a drain does not stop containers without a service"
                 problems = (*problems, Problem(NAME, f"the bridge must be replaced, but {_describe_users(current)}", fix))
     elif current.endpoints and changes:
         users = ", ".join(current.endpoints)
@@ -216,15 +217,8 @@ def _member_problems(current: GatewayBridge, reason: str, drained: bool) -> tupl
 
 
 def _describe_users(current: GatewayBridge) -> str:
-    shown = _shorten(current.containers or current.endpoints)
+    shown = list_names(current.containers or current.endpoints, SHOWN_NAMES)
     return f"these containers run on this host: {shown}" if current.containers else f"these endpoints are still connected: {shown}"
-
-
-def _shorten(names: tuple[str, ...]) -> str:
-    shown = ", ".join(names[:SHOWN_NAMES])
-    if len(names) > SHOWN_NAMES:
-        return f"{shown} and {len(names) - SHOWN_NAMES} more"
-    return shown
 
 
 def _overlap_problems(requested: Item, current: GatewayBridge) -> tuple[Problem, ...]:

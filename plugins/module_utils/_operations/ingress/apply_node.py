@@ -25,7 +25,8 @@ from ..._base.kernel.namespaces import in_namespace
 from ..._base.system.host import Host
 from ..._cluster.membership.apply_manager import apply_call
 from ..._networks.attachments.apply import clear_attempt, is_temporary
-from ..._networks.definitions.read_overlays import NOT_FOUND, read_endpoints
+from ..._networks.definitions.read import inspect_object
+from ..._networks.definitions.read_overlays import read_endpoints
 from . import node
 from .names import CHAIN, COMMENT, NAME, TABLE
 from .node import NodeBypass, Route
@@ -49,7 +50,7 @@ class BypassWork(Reconciliation[NodeBypass]):
         self._routes = [route for route in routes if route.vip or not self._present]
 
     def read(self) -> NodeBypass:
-        container = self._inspect(f"/containers/{NAME}/json")
+        container = inspect_object(self._engine, f"/containers/{NAME}/json")
         backend = str((self._engine.get("/info").get("FirewallBackend") or {}).get("Driver") or "")
         started = None
         networks: frozenset[str] = frozenset()
@@ -57,7 +58,7 @@ class BypassWork(Reconciliation[NodeBypass]):
             started = container["State"]["StartedAt"] if container["State"]["Running"] else ""
             networks = frozenset(container["NetworkSettings"]["Networks"])
         return NodeBypass(
-            image=bool(self._inspect(f"/images/{NAME}/json")),
+            image=bool(inspect_object(self._engine, f"/images/{NAME}/json")),
             started=started,
             networks=networks,
             nat=self._table("nat"),
@@ -90,14 +91,6 @@ class BypassWork(Reconciliation[NodeBypass]):
 
     def show(self, state: NodeBypass) -> Mapping[str, Any]:
         return {}
-
-    def _inspect(self, path: str) -> Any:
-        try:
-            return self._engine.get(path)
-        except EngineError as error:
-            if error.status != NOT_FOUND:
-                raise
-            return None
 
     def _table(self, name: str) -> str:
         return self._host.output(Command(("iptables-save", "-t", name))) if self._host.has("iptables-save") else ""

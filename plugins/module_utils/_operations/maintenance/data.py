@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from ..._base.core.constraint import ID, Constraint
-from ..._base.core.item import OUR_LABELS, Item
+from ..._base.core.item import Item, of_users
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import write
 from ..._cluster.nodes.model import NODE, Nodes, node_name, ready
@@ -175,13 +175,9 @@ def changes_constraints(plan: Plan[Nodes]) -> bool:
     before = {node.id: node.values for node in plan.before}
     for node in plan.after:
         old = before.get(node.id, node.values)
-        if old["role"] != node.values["role"] or _user_labels(old["labels"]) != _user_labels(node.values["labels"]):
+        if old["role"] != node.values["role"] or of_users(old["labels"]) != of_users(node.values["labels"]):
             return True
     return False
-
-
-def _user_labels(labels: Mapping[str, str]) -> dict[str, str]:
-    return {name: value for name, value in labels.items() if not name.startswith(OUR_LABELS)}
 
 
 def with_evictions(plan: Plan[Nodes], services: Sequence[Service], away: Away, accepted: Collection[str]) -> Plan[Nodes]:

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from contextlib import closing
 from typing import Any
 
-from ..._base.core.errors import EngineError, InvalidOption
+from ..._base.core.errors import InvalidOption
 from ..._base.core.table import Json
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import UNIX, PlainEngine, unix_socket
@@ -22,7 +22,7 @@ from ..._cluster.membership.model import read_membership
 from ..._cluster.membership.read import joined_with
 from ..._hosts.floating_addresses.read_foreign import foreign_addresses
 from ..._networks.definitions.model import TASK_LABEL
-from ..._networks.definitions.read import NOT_FOUND
+from ..._networks.definitions.read import inspect_object
 from ..._networks.definitions.read_config_only import with_stored_subnets
 from ..._networks.definitions.read_containers import without_automatic_addresses
 from ..._networks.definitions.read_overlays import network_names
@@ -75,20 +75,10 @@ def _containers(engine: Engine) -> Json:
     found: Json = {"/containers/json": []}
     for listed in engine.get("/containers/json", {"all": "true"}) or ():
         path = f"/containers/{listed['Id']}/json"
-        container = None if TASK_LABEL in (listed.get("Labels") or {}) else _existing(engine, path)
+        container = None if TASK_LABEL in (listed.get("Labels") or {}) else inspect_object(engine, path)
         if container:
             found["/containers/json"].append(listed)
             found[path] = without_automatic_addresses(container)
             image = f"/images/{container['Image']}/json"
-            found[image] = found.get(image) or _existing(engine, image)
+            found[image] = found.get(image) or inspect_object(engine, image)
     return found
-
-
-def _existing(engine: Engine, path: str) -> Any:
-    """Return the JSON of an object; None if it was removed in the meantime."""
-    try:
-        return engine.get(path)
-    except EngineError as error:
-        if error.status != NOT_FOUND:
-            raise
-        return None

@@ -11,12 +11,11 @@ import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..._base.core.errors import EngineError
 from ..._base.core.item import Item, owned
 from ..._base.engine.client import Engine
 from ..._base.system.host import Host
 from ..._networks.attachments.aside import entry_name
-from ..._networks.definitions.read import NOT_FOUND
+from ..._networks.definitions.read import inspect_object
 from ..._networks.definitions.read_containers import without_automatic_addresses
 from ..._networks.definitions.read_overlays import container_name
 from ..images.read import read_images
@@ -67,12 +66,7 @@ class ContainerReader:
 
     def _image(self, identity: str) -> Mapping[str, Any]:
         if identity not in self._images:
-            try:
-                self._images[identity] = self._engine.get(f"/images/{identity}/json")
-            except EngineError as error:
-                if error.status != NOT_FOUND:
-                    raise
-                self._images[identity] = {}
+            self._images[identity] = inspect_object(self._engine, f"/images/{identity}/json") or {}
         return self._images[identity]
 
 
