@@ -47,6 +47,8 @@ SETTLE, NAME_WITHIN, HEALTHY_FOR = 5.0, 75.0, 45.0
 """Seconds until the first diagnosis, until a fault must be named, and during which `doctor` must find nothing on a healthy swarm."""
 GONE_WITHIN = 45.0
 """Seconds after a fix in which the nodes learn of each other, and the tasks become stable."""
+SETTLED = "for node in node1 node2 node3; do on $node wait_for runs everywhere; done; on node1 wait_for settled"
+"""For some seconds after a restart of Docker, the manager still lists the old tasks of that node as running."""
 PAIRS = (
     "F04-esp-blocked+F49-ipvs-flushed",
     "F07-card-with-smaller-mtu+F111-image-missing",
@@ -72,7 +74,7 @@ def undo(swarm: Swarm, fault: Fault) -> str:
     """Undo a fault, and wait until Docker lists all nodes and tasks. Returns what else was necessary."""
     swarm.shell(fault.undo)
     swarm.unconfirmed = fault
-    problem = recover(swarm) if swarm.shell("on node1 wait_for settled") else ""
+    problem = recover(swarm) if swarm.shell(SETTLED, "-e") else ""
     swarm.injected.unlink()
     return problem
 

@@ -62,6 +62,16 @@ healthy-with-a-gwbridge-that-was-created-by-hand:
     forget node3
     join node3 10.97.0.13
 
+healthy-with-a-second-interface-that-is-routed-by-source:
+  # moby/moby#35251: only the mesh on this interface fails, and `doctor` has a hint for it
+  inject: |
+    on node3 'ip link add second link eth0 type macvlan mode bridge
+      ip address add 10.96.0.13/24 dev second; ip link set second up
+      sysctl -w net.ipv4.conf.second.arp_ignore=1 net.ipv4.conf.second.rp_filter=1
+      ip route add default via 10.96.0.1 dev second table 101
+      ip rule add from 10.96.0.13 lookup 101'
+  undo: on node3 'ip rule delete from 10.96.0.13 lookup 101; ip link delete second'
+
 # --- the network between the nodes ---
 
 F01-gossip-port-blocked:
