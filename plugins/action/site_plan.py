@@ -16,16 +16,15 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import ansible_mask, masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan, untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.untested import untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import with_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.read_dns import dns_warnings
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.isolated_manager import isolated_manager
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import isolated_manager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit

@@ -30,8 +30,7 @@ from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, removal_warning, without
 from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
 from .read_blocked import read_blocked
-from .read_docker_losses import loss_message, read_losses
-from .read_published_ports import DockerRules, open_to_all, read_docker_rules
+from .read_published_ports import DockerRules, loss_message, open_to_all, read_docker_rules, read_losses
 from .read_stale_targets import removal_step
 from .rules import guard
 from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published

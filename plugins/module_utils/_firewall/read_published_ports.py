@@ -7,18 +7,22 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from typing import Callable, NamedTuple
 
 from .._base.core.bridge_subnets import GWBRIDGE
 from .._base.core.commands import Command
-from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX
+from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX, PORT_HOLDERS
+from .._base.core.engine_changes import BINDS_MESH_PORTS, EngineVersion
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
 from .._base.engine.balancers import find_balancer, find_gwbridge
+from .._base.engine.plain import local_engine
 from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
+from .._base.kernel.ports import programs
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
@@ -27,7 +31,6 @@ from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
 from .guard_service.read_overlays import read_ends, read_lost_tunnels, read_overlays, read_tunnels
 from .read_stale_targets import Misdirected, read_misdirected
-from .read_taken_ports import read_taken
 from .rules import guard
 from .rules.model import Desired
 from .rules.user_chain import user_rules
@@ -44,6 +47,61 @@ CHANGE_SECONDS = 3.0
 Ports = frozenset[tuple[int, str]]
 
 _LOOPBACK = re.compile(r"127\.|::1(/128)?$")
+RELOAD_SECONDS = 20.0
+"""firewalld reports a reload to Docker, which then restores its rules one by one."""
+SETTLE_SECONDS = 3.0
+"""Docker completes a change of its own rules within this time."""
+
+
+class Taken(NamedTuple):
+    """The `closed` ports of one service, such as "53/udp", and the `port` among them that a `program` still uses."""
+
+    closed: tuple[str, ...]
+    port: str = ""
+    program: str = ""
+
+    def __str__(self) -> str:
+        if not self.port:
+            return (
+                f"The routing mesh does not serve {', '.join(self.closed)} on this node, because Docker could not bind a port. "
+                "No program uses it now, so replace a task of the service with the playbook restart."
+            )
+        return (
+            f"The routing mesh does not serve {', '.join(self.closed)} on this node, because {self.program} uses {self.port}. "
+            "Publish another port, or free this one and replace a task of the service with the playbook restart."
+        )
+
+
+def read_taken(services: Iterable[Collection[str]], missing: Collection[str]) -> list[Taken]:
+    """Return the services that Docker could not publish. `services` has the ports of each one, and `missing` those without a rule.
+
+    Ports of the routing mesh that have no rule on the host because Docker could not bind one. It tries again with the next task.
+    """
+    affected = [ports for ports in services if any(port in missing for port in ports)]
+    if not affected or _read_version() < BINDS_MESH_PORTS:
+        return []
+    reachable = programs()
+    users = {**reachable, **programs(on_loopback=True)}
+    found = []
+    for ports in affected:
+        # Docker binds all ports of a service, or none
+        is_bound = all(reachable.get(port) in PORT_HOLDERS for port in ports)
+        port = next((port for port in ports if port in users), "")
+        if not port:
+            # after a flush, Docker would still listen
+            found.append(Taken(tuple(ports)))
+        elif not is_bound:
+            program = "a container" if users[port] in PORT_HOLDERS else users[port]
+            found.append(Taken(tuple(ports), port, program or "a program"))
+    return found
+
+
+def _read_version() -> tuple[int, ...]:
+    try:
+        with local_engine() as engine:
+            return EngineVersion.parse(engine.get("/version")["Version"])
+    except SwarmError:
+        return ()
 
 
 @dataclass(frozen=True)
@@ -268,3 +326,35 @@ def open_to_all(published: Ports, desired: Desired) -> list[str]:
 def port_names(ports: Ports) -> list[str]:
     """Return ports as users write them ("8080/tcp"), sorted by number."""
     return [f"{port}/{protocol}" for port, protocol in sorted(ports)]
+
+
+def lost_rules(before: DockerRules, after: DockerRules, reloaded: bool) -> list[str]:
+    """Return the rules that a change has removed. Without a flush, a port that is gone belongs to a container that has stopped."""
+    lost = [name for name in after.missing if name not in before.missing and name != IPSEC]
+    flushed = before.forwards and not after.forwards
+    if flushed or reloaded:
+        # Without a swarm, docker0 can be the only bridge. `missing` has the isolation of a node.
+        lost += [name for name in before.names if name not in after.names and name != ISOLATION]
+    if flushed:
+        lost.append(FORWARDING)
+    return list(dict.fromkeys(lost))
+
+
+def read_losses(before: DockerRules, read: Callable[[], DockerRules], reloaded: bool, guarded: bool) -> list[str]:
+    """Return the rules that do not return. The guard restores those of encryption when the module has ended. Raises CommandFailed."""
+    if not (before.forwards or before.names):
+        return []
+    restored = (ENCRYPTION,) if guarded else ()
+
+    def look() -> list[str]:
+        return [name for name in lost_rules(before, read(), reloaded) if name not in restored]
+
+    return look_until(look, lambda lost: not lost, RELOAD_SECONDS if reloaded else SETTLE_SECONDS, pause=1.0)
+
+
+def loss_message(lost: Sequence[str]) -> str:
+    """Return the message for rules that a change has removed."""
+    return (
+        f"The firewall has the new rules, but the change removed rules of Docker: {', '.join(lost)}. "
+        "Run `systemctl restart docker` on this host, or the role meshwork.swarm.firewall with firewall_restart_docker: true."
+    )

@@ -23,8 +23,7 @@ from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGE
 from ...module_utils._services.secrets.model import CONFIG, SECRET, Family
 from .._runtime.known_secrets import learn_contents
 from .convert_service import service_options
-from .model import SUFFIX, TEMPLATE, Content, InvalidFile, Json, Message, OverLimit, Place, Project, Tally
-from .names import object_name, used_names
+from .model import SUFFIX, TEMPLATE, Content, InvalidFile, Json, Message, OverLimit, Place, Project, Tally, object_name, used_names
 from .unsupported import find_unsupported
 
 BRIDGE_OPTION = "com.docker.network.bridge."

@@ -18,8 +18,7 @@ from ...module_utils._base.core.stack import IMAGE_LABEL
 from ...module_utils._base.core.values import capabilities
 from ...module_utils._services.spec.image_names import familiar
 from ...module_utils._services.spec.model import JOBS, PREDEFINED
-from .model import Json, Project
-from .names import defined_volume, object_name
+from .model import Json, Project, defined_volume, object_name
 
 SAME = {
     "entrypoint": "command",

@@ -9,19 +9,19 @@ from __future__ import annotations
 import os
 import posixpath
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
 
 from ...module_utils._base.core.errors import OptionErrors
-from .controller_paths import overridden, source_fixes
 from .document import name_in
 from .interpolate import substitute
 from .kinds import invalid
 from .merge_files import Files, Texts
-from .model import DECRYPT, TEMPLATE, Json, Place, Project, Tally
-from .names import references
+from .model import DECRYPT, TEMPLATE, Json, Place, Project, Tally, references
 
+OF_SHELL = ("HOME", "PWD", "USER", "LOGNAME", "HOSTNAME")
+"""A shell sets these on its own, and they override those of `.env`."""
 NAME = "COMPOSE_PROJECT_NAME"
 PROFILES = "COMPOSE_PROFILES"
 RESTART = re.compile("(no|always|unless-stopped|on-failure)(:[0-9]{0,9})?|")
@@ -243,3 +243,24 @@ def _missing_content(options: Json) -> str:
     if not given and "driver" not in options:
         return "the content is missing. Set file, environment or content."
     return f"the variable {options['environment']} is not set. Set it." if "environment" in options else ""
+
+
+def overridden(defaults: Mapping[str, str], variables: Mapping[str, str], shell: Mapping[str, str]) -> dict[str, str]:
+    """Return the variables of the shell that replace other values of `.env`."""
+    names = [name for name in OF_SHELL if name in defaults and shell.get(name)]
+    return {name: shell[name] for name in names if variables[name] == shell[name] != defaults[name]}
+
+
+def source_fixes(services: Iterable[Json], variables: Mapping[str, str]) -> dict[str, str]:
+    """Return the cause and the fix for each source that has one of these variables.
+
+    The sources of bind mounts are paths on the nodes, but these variables are from the controller's shell.
+    """
+    sources = [mount["source"] for service in services for mount in service.get("volumes", ()) if mount["type"] == "bind"]
+    fixes: dict[str, str] = {}
+    for name, value in variables.items():
+        fix = f"The path has ${{{name}}} of the controller, and .env has another value. Set {name} in `env` of the stack."
+        for source in sources:
+            if f"/{value.strip('/')}/" in f"{source}/":
+                fixes.setdefault(source, fix)
+    return fixes

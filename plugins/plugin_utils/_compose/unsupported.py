@@ -15,8 +15,7 @@ from typing import Any
 
 from ...module_utils._services.spec.model import JOBS, PREDEFINED
 from .convert_service import image_name, security_option
-from .model import Message, Project
-from .names import used_names
+from .model import Message, Project, used_names
 
 _IGNORED = """
 blkio_config build cgroup cgroup_parent container_name cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from ...module_utils._base.core.distribution import NO_MEMORY_CGROUP
-from ...module_utils._cluster.nodes.windows import untested_nodes
+from ...module_utils._cluster.nodes.model import untested_nodes
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import Answer
 from ...module_utils._services.spec.dead_ports import dead_aliases

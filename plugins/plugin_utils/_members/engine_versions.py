@@ -9,11 +9,10 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._base.core.engine_changes import EngineVersion
-from ...module_utils._base.core.ipsec_versions import has_other_spi
+from ...module_utils._base.core.engine_changes import EngineVersion, has_other_spi
 from ...module_utils._base.core.plan import Problem
 from ...module_utils._hosts.daemon.versions import upstream
-from ...module_utils._networks.definitions.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
+from ...module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 
 
 def broken_encryption(nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]) -> list[Problem]:

@@ -12,7 +12,6 @@ from typing import Any
 
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.certificate import BACKDATED
-from ...module_utils._cluster.membership.damaged_state import damaged_state
 from ...module_utils._cluster.membership.model import majority
 from ...module_utils._cluster.membership.problems import (
     FAILED,
@@ -25,6 +24,7 @@ from ...module_utils._cluster.membership.problems import (
     RECOVER,
     START_MANAGERS,
     HostProblem,
+    damaged_state,
     leaderless,
     own_problem,
 )

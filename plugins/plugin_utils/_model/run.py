@@ -251,3 +251,12 @@ class Run:
                 }
             )
         return documents
+
+
+def playbook_variable(run: Run, name: str, convert: Callable[[Any], Any]) -> Any:
+    """Return a variable of a playbook, which is text after `-e name=value`. None if it is not set or has another type."""
+    value = run.own.template(run.own.raw.get(name))
+    try:
+        return convert(value) if value else None
+    except TypeError:
+        return None

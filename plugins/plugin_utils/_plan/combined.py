@@ -13,7 +13,9 @@ from itertools import chain, repeat
 
 from ...module_utils._base.core.formats import versioned
 from ...module_utils._base.core.table import Json
-from .._roles.services_role.waits import LATER
+from .._model.run import Run
+from .._roles.checks_role.answers import settings
+from .._roles.services_role.tasks import LATER
 from .phases import BY_NAME, PHASES, Phase, includes
 
 SWARM = "swarm"
@@ -214,3 +216,20 @@ def _topics(phase: Phase, action: str, plan: Json) -> tuple[tuple[str, str], ...
     if action in BESIDE_RULES:
         return ()
     return tuple((verb, text) for verb, text in plan.get("summary", ()))
+
+
+def untested(run: Run, plan: SitePlan) -> list[str]:
+    """Return what only the run itself tests.
+
+    A plan cannot know these things, and a run with --check must not promise too much.
+    """
+    roles = {change.role for change in plan.changes if change.action not in ("wait", "remove")}
+    deploys = not roles.isdisjoint(("services", "stacks"))
+    texts = []
+    if deploys and not run.live_manager:
+        texts.append("whether the registries have the images and accept the logins. This needs a running swarm.")
+    if "volume_backups" in roles:
+        texts.append("whether the repositories of the backups accept their keys and passwords. The run opens them.")
+    if deploys and settings(run).value("swarm_checks"):
+        texts.append("whether the new tasks become healthy and pass swarm_checks.")
+    return texts

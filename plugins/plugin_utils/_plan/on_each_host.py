@@ -16,7 +16,7 @@ from .._inventory.variables import locate
 from .._model.run import Run
 from .._roles import exclusive
 from .._roles.host_role.bridges import bridge_warnings
-from .._roles.host_role.gwbridge_mtu import mtu_warnings
+from .._roles.host_role.tasks import mtu_warnings
 from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
 from .phases import PHASES, Phase, selected

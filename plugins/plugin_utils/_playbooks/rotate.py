@@ -9,8 +9,7 @@ from __future__ import annotations
 from ansible.module_utils.common.validation import check_type_list
 
 from ...module_utils._base.core.errors import SwarmError
-from .._model.playbook_variables import playbook_variable
-from .._model.run import Run
+from .._model.run import Run, playbook_variable
 from .._model.tasks import Outcome, decision, last_lines, next_command
 from .._results.operations import ROTATE_PLAN, Rotation
 

@@ -10,8 +10,7 @@ from ansible.module_utils.common.validation import check_type_dict
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._model.playbook_variables import playbook_variable
-from .._model.run import Run
+from .._model.run import Run, playbook_variable
 from .._model.tasks import Outcome, decision, last_lines
 from .._results.operations import SCALE_PLAN
 from .._roles.networks_role.fixed_addresses import address_problems

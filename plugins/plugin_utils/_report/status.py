@@ -13,8 +13,7 @@ from dataclasses import dataclass
 from ...module_utils._backups.schedules.report import BackupReport, backup_states
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.nodes.stale import with_stale_names
-from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer
-from ...module_utils._services.http_checks.certificates import expires_soon, first_to_expire, time_left
+from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer, expires_soon, first_to_expire, time_left
 from ...module_utils._services.spec.schedule import JobResult
 from .._doctor.findings.model import duration
 from .._playbooks.exec import printable, ssh_line

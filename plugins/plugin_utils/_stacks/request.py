@@ -26,8 +26,7 @@ from .._compose.load import load_project
 from .._compose.model import Message, Tally, messages_of
 from .._compose.options import stack_options, with_stack_options
 from .._compose.plan import PREFIX, module_runs, old_objects, plan_entries
-from .._compose.read_sources import StackFiles, Template
-from .._compose.search_path import find_files
+from .._compose.read_sources import StackFiles, Template, find_files
 from .._inventory.source import WORDS, Sources
 from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept

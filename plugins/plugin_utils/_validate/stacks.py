@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._compose.search_path import find_files
+from .._compose.read_sources import find_files
 from .._inventory.source import located, short_path
 from .._inventory.templates import UNKNOWN
 from .._model.variables import Variables

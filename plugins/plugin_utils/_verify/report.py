@@ -10,8 +10,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._base.core.formats import versioned
-from ...module_utils._cluster.nodes.model import WINDOWS
-from ...module_utils._cluster.nodes.windows import untested_nodes
+from ...module_utils._cluster.nodes.model import WINDOWS, untested_nodes
 from ...module_utils._networks.connectivity.model import (
     CHECKS,
     CLOSED_PORTS,

@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.search_path import ROLES, find_files
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import ROLES, find_files
 
 
 @pytest.mark.parametrize(

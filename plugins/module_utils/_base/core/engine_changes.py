@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The version of an Engine, and the Engines in which the rules of a node have changed."""
+"""The version of an Engine, and the Engines in which the rules or the encryption of a node have changed."""
 
 from __future__ import annotations
 
@@ -18,6 +18,14 @@ _MARKS_ONLY_VXLAN = (((25, 0, 19), (26,)), ((29, 8, 2), (10**6,)))
 _VERSION = re.compile(r"(?:^\s*|version )(?:\d+:)?v?(\d+(?:\.\d+){0,2})")
 LAST = 999
 """Stands for the last release of a series."""
+OTHER_SPI = (
+    ((25, 0, 13), (25, 0, 15)),
+    ((28, 2, 2), (28, 3, 0)),
+    ((29, 0, 0), (29, 2, 1)),
+)
+"""The first affected and the first corrected version of each range."""
+LATEST = "latest"
+"""In place of the version from a repository that the host does not have yet."""
 
 
 class EngineVersion(tuple[int, ...]):
@@ -45,3 +53,14 @@ class EngineVersion(tuple[int, ...]):
 def marks_only_vxlan(version: tuple[int, ...]) -> bool:
     """Return whether this Engine keeps programs on the host from sending into encrypted networks (CVE-2026-92542)."""
     return any(first <= version < end for first, end in _MARKS_ONLY_VXLAN)
+
+
+def has_other_spi(version: str) -> bool:
+    """Return whether the encrypted networks of this Engine pass no traffic to those of other Engines (moby/moby#51798).
+
+    Such Engines hash an IPv4 address as 4 bytes for the SPIs of IPsec, and all others as 16. The ranges follow from
+    buildSPI and its callers (libnetwork/drivers/overlay/encryption.go) in each tag of Moby from 1.13 to 29.7.2.
+    A short version such as 29.1 means the last one of its series.
+    """
+    newest = EngineVersion.parse(version).newest
+    return any(first <= newest < corrected for first, corrected in OTHER_SPI)

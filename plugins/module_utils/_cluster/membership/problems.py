@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from datetime import datetime, timezone
 
@@ -40,6 +41,10 @@ DEMOTE_FIRST = (
     "Move a manager with a new address to the group swarm_workers, and run the playbook site with `--tags nodes`. Then run the playbook "
     "readdress, move the host back, and run site"
 )
+_RAFT_FILES = re.compile(r"\bWAL\b|\b(?:wal|walpb|snap): |snapshot version|raft node: .*(?:decrypt|unmarshal)")
+"""The errors about the log and the snapshots of Raft (swarmkit manager/state/raft/storage)."""
+_OF_HOST = re.compile(r"no space left|quota exceeded|permission denied|not permitted|read-only|too many open|already locked")
+"""With these errors, the files themselves can be intact."""
 
 
 @dataclass(frozen=True)
@@ -245,3 +250,30 @@ def not_a_live_manager(membership: Membership, item: str) -> Problem:
     managers = ", ".join(address for _id, address in membership.managers) or "none"
     fix = f"Run this task on a manager. This worker knows these managers: {managers}"
     return Problem(item, "this host is a worker, and only a manager can do this", fix)
+
+
+def is_unreadable(error: str) -> bool:
+    """Return whether an error of the Engine means that its copy of the swarm state is damaged. A new cluster needs the same files."""
+    return bool(_RAFT_FILES.search(error)) and not _OF_HOST.search(error)
+
+
+def restore_fix(host: str = "") -> str:
+    """Return how a backup replaces the state of a host."""
+    name = host or "HOST"
+    return f"run the playbook restore with `-e restore_node={name} -e restore_replace={name} -e restore_archive=ARCHIVE`"
+
+
+def damaged_state(membership: Membership, host: str, only_manager: bool) -> HostProblem | None:
+    """Return the problem of a manager that cannot read its state. Only another copy helps."""
+    if membership.state != "error" or not is_unreadable(membership.error):
+        return None
+    reason = f"the Engine cannot read its copy of the swarm state: {membership.error}"
+    if only_manager:
+        fix = f"This is the only manager, so {restore_fix(host)}. ARCHIVE is the newest file of the playbook backup"
+    else:
+        fix = (
+            f"If the other managers have a leader, {LEAVE}, and run the playbook site. "
+            "Otherwise, run the playbook recover for one of them. "
+            f"If no other manager is left, {restore_fix(host)}"
+        )
+    return HostProblem(FAILED, host, reason, fix)

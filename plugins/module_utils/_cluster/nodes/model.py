@@ -16,7 +16,7 @@ from ..._base.core.plan import Problem
 from ..._base.core.table import Document, Row, Table, dig, read
 from ..._base.core.values import LABELS, choice
 from ..._base.core.wording import list_names
-from .stale import stale_name
+from .stale import stale_name, without_stale
 
 Nodes = tuple[Item, ...]
 
@@ -34,6 +34,7 @@ SUCCESSOR = "Successor"
 REJOINED_AS = "RejoinedAs"
 """The key that `list_nodes` adds to the document of a stale node whose successor is the same host."""
 WINDOWS = "windows"
+WINDOWS_REASON = "it is a Windows node, and the tests run only on Linux"
 
 
 def read_node(document: Mapping[str, Any]) -> Item:
@@ -160,3 +161,17 @@ def describe_tasks(tasks: Iterable[Document], services: Mapping[str, str], nodes
         node = f"on {nodes.get(task['NodeID'], 'a removed node')}" if task.get("NodeID") else "without a node"
         described.append(f"{name} {node} ({task['Status']['State']})")
     return list_names(sorted(described))
+
+
+def untested_nodes(nodes: Iterable[Mapping[str, Any]], tested: Iterable[str]) -> list[dict[str, str]]:
+    """Return the nodes of `cluster_info` whose ID is not in `tested`, each with the reason. A stale one needs no test.
+
+    The modules do not run on Windows nodes, and these cannot take part in an encrypted network.
+    """
+    ids = set(tested)
+    untested = []
+    for node in sorted(without_stale(list(nodes)), key=lambda node: str(node["hostname"])):
+        if node["id"] not in ids:
+            reason = WINDOWS_REASON if node.get("os") == WINDOWS else "no host of this run is this node"
+            untested.append({"node": str(node["hostname"]), "os": str(node.get("os") or ""), "reason": reason})
+    return untested

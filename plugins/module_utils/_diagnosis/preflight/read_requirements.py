@@ -14,20 +14,18 @@ from dataclasses import asdict
 from typing import Any
 
 from ..._base.core.commands import Command
+from ..._base.core.engine_changes import LATEST
 from ..._base.core.errors import CommandFailed
-from ..._base.core.ipsec_versions import LATEST
 from ..._base.system.distribution import is_container
 from ..._base.system.host import Host
-from ..._hosts.daemon.image_store import read_choice
-from ..._hosts.daemon.nested_overlay import check_overlay
+from ..._hosts.daemon.image_store import check_overlay, read_choice
 from ..._hosts.daemon.read_nested_overlay import read_nested_overlay
 from ..._hosts.daemon.read_service import configured_folder
 from ..._hosts.daemon.series import series
 from ..._hosts.settings.model import FEATURES, Desired
 from ..._hosts.settings.outer_host import BRIDGE_FILTER, missing_modules, missing_settings
-from ..._hosts.settings.read import read_daemon_settings, read_loadable
+from ..._hosts.settings.read import has_bridge_filter, read_daemon_settings, read_loadable, read_outer_host, read_requestable
 from ..._hosts.settings.read_features import check_features
-from ..._hosts.settings.read_outer_host import has_bridge_filter, read_outer_host, read_requestable
 from ..._networks.definitions.read_host_addresses import host_addresses
 from ..evidence.read_disks import read_disks
 

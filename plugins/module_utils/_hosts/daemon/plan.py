@@ -16,11 +16,10 @@ from .config_file import DEFAULT_FILE, Settings, argument
 from .data_folder import Container, DataFolder, move_problem
 from .default_bridge import DefaultBridge
 from .firewall_backend import SETTING, BackendFacts, backend_warnings, obstacles, prepare_steps, return_steps, selects_nftables
-from .image_store import check_store, read_choice
+from .image_store import NestedOverlay, check_overlay, check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
 from .model import changes, effects, flag_keys, merge, same_settings
-from .nested_overlay import NestedOverlay, check_overlay
 from .packages import Versions, missing_libraries, missing_packages
 from .series import NEWEST_TESTED
 from .start_order import StartOrder

@@ -14,7 +14,7 @@ from typing import Any
 
 from ..._base.core import venv
 from ..._base.core.commands import Command, Commands, RemoveFile, WriteFile
-from ..._base.core.ipsec_versions import LATEST, has_other_spi
+from ..._base.core.engine_changes import LATEST, has_other_spi
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
 from .data_folder import stranded_problem

@@ -11,8 +11,7 @@ import re
 
 from ..._base.core.mount_paths import unescape
 from ..._base.system.host import Host
-from .image_store import GRAPH_DRIVERS
-from .nested_overlay import NestedOverlay
+from .image_store import GRAPH_DRIVERS, NestedOverlay
 
 SNAPSHOTS = "io.containerd.snapshotter.v1.overlayfs"
 _ROOT = re.compile(r"""^root\s*=\s*["'](.+?)["']""", re.MULTILINE)

@@ -8,8 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from ..._base.core.engine_changes import LAST, EngineVersion
-from ..._base.core.ipsec_versions import LATEST
+from ..._base.core.engine_changes import LAST, LATEST, EngineVersion
 
 Series = tuple[int, ...]
 NEWEST_TESTED = (29, 7)

@@ -10,8 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ..._base.core.engine_changes import EngineVersion
-from ..._base.core.ipsec_versions import has_other_spi
+from ..._base.core.engine_changes import EngineVersion, has_other_spi
 from ..._base.core.wording import list_names
 
 RESTRICTS_UNCONFINED = "kernel.apparmor_restrict_unprivileged_unconfined"

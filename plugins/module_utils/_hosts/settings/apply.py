@@ -22,9 +22,8 @@ from .model import OPTIONS, parse_host
 from .observed import Observed
 from .outer_host import missing_modules
 from .plan import plan_host
-from .read import CARDS, observe_host, with_docker
+from .read import CARDS, has_bridge_filter, observe_host, with_docker
 from .read_features import request_module
-from .read_outer_host import has_bridge_filter
 from .sysctl import dotted
 
 RELOAD = {

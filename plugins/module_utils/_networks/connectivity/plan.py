@@ -12,8 +12,8 @@ from typing import TypeVar, Union
 
 from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.core.docker_names import INGRESS_SANDBOX
+from ..._cluster.nodes.model import WINDOWS_REASON
 from ..._cluster.nodes.stale import removal_advice, stale_name
-from ..._cluster.nodes.windows import WINDOWS_REASON
 from .model import (
     ENCRYPTION,
     HOST_MODE,

@@ -8,34 +8,36 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Callable
 
 from ..._base.core.context import DiagnosisContext
-from ..._base.core.docker_names import balancer_name
+from ..._base.core.docker_names import INGRESS_SANDBOX, balancer_name
 from ..._base.core.errors import SwarmError, sentence
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
-from ..._base.engine.balancers import find_balancer, find_gwbridge
+from ..._base.engine.balancers import find_balancer, find_gwbridge, has_ingress_sandbox
 from ..._base.engine.client import Engine
+from ..._base.kernel import ipvs
 from ..._base.kernel.host_network import interfaces
 from ..._base.kernel.ipvs import Endpoint, backends
 from ..._base.kernel.links import egress_interfaces, vteps
 from ..._base.kernel.mounted_namespaces import mtu_by_address, namespace_names, overlay_namespaces, read_links
-from ..._base.kernel.namespaces import Namespace, docker_namespace
+from ..._base.kernel.namespaces import Namespace, docker_namespace, has_namespace, in_namespace, namespace_path
 from ..._base.system.host import Host
-from ..._cluster.membership.ingress_sandbox import sandbox_problem
+from ..._cluster.membership.ingress_sandbox import Sandbox, sandbox_problem
 from ..._cluster.membership.model import read_membership
 from ..._cluster.nodes.stale import stale_nodes
 from ..._firewall.guard_service.read_networks import read_unprotected
 from ..._firewall.rules import guard
+from ..._hosts.settings.read import read_parameter
 from ..definitions.read_overlays import read_vteps
 from .attempts import parse_attempts
 from .encryption import CapturedPackets, Peer, encryption_results, loss
 from .model import ENCRYPTION, INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
 from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, mesh_address, plan_probes
 from .read_capture import Capture, decrypts_before_captures
-from .read_ingress_sandbox import read_ingress_sandbox
 from .send_attempts import send_attempts
 from .send_loop import RequestLoop
 from .send_probes import DnsRun, KernelState, PingRun, PortRun, ProbeRun, Timeouts, VipRun
@@ -261,3 +263,16 @@ def _ingress_sandbox(engine: Engine, plan: ProbePlan, cluster: Cluster, firewall
     problem = sandbox_problem(read_ingress_sandbox(engine), uses_ipvs)
     detail = f"{plan.hostname}: published ports do not answer on this node. {problem}"
     return [Result(ROUTING_MESH, INGRESS, plan.hostname, plan.hostname, False, detail)] if problem else []
+
+
+def read_ingress_sandbox(engine: Engine) -> Sandbox:
+    """Return the state of the ingress sandbox, and of IP forwarding on the host. Raises SwarmError."""
+    host_forwards = read_parameter("net/ipv4/ip_forward") != "0"
+    services = None
+    name = find_balancer(INGRESS_SANDBOX)
+    if not has_namespace(name):
+        return Sandbox(bool(has_ingress_sandbox(engine)), host_forwards=host_forwards)
+    with in_namespace(name):
+        with suppress(OSError):
+            services = len(ipvs.services())
+        return Sandbox(True, read_parameter("net/ipv4/ip_forward") != "0", host_forwards, services, namespace_path(name))

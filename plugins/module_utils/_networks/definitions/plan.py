@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import ipaddress
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ..._base.core.item import Item, owned
@@ -14,8 +15,7 @@ from ..._base.core.plan import Plan, Problem, empty_exclusive_list
 from .address_plan import HostAddresses, check_host_addresses, with_chosen_mtu
 from .bridges import place_bridges
 from .free_subnets import pool_problems, pool_warnings, with_chosen_subnets
-from .ipv6 import check_ipv6
-from .model import Networks, RequestedNetworks, subnets_of
+from .model import Networks, RequestedNetworks, requested_driver, subnets_of
 from .problems import (
     change_problems,
     creation_problems,
@@ -27,6 +27,11 @@ from .problems import (
 )
 from .steps import create_step, network_body, predicted_network, remove_step
 from .successors import former_body, local_successor
+
+FIRST_WITHOUT_SUBNETS = 27
+LAST_KNOWN = 29
+"""A later Engine can have the fix, so it gets a warning."""
+IPV6_FIX = "Remove this subnet and `enable_ipv6`"
 
 
 def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_addresses: HostAddresses) -> Plan[Networks]:
@@ -136,3 +141,34 @@ def _check_addresses(
     problems += pool_problems(new, kept, after.default_pools)
     warnings += pool_warnings(new, after.default_pools, host_addresses)
     return problems + ipv6_problems, warnings + ipv6_warnings
+
+
+def check_ipv6(networks: Mapping[str, Item], engine_major: int) -> tuple[list[Problem], list[str]]:
+    """Return the problems and warnings of the networks that a plan creates, by their place in the options.
+
+    IPv6 on new overlay networks, which depends on the version of the Engine.
+
+    Since 27.0, the leader books each subnet as one of IPv4, and then does not find an IPv6 subnet again (moby/moby#52469). Docker accepts
+    such a network, but never allocates it.
+    """
+    problems = []
+    warnings = []
+    for where, network in networks.items():
+        if requested_driver(network) != "overlay" or not network.values.get("enable_ipv6"):
+            continue
+        subnets = ", ".join(subnet for subnet in subnets_of(network) if ipaddress.ip_network(subnet).version == 6)
+        if subnets and FIRST_WITHOUT_SUBNETS <= engine_major <= LAST_KNOWN:
+            reason = f"Docker {engine_major} cannot allocate an overlay network with the IPv6 subnet {subnets} (moby/moby#52469)"
+            problems.append(Problem(where, reason, IPV6_FIX))
+        elif subnets:
+            warnings.append(
+                f"{where}: Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN} cannot allocate an overlay network with the IPv6 subnet "
+                f"{subnets} (moby/moby#52469). {IPV6_FIX} before a manager runs one of these versions."
+            )
+        elif 0 < engine_major < FIRST_WITHOUT_SUBNETS:
+            problems.append(
+                Problem(f"{where}.subnets", "enable_ipv6 is true, but there is no IPv6 subnet", "Add one, such as fd00:20::/64")
+            )
+        else:
+            warnings.append(f"{where}: the swarm assigns no IPv6 addresses on this network, so its containers must use IPv4 between nodes.")
+    return problems, warnings

@@ -26,10 +26,10 @@ from ..._cluster.archives.apply import state_on_disk
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership import apply_manager as manager
 from ..._cluster.membership.addresses import read_addresses
-from ..._cluster.membership.damaged_state import is_unreadable, restore_fix
 from ..._cluster.membership.leftovers import RESTART
 from ..._cluster.membership.model import show_membership
 from ..._cluster.membership.ports import GOSSIP_PORT
+from ..._cluster.membership.problems import is_unreadable, restore_fix
 from ..._cluster.membership.read import left_state, own_membership, read_held, state_folder
 from ..._cluster.membership.read_interfaces import interfaces
 from ..._cluster.nodes.read import list_nodes

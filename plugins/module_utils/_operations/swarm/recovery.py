@@ -13,8 +13,8 @@ from ..._base.core.plan import Call, Problem, Step
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership.address_checks import address_problems, without_interface_names
 from ..._cluster.membership.addresses import Addresses, Interfaces, resolved
-from ..._cluster.membership.damaged_state import is_unreadable, restore_fix
 from ..._cluster.membership.model import Membership
+from ..._cluster.membership.problems import is_unreadable, restore_fix
 
 ITEM = "swarm"
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from ....module_utils._cluster.membership.damaged_state import restore_fix
+from ....module_utils._cluster.membership.problems import restore_fix
 from ....module_utils._cluster.nodes.model import WINDOWS
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ..findings.cases import EVERYTHING, NODE, TASKS, Case

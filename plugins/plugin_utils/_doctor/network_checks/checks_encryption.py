@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from ....module_utils._base.core.ipsec_versions import has_other_spi
+from ....module_utils._base.core.engine_changes import has_other_spi
 from ....module_utils._cluster.membership.ipsec_address import IpsecAddress, reported_ipsec_address
 from ....module_utils._diagnosis.evidence.cluster import OVERLAY, SETTLED_SECONDS, Cluster, HostState
 from ..._roles.cluster_role.ipsec_addresses import RUN_READDRESS

@@ -16,8 +16,8 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._cluster.membership.leftovers import leftovers
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
-from ....module_utils._networks.definitions.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 from ....module_utils._networks.definitions.model import container_mtu, underlay_mtu
+from ....module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 from ....module_utils._networks.definitions.pools import DefaultPools
 from ....module_utils._operations.ingress.names import NAME as BYPASS
 from ..findings.cases import BALANCER, CONNECT, ESP, EVERYTHING, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case

@@ -12,8 +12,17 @@ from collections.abc import Iterator, Mapping, Sequence
 from ....module_utils._base.core.item import STACK_LABEL
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._diagnosis.evidence.cluster import Cluster
-from ....module_utils._services.http_checks.answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, describe
-from ....module_utils._services.http_checks.certificates import expires_soon, first_to_expire, time_left
+from ....module_utils._services.http_checks.answers import (
+    BLOCKED,
+    FAILED,
+    PASSED,
+    UNSENT,
+    Answer,
+    describe,
+    expires_soon,
+    first_to_expire,
+    time_left,
+)
 from ....module_utils._services.http_checks.model import Check
 from ..findings.cases import CHECK, Case
 from ..findings.model import CERTIFICATE, FAILED_CHECK, NOT_CHECKED, UNKNOWN, Finding, Note

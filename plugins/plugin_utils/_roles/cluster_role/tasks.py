@@ -279,3 +279,22 @@ def list_mesh_restarts(run: Run) -> Json:
     untried = [name for name in run.active if OF_CLUSTER not in run.site[name].result(CLUSTER_PROCESS)["state"]["faults"]]
     reports = {name: run.site[name].result(CLUSTER_MESH) for name in untried}
     return {"restarts": {name: NO_MESH for name, info in reports.items() if info["host"]["routing_mesh"] is False}}
+
+
+def isolated_manager(run: Run) -> list[str]:
+    """Return a line if the gossip of the only manager has no other node. The call of a node can still come, so it stops no run.
+
+    It is among the last lines of site, if no node has called this manager since its restart.
+    """
+    name = run.hosts.manager
+    report = run.info_of(name or run.host)
+    membership, peers = report.get("membership") or {}, (report.get("overlays") or {}).get("peers")
+    if not name or run.selection or not peers or len(membership.get("managers") or ()) != 1:
+        return []
+    if set(peers) - {membership["node_addr"], membership.get("data_path_addr")}:
+        return []
+    ready = {node["id"] for node in report.get("nodes") or () if node["state"] == "ready"}
+    if not any(other["membership"].get("node_id") in ready for host, other in run.reports.items() if host != name):
+        return []
+    reason = "this manager is outside of the gossip, so its containers reach no other node"
+    return [f"{name}: {reason}. If Docker started there more than a minute ago, run the playbook mend."]

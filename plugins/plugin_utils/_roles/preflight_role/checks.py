@@ -10,9 +10,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from ....module_utils._base.core.clocks import clock_skews
-from ....module_utils._base.core.engine_changes import EngineVersion
+from ....module_utils._base.core.engine_changes import EngineVersion, has_other_spi
 from ....module_utils._base.core.errors import SwarmError
-from ....module_utils._base.core.ipsec_versions import has_other_spi
 from ....module_utils._base.core.plan import Problem
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap

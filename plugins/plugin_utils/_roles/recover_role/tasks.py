@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.values import host_part
-from ....module_utils._cluster.membership.damaged_state import is_unreadable
 from ....module_utils._cluster.membership.model import majority
+from ....module_utils._cluster.membership.problems import is_unreadable
 from ....module_utils._operations.swarm.recovery import unreadable_state
 from ..._model.node_names import node_names
 from ..._model.run import Run

@@ -2,13 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The task of the role services that deploys."""
+"""The tasks of the role services that deploy and wait.
+
+A service whose tasks do not run, and that the run does not change, must not stop other changes. So the run waits for it last.
+"""
 
 from __future__ import annotations
 
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
+from ..._results.common import SITE_PLAN
+from ..._stacks.request import load_stacks
 from ..checks_role.failed_checks import with_unchecked
 from ..earlier_roles import recorded, with_planned
 from ..firewall_role.limit_verdict import failed_node_problems
@@ -17,8 +22,10 @@ from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import missing_networks
 from ..stacks_role.shared_run import SHARED, current_shares
 from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
-from .options import services_options
-from .waits import without_waits
+from .options import services_options, stacks_options
+
+LATER = {"services": "await_services", "stacks": "await_stacks"}
+"""The phase that waits for the unchanged services of a phase."""
 
 
 def _problems(run: Run) -> list[str]:
@@ -41,3 +48,34 @@ def deploy_services(run: Run) -> Json | None:
     options = with_planned(run, "services", options)
     shared = {share.side: {module: task(run) for module, task in share.tasks.items()} for share in current_shares(run)}
     return {**options, SHARED: shared} if options and shared else options
+
+
+def _awaited(run: Run, phase: str) -> list[str]:
+    found: list[str] = run.result(SITE_PLAN).get("_awaited", {}).get(phase, []) if run.in_site else []
+    return found
+
+
+def without_waits(run: Run, phase: str, options: Json | None) -> Json | None:
+    """Return the options of a phase whose waits for unchanged services come later."""
+    return {**options, "_only_changed": True} if options and _awaited(run, phase) else options
+
+
+@module_task(on_manager=True)
+def await_services(run: Run) -> Json | None:
+    """Return the options of the module services with only the entries that the plan waits for."""
+    options, awaited = services_options(run) or {}, _awaited(run, "services")
+    entries = [service for service in options.get("services", ()) if service["name"] in awaited]
+    return {**options, "services": entries, "exclusive": False} if entries else None
+
+
+@module_task(on_manager=True)
+def await_stacks(run: Run) -> Json | None:
+    """Return the options as `await_services` does, for the services of stacks."""
+    options, awaited = stacks_options(run) or {"stacks": []}, _awaited(run, "stacks")
+    entries = [
+        service for stack in load_stacks(options, run.own.template).stacks for service in stack.services if service["name"] in awaited
+    ]
+    checks = {name: options[name] for name in ("_checks", "_skip_checks", "_noted", "_timeout_name") if name in options}
+    if not entries:
+        return None
+    return {"services": entries, **checks, **run.own.options("stacks", "registries", "wait_timeout")}

@@ -15,7 +15,7 @@ from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import stack_problems
 from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import encryption_problems, missing_networks, stack_networks
-from ..services_role.waits import without_waits
+from ..services_role.tasks import without_waits
 from ..volume_backups_role.tasks import with_restored_pins
 
 

@@ -7,8 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.ipsec_versions import has_other_spi
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion, has_other_spi
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.series import series
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.node import overtakes_chain
 

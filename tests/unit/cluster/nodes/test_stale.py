@@ -9,10 +9,9 @@ import copy
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import node_name
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import node_name, untested_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.stale import stale_nodes
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.windows import untested_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import READERS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.scheduling import Candidates

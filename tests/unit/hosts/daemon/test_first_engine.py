@@ -11,7 +11,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.ipsec_versions import has_other_spi
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import has_other_spi
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import follow_swarm, role_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_system import read_candidate

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.apply import HostWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import OPTIONS, FeatureError
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.read_outer_host import read_requestable
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.read import read_requestable
 
 from .test_outer_host import CONTAINER, FORWARDS, SWARM
 

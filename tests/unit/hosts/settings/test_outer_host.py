@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.observed import Observed
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.outer_host import OuterHost
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.read_outer_host import full_neighbors
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.read import full_neighbors
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.sysctl import canonical
 
 FORWARDS = {"net/ipv4/ip_forward": "1"}

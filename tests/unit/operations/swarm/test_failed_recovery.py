@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.damaged_state import damaged_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.problems import damaged_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_service import START, STOP
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import apply, apply_detach
 from fakes.engine import FakeEngine

@@ -9,8 +9,7 @@ import ssl
 import subprocess
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import PASSED, Answer
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.certificates import DAY, time_left
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import DAY, PASSED, Answer, time_left
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import parse_check
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Target

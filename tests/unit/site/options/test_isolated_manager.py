@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.isolated_manager import isolated_manager
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import isolated_manager
 from fakes.site import report, run_of
 
 MANAGER = {"id": "n1", "address": "10.0.0.1", "hostname": "m1", "role": "manager", "state": "ready", "availability": "active", "labels": {}}
