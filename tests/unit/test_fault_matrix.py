@@ -145,7 +145,7 @@ def test_an_interrupted_run_undoes_its_fault(tmp_path: Path, monkeypatch: pytest
     swarm = Failing(tmp_path)
     with pytest.raises(KeyboardInterrupt):
         fault_matrix.examine(swarm, ONE, mend=False)
-    assert swarm.done == ["inject one", "undo one", "on node1 wait_for settled"]
+    assert swarm.done == ["inject one", "undo one", fault_matrix.SETTLED]
     assert not swarm.injected.exists()
 
 
