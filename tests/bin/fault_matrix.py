@@ -11,8 +11,8 @@ Without a FAULT, all of them run. After ``--minutes``, no further fault begins, 
 Runs on several labs at the same time share the faults. A change of the code starts the matrix again, unless ``--record`` names it. To
 repeat one fault, delete its file in .build/faults/records/.
 
-The diagnosis of a fault also shows that nothing is left of the one before it. If it is not perfect, the swarm must recover first, and a
-second try decides.
+The diagnosis of a fault also shows that nothing is left of the one before it. After a false finding or advice that does not end, the
+swarm must recover first, and a second try decides.
 
 The first round is `mend` if a finding has a repair. Each other round runs the commands of a new diagnosis.
 
@@ -40,7 +40,7 @@ from fault_healing import heal_all
 from fault_record import Record, conclude, in_time, version
 from fault_rounds import NOT_HEALED, Rounds, Step, removals, steps_of
 from fault_swarm import EVIDENCE, PAUSE, RESULTS, Swarm
-from fault_table import FAULTS, HEALED, HEALTHY, Fault, Finding, Outcome, judge, read_faults, select, totals
+from fault_table import CIRCLE, FAULTS, HEALED, HEALTHY, Fault, Finding, Outcome, judge, read_faults, select, totals
 from phases import CHECKOUT
 
 SETTLE, NAME_WITHIN, HEALTHY_FOR = 5.0, 75.0, 45.0
@@ -138,7 +138,7 @@ def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     before = recover(swarm) if swarm.unconfirmed and not set(swarm.unconfirmed.ids).isdisjoint(fault.ids) else ""
     clean = swarm.unconfirmed is None
     outcome = attempt(swarm, fault, mend)
-    if not clean and (outcome.failed or outcome.mended == NOT_HEALED):
+    if not clean and (outcome.false or outcome.problem or outcome.mended in (CIRCLE, NOT_HEALED)):
         before = recover(swarm)
         outcome = attempt(swarm, fault, mend)
     return replace(outcome, problem=", ".join(filter(None, (before, outcome.problem))))
@@ -221,7 +221,8 @@ def main(arguments: Sequence[str]) -> int:
     if "--heal" in options:
         return heal_all(select(faults, words or [name for name, fault in faults.items() if fault.area]), record, minutes, faults)
     undo_interrupted(faults)
-    faults = {name: fault for name, fault in faults.items() if not fault.mixed}
+    engine = Swarm().engine()
+    faults = {name: fault for name, fault in faults.items() if not fault.mixed and engine < fault.before_engine}
     selected = select(faults, words) if words else in_turns(select(faults, [*faults, *PAIRS]))
     return run_all(selected, record, minutes, mend="--no-mend" not in options)
 

@@ -58,6 +58,11 @@ class Swarm:
         """Run commands on the controller, with the functions of controller.sh. Returns the exit status."""
         return self._run(["bash", *options, "-c", f'. "{FAULTS}/controller.sh"\n{commands}'])
 
+    def engine(self) -> int:
+        """The major version of Docker."""
+        done = subprocess.run(["ssh", "-F", self.ssh_config, "node1", "dockerd --version"], check=True, capture_output=True, text=True)
+        return int(done.stdout.split()[2].partition(".")[0])
+
     def playbook(self, name: str, **variables: Any) -> int:
         """Run a playbook. Returns its exit status."""
         values = json.dumps(variables)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -38,6 +39,7 @@ class Fault:
     replaces: str = "everywhere"
     keeps: str = ""
     never_says: str = ""
+    before_engine: float = math.inf
     parts: tuple[Fault, ...] = ()
 
 
@@ -67,7 +69,7 @@ def read_faults(text: str) -> dict[str, Fault]:
     faults = {}
     for name, each in yaml.safe_load(text).items():
         ids = (each.get("finding", name.partition("-")[0]), *each.get("also", ()))
-        of_healing = {key: each[key] for key in OF_HEALING if key in each}
+        of_healing = {key: each[key] for key in (*OF_HEALING, "before_engine") if key in each}
         faults[name] = Fault(name, ids, each["inject"], each["undo"], tuple(each.get("says", ())), **of_healing)
     return faults
 

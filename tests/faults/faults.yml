@@ -5,6 +5,7 @@
 # Faults for `make fault-matrix`. Each name begins with the ID of the finding that `doctor` must report first.
 # If a fault is a case of a more general finding, `finding` has that ID. `says` are words in the finding, or in the first lines of its evidence.
 # `also` has the findings of other damage that the commands do. `doctor` must report them, too.
+# A fault with `before_engine` does no harm from this major version of Docker on.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 #
@@ -749,8 +750,9 @@ F55-published-port-in-use:
 # --- the firewall of a node ---
 
 F60-firewalld-reloaded:
-  # with its backend nftables and no direct rule, firewalld leaves the rules of Docker alone
+  # with its backend nftables and no direct rule, firewalld leaves the rules of Docker alone. Engine 29 writes its rules again
   finding: F61
+  before_engine: 29
   inject: |
     # drained: an Engine that restarts with tasks can miss a service, which is another fault (F49)
     on node1 docker node update --availability drain node2
