@@ -11,3 +11,4 @@ bugfixes:
     ``doctor`` does not report a port that a task has bound.
   - The plan refuses local networks with the parent ``lo``, with the subnet of the same config-only network, or with an invalid
     ``ipvlan_flag``. Docker does not create them.
+  - site - the plan refuses the join of a host that blocks outgoing ESP or gossip although it has the rules of the role ``firewall``.

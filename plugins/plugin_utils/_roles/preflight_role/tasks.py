@@ -14,6 +14,8 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._diagnosis.preflight.peers import read_peers
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._model.variables import Variables
+from ..._results.common import SITE_HOST_PLAN
 from ..._results.diagnosis import PREFLIGHT_HOST, PREFLIGHT_JOB
 from ..cluster_role.ipsec_addresses import encryption_problems
 from ..firewall_role.limits import RUN_THE_ROLE
@@ -53,7 +55,7 @@ def judge_preflight(run: Run) -> Json:
 def collect_preflight_messages(run: Run) -> Json:
     """Return the problems and warnings of the test before a change. Raises SwarmError."""
     runs_firewall = run.planning and not run.selection and run.selects("firewall")
-    opened = [name for name in run.active if runs_firewall and run.site[name].value("firewall_state") != "absent"]
+    opened = [name for name in run.active if runs_firewall and _changes_firewall(run.site[name])]
     variables = {name: run.site[name].raw for name in run.active}
     results = check_hosts(judge_preflight(run), variables, run.hosts.addresses, opened, drained_hosts(run))
     problems, warnings = site_messages(results)
@@ -61,6 +63,12 @@ def collect_preflight_messages(run: Run) -> Json:
     if is_closed and run.hosts.newly_encrypted and not runs_firewall:
         problems = [*problems, f"This run does not open ESP in the firewalls of the hosts. To do so, first run {RUN_THE_ROLE}."]
     return {"problems": [*problems, *encryption_problems(run)], "warnings": [*warnings, *untested_hosts(run)]}
+
+
+def _changes_firewall(own: Variables) -> bool:
+    """Return whether the run writes rules on a host. If ours are in place already, what they cannot open stays closed."""
+    plan = own.result(SITE_HOST_PLAN).get("plans", {}).get("firewall")
+    return own.value("firewall_state") != "absent" and (plan is None or bool(plan["steps"]))
 
 
 def _preflight(run: Run) -> Json:

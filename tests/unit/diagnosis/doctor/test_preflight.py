@@ -20,6 +20,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.prefligh
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render_preflight
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.checks import CHECKS, run_checks, site_messages
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.model import Preflight
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role.tasks import _changes_firewall
+from fakes.site import run_of
 
 Facts = dict[str, dict[str, Any]]
 PEERS = tuple(Peer(f"node{number}", f"10.0.0.{number}", f"10.0.0.{number}", number == 1, member=False) for number in (1, 2, 3))
@@ -369,3 +371,8 @@ def test_containers_get_the_commands_for_their_outer_host(facts: Facts) -> None:
     problems = {result.name: result.problems for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS))}
     assert [(problem.fix, problem.warning) for problem in problems["OuterHost"]] == [("Turn it on", True)]
     assert "`modprobe --all vxlan` on the outer host" in problems["KernelVXLAN"][0].fix
+
+
+@pytest.mark.parametrize(("plans", "opens"), [({}, True), ({"firewall": {"steps": [{}]}}, True), ({"firewall": {"steps": []}}, False)])
+def test_a_run_without_a_step_for_the_firewall_opens_nothing(plans, opens):
+    assert _changes_firewall(run_of({"node1": {"site_host_plan": {"plans": plans}}}).site["node1"]) == opens
