@@ -223,7 +223,7 @@ def plan_listed_nodes(requested: Sequence[Json], listed: Sequence[Json], merge_l
     except SwarmError as error:
         return {**planned([]), "problems": without_positions(str(error)).splitlines()}
     problems = [without_positions(str(problem)) for problem in plan.problems]
-    shown = {"steps": [step.shown() for step in plan.steps], "problems": problems, "warnings": list(plan.warnings)}
+    shown = {"steps": [step.shown() for step in plan.steps], "problems": problems, "warnings": [*map(str, plan.warnings)]}
     return {**planned([]), **shown}
 
 

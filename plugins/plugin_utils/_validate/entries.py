@@ -6,19 +6,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
+from ...module_utils._base.core.errors import place_of
 from ...module_utils._base.core.table import Json
 from .._inventory.source import located, where
 from .._inventory.templates import UNKNOWN
 from .._model.variables import Variables
 from .places import mentions, position, typed_value
 
-_SUBJECT = re.compile(r"(?P<list>\w+)\[(?P<index>\d+)\](?: \([^)]+\))?(?P<path>(?:\.\w+)*)")
 IDENTITY = ("name", "path", "port", "container")
 """The first of these options that an entry has identifies it."""
 
@@ -111,14 +110,14 @@ def find_problems(
     while has_changed:
         refused: list[tuple[Entry, str]] = []
         for message in problems_of([entry.options for entry in entries]):
-            subject = _SUBJECT.match(message)
-            if not subject or subject["list"] != name:
+            place = place_of(message)
+            if not place or place.option != name:
                 yield "", with_place(entries, name, message)
                 continue
-            entry, path = entries[int(subject["index"])], subject["path"].split(".")[1:]
-            option = next(iter(path), "")
+            entry, option = entries[place.index], next(iter(place.keys), "")
             if not entry.explains(message, option):
-                yield entry.place(*path), message.replace(f"[{subject['index']}]", f"[{positions[entry]}]", 1)
+                as_written = replace(place, index=positions[entry])
+                yield entry.place(*place.keys), f"{as_written}{message.removeprefix(str(place))}"
             refused.append((entry, option))
         for entry, option in dict.fromkeys(refused):
             _remove(entries, entry, option, spec)
@@ -127,9 +126,8 @@ def find_problems(
 
 def with_place(entries: Sequence[Entry], name: str, message: str) -> str:
     """Return a message with the place of the entry of the list `name` that it is about, if there is one."""
-    subject = _SUBJECT.match(message)
-    if subject:
-        return located(entries[int(subject["index"])].place(), message) if subject["list"] == name else message
+    if place := place_of(message):
+        return located(entries[place.index].place(), message) if place.option == name else message
     named = [entry for entry in entries if mentions(message, entry.name)]
     if not named:
         return message

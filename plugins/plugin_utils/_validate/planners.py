@@ -14,7 +14,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ...module_utils._backups.schedules.model import parse_backups
 from ...module_utils._base.core.context import split
-from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.errors import EntryPlace, SwarmError, place_of
 from ...module_utils._base.core.plan import Plan
 from ...module_utils._base.core.renames import renamed_options
 from ...module_utils._base.core.table import Json, parse
@@ -100,18 +100,15 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
             empty = work.read()
             result = work.plan(current or empty)
     except SwarmError as error:
-        return Messages(str(error).splitlines())
+        return Messages(error.lines())
     if not isinstance(result, Plan):
         return Messages()
     # it is about a deploy, and not about the inventory
     warnings = [warning for warning in result.warnings if warning != ASSUMED]
-    existing = _existing_entries(module, params)
-    problems = [str(problem) for problem in result.problems if not problem.item.startswith(existing)]
+    problems = [str(problem) for problem in result.problems if not _needs_existing(place_of(problem.item), params)]
     return Messages(problems, warnings)
 
 
-def _existing_entries(module: str, params: Json) -> tuple[str, ...]:
-    """Return the entries whose plan depends on the current options of their object."""
-    if module not in ("services", "containers"):
-        return ()
-    return tuple(f"{module}[{index}]" for index, entry in enumerate(params[module]) if changes_existing(entry))
+def _needs_existing(place: EntryPlace | None, params: Json) -> bool:
+    """Return whether the plan of an entry depends on the current options of its object."""
+    return place is not None and place.option in ("services", "containers") and changes_existing(params[place.option][place.index])

@@ -59,4 +59,4 @@ def counted(number: int, noun: str) -> str:
 def _add(messages: list[str], message: str) -> None:
     # the template behind a placeholder is already listed as not checked
     if message not in messages and UNKNOWN not in message:
-        messages.append(message)
+        messages.append(str(message))

@@ -17,7 +17,8 @@ from __future__ import annotations
 
 import importlib
 import json
-from collections.abc import Mapping
+import re
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -28,7 +29,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_readdress_plan import readdress_plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import split
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError, place_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call, Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read as read_membership
@@ -119,12 +120,20 @@ def planned(name: str, folder: Path, check: bool, monkeypatch: pytest.MonkeyPatc
         work = getattr(module, work_class)(SimpleNamespace(params={**validated.validated_parameters, **context}, check_mode=check))
         plan = work.plan(work.read())
     except SwarmError as error:
+        _check_places(error.lines())
         return {"error": str(error)}
+    _check_places([*map(str, plan.problems), *plan.warnings])
     if not plan.problems:
         again = work.plan(plan.after)
         assert again.steps == (), "a second run would change something"
         assert plan.steps or plan.after == plan.before, "a plan without steps must not change the state"
     return _shown(work, plan)
+
+
+def _check_places(messages: Iterable[str]) -> None:
+    for message in messages:
+        if re.match(r"\w+\[\d+\] \(", message):
+            assert message.startswith(str(place_of(message))), "an f-string has lost the place: use about() and at() of errors.py"
 
 
 def _shown(work: reconcile.Reconciliation[Any], plan: Plan[Any]) -> dict[str, Any]:

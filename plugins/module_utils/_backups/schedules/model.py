@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from ..._base.core.errors import InvalidOptions, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOptions, at
 from ..._base.core.item import parse_items
 from ..._base.core.table import Document
 from ..._base.timers.urls import URL_FIX, is_url
@@ -87,30 +87,35 @@ class RequestedBackup:
         return self.settings.name
 
 
+Mistakes = Iterator[tuple[str, str]]
+"""The option, which is empty for the whole entry, and what is wrong."""
+
+
 def parse_backups(entries: Sequence[Document]) -> tuple[RequestedBackup, ...]:
     """Parse the requested backups. Raises SwarmError for all mistakes."""
     items = parse_items((), entries, "backups")
     errors = []
     backups = []
     for item, entry in zip(items, entries):
-        errors += [SwarmError(f"{item.where}{text}") for text in _mistakes(entry)]
+        for option, text in _mistakes(entry):
+            errors.append(InvalidEntry(at(item.where, option) if option else item.where, text))
         backups.append(RequestedBackup(_settings(entry), item.state == "present", item.where))
     if errors:
         raise InvalidOptions(errors)
     return tuple(backups)
 
 
-def _mistakes(entry: Document) -> Iterator[str]:
+def _mistakes(entry: Document) -> Mistakes:
     names = [("name", entry["name"]), *(("volumes", name) for name in entry["volumes"] or ())]
     names += [(option, entry[option]) for option in ("service", "restore_from") if entry[option]]
     for option, name in names:
         if not _NAME.fullmatch(name):
-            yield f".{option}: {name!r} is not valid. Use letters, digits, _, . and -."
+            yield option, f"{name!r} is not valid. Use letters, digits, _, . and -."
     if entry["state"] == "absent":
         return
     for option in ("repository", "password"):
         if not entry[option]:
-            yield f": the option {option} is missing."
+            yield "", f"the option {option} is missing."
     yield from _mistakes_in_data(entry)
     yield from _mistakes_in_values(entry)
     yield from _mistakes_in_names(entry)
@@ -118,69 +123,69 @@ def _mistakes(entry: Document) -> Iterator[str]:
     yield from _mistakes_in_urls(entry)
 
 
-def _mistakes_in_urls(entry: Document) -> Iterator[str]:
+def _mistakes_in_urls(entry: Document) -> Mistakes:
     for option in URLS:
         if entry[option] and not is_url(entry[option].strip()):
-            yield f".{option}: {URL_FIX}."
+            yield option, f"{URL_FIX}."
     if entry["test_healthchecks_url"] and not entry["test_schedule"]:
-        yield ".test_healthchecks_url: only a scheduled drill calls it. Set test_schedule, or remove it."
+        yield "test_healthchecks_url", "only a scheduled drill calls it. Set test_schedule, or remove it."
 
 
-def _mistakes_in_names(entry: Document) -> Iterator[str]:
+def _mistakes_in_names(entry: Document) -> Mistakes:
     if entry["restore_from"] and not entry["restore_only"]:
-        yield ".restore_from: an entry that saves restores its own snapshots. Set `restore_only: true`, or remove restore_from."
+        yield "restore_from", "an entry that saves restores its own snapshots. Set `restore_only: true`, or remove restore_from."
     sources = [*(entry["volumes"] or ()), *map(posixpath.normpath, entry["folders"] or ())]
     if entry["saved_as"] and not sources:
-        yield ".saved_as: a dump is restored into the volumes of `service`, whatever their names are. Remove saved_as."
+        yield "saved_as", "a dump is restored into the volumes of `service`, whatever their names are. Remove saved_as."
         return
     for source, saved in (entry["saved_as"] or {}).items():
         if posixpath.normpath(str(source)) not in sources:
-            yield f".saved_as: {source!r} is not in volumes or folders. Write `{sources[0]}: NAME`, with its name in the snapshots."
+            yield "saved_as", f"{source!r} is not in volumes or folders. Write `{sources[0]}: NAME`, with its name in the snapshots."
         elif not isinstance(saved, str) or not (_NAME.fullmatch(saved) or saved.startswith("/")):
-            yield f".saved_as: {saved!r} is not valid. Use the name of a volume, or an absolute path."
+            yield "saved_as", f"{saved!r} is not valid. Use the name of a volume, or an absolute path."
 
 
-def _mistakes_in_ssh(entry: Document) -> Iterator[str]:
+def _mistakes_in_ssh(entry: Document) -> Mistakes:
     if (entry["ssh_key"] or entry["ssh_known_hosts"]) and not ssh_destination(entry["repository"] or ""):
-        yield ": ssh_key and ssh_known_hosts need a repository such as sftp:USER@HOST:/PATH. Correct it, or remove them."
+        yield "", "ssh_key and ssh_known_hosts need a repository such as sftp:USER@HOST:/PATH. Correct it, or remove them."
     if entry["ssh_key"] and not re.search(r"PRIVATE KEY-----\r?\n", entry["ssh_key"]):
-        yield ".ssh_key: this is no private key. Give the contents of its file, with the line breaks."
+        yield "ssh_key", "this is no private key. Give the contents of its file, with the line breaks."
     if entry["ssh_known_hosts"] and not re.search(r"\S[ \t]+\S+[ \t]+AAAA", entry["ssh_known_hosts"]):
-        yield ".ssh_known_hosts: this has no line of the form HOST TYPE KEY. Give the output of `ssh-keyscan HOST`."
+        yield "ssh_known_hosts", "this has no line of the form HOST TYPE KEY. Give the output of `ssh-keyscan HOST`."
 
 
-def _mistakes_in_values(entry: Document) -> Iterator[str]:
+def _mistakes_in_values(entry: Document) -> Mistakes:
     if entry["repository"] and not re.match(r"/|[a-z0-9]+:", entry["repository"]):
-        yield ".repository: this is no repository of restic. Use an absolute path, or a location such as sftp:HOST:/PATH."
+        yield "repository", "this is no repository of restic. Use an absolute path, or a location such as sftp:HOST:/PATH."
     for name in entry["env"] or ():
         if _OWN_ENV.fullmatch(name) or not re.fullmatch(r"\w+", name):
-            yield ".env: a name is not valid. Use letters, digits and _, and the options repository and password for these two."
+            yield "env", "a name is not valid. Use letters, digits and _, and the options repository and password for these two."
     for option in ("schedule", "test_schedule"):
         if entry[option] is not None and not re.fullmatch(CALENDAR_EVENT, entry[option]):
-            yield f".{option}: {entry[option]!r} is not valid. Use a calendar event of systemd.time(7), such as '03:00'."
+            yield option, f"{entry[option]!r} is not valid. Use a calendar event of systemd.time(7), such as '03:00'."
     counts = [count for count in (entry["keep"] or {}).values() if count is not None]
     if counts and (min(counts) < 0 or not max(counts)):
-        yield ".keep: no number can be negative, and one must be above 0. To keep all snapshots, set `keep: {}`."
+        yield "keep", "no number can be negative, and one must be above 0. To keep all snapshots, set `keep: {}`."
     if entry["timeout"] < 1:
-        yield ".timeout: this is not valid. Use a number of seconds above 0."
+        yield "timeout", "this is not valid. Use a number of seconds above 0."
     if not 0 <= entry["test_read_percent"] <= 100:
-        yield ".test_read_percent: this is not valid. Use a number from 0 to 100."
+        yield "test_read_percent", "this is not valid. Use a number from 0 to 100."
 
 
-def _mistakes_in_data(entry: Document) -> Iterator[str]:
+def _mistakes_in_data(entry: Document) -> Mistakes:
     kinds = (entry["volumes"] or entry["folders"], entry["command"], entry["database"])
     if sum(map(bool, kinds)) != 1:
-        yield ": a backup has files or a dump. Set either volumes and folders, or command, or database."
+        yield "", "a backup has files or a dump. Set either volumes and folders, or command, or database."
     elif not entry["database"] and bool(entry["command"]) != bool(entry["restore_command"]):
-        yield ": restore_command reads the output of command. Set both."
+        yield "", "restore_command reads the output of command. Set both."
     if entry["pause"] and (entry["command"] or entry["database"]):
-        yield ".pause: a paused task cannot make a dump. Remove pause."
+        yield "pause", "a paused task cannot make a dump. Remove pause."
     for option in ("command", "database", "pause", "restore_on_create", "test_command"):
         if entry[option] and not entry["service"]:
-            yield f".{option}: this option needs a service. Set service."
+            yield option, "this option needs a service. Set service."
     for folder in entry["folders"] or ():
         if not folder.startswith("/") or not folder.isprintable() or not posixpath.normpath(folder).strip("/"):
-            yield f".folders: {folder!r} is not valid. Use an absolute path below /."
+            yield "folders", f"{folder!r} is not valid. Use an absolute path below /."
 
 
 def _settings(entry: Document) -> Settings:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.errors import at
 from ..._base.core.plan import Plan, Problem, Step
 from ..._services.spec.local_data import Storage, local_data
 from ..restic.model import Settings
@@ -88,10 +89,10 @@ def _problems(present: Sequence[RequestedBackup], current: Timers) -> Iterator[P
     for backup in present:
         for option, schedule in (("schedule", backup.settings.schedule), ("test_schedule", backup.settings.test_schedule)):
             if schedule in current.bad_schedules:
-                yield Problem(f"{backup.where}.{option}", current.bad_schedules[schedule], fix)
+                yield Problem(at(backup.where, option), current.bad_schedules[schedule], fix)
         # in a swarm, the server can be a service that gets the new key earlier in this run
         if backup.name in current.refused_keys and not current.is_in_swarm:
-            yield Problem(f"{backup.where}.env", f"the S3 server refuses the key: {current.refused_keys[backup.name]}", WRONG_KEY_FIX)
+            yield Problem(at(backup.where, "env"), f"the S3 server refuses the key: {current.refused_keys[backup.name]}", WRONG_KEY_FIX)
 
 
 def _warnings(requested: Sequence[RequestedBackup], current: Timers) -> Iterator[str]:

@@ -57,7 +57,7 @@ class AnsibleModule(basic.AnsibleModule):
 
     def warn(self, warning: str, **more: Any) -> None:
         """Add a warning to the result."""
-        super().warn(sensitive.without_secrets(warning), **more)
+        super().warn(sensitive.without_secrets(str(warning)), **more)
 
     def log(self, msg: str, log_args: Any = None) -> None:
         """Write to the journal."""

@@ -2,12 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The exceptions of this collection. Only `reconcile.py` and `apply_module.py` turn them into `fail_json`."""
+"""The exceptions of this collection, and the places of messages. Only `reconcile.py` and `apply_module.py` call `fail_json`."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import dataclass, replace
 
 from .private import hide_at
 from .wording import as_yaml
@@ -21,19 +22,91 @@ def sentence(text: str, capital: bool = True) -> str:
     return text if text.endswith((".", "!", "?")) else f"{text}."
 
 
+@dataclass(frozen=True)
+class EntryPlace:
+    """An entry of the list `option`, and the `path` of one of its options, such as ".mounts[1].source"."""
+
+    option: str
+    index: int
+    name: str = ""
+    path: str = ""
+
+    @property
+    def keys(self) -> list[str]:
+        """The names in the path before its first list: a short form can give that list other positions."""
+        return self.path.partition("[")[0].split(".")[1:]
+
+    def __str__(self) -> str:
+        name = f" ({self.name})" if self.name else ""
+        return f"{self.option}[{self.index}]{name}{self.path}"
+
+
+class Placed(str):
+    """A text that begins with its `place`. Formatting it gives a plain text, so extend it with `at` and `about`."""
+
+    place: EntryPlace
+
+    def __reduce__(self) -> tuple[object, ...]:
+        # Ansible pickles results, and stores only plain texts
+        return str, (str(self),)
+
+
+def place_of(text: object) -> EntryPlace | None:
+    """Return the entry that a message is about, if any."""
+    return text.place if isinstance(text, Placed) else None
+
+
+def placed(place: EntryPlace | None, text: str) -> str:
+    """Return a text with this place."""
+    if place is None:
+        return text
+    found = Placed(text)
+    found.place = place
+    return found
+
+
+def entry_at(option: str, index: int, name: str = "") -> str:
+    """Return the `where` of an entry: "networks[3] (backend)"."""
+    place = EntryPlace(option, index, name)
+    return placed(place, str(place))
+
+
+def at(where: str, option: str) -> str:
+    """Return the `where` of an option: "networks[3] (backend).subnets"."""
+    place = place_of(where)
+    return placed(place and replace(place, path=f"{place.path}.{option}"), f"{where}.{option}")
+
+
+def about(where: str, text: str) -> str:
+    """Return the message "WHERE: text"."""
+    return placed(place_of(where), f"{where}: {text}")
+
+
 class SwarmError(Exception):
     """An error for the user; the text is the whole message."""
 
+    def lines(self) -> list[str]:
+        """Return the lines of the message. Unlike `str()`, this keeps their places."""
+        lines = str(self).splitlines()
+        return [placed(place_of(self.args[0]), lines[0]), *lines[1:]] if lines else []
 
-class InvalidOption(SwarmError):
+
+class InvalidEntry(SwarmError):
+    """An error with the message "WHERE: text"."""
+
+    def __init__(self, where: str, text: str) -> None:
+        super().__init__(about(where, text))
+
+
+class InvalidOption(InvalidEntry):
     """The value of an option is not valid, whatever the state of the hosts.
 
     `item` is the option as the user wrote it ("networks[3] (backend).subnets"), `expected` a valid value in words, `found` the value.
     """
 
     def __init__(self, item: str, expected: str, found: object, fix: str = "") -> None:
-        text = f"{item}: {as_yaml(hide_at(item, found))} is not valid. Use {expected}."
-        super().__init__(f"{text} {sentence(fix)}" if fix else text)
+        text = f"{as_yaml(hide_at(item, found))} is not valid. Use {expected}."
+        super().__init__(item, f"{text} {sentence(fix)}" if fix else text)
 
 
 class InvalidOptions(SwarmError):
@@ -42,6 +115,10 @@ class InvalidOptions(SwarmError):
     def __init__(self, errors: Sequence[SwarmError]) -> None:
         super().__init__("\n".join(str(error) for error in errors))
         self.errors = tuple(errors)
+
+    def lines(self) -> list[str]:
+        """Return the lines of all errors."""
+        return [line for error in self.errors for line in error.lines()]
 
 
 class OptionErrors:

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .errors import InvalidOption, OptionErrors
+from .errors import InvalidOption, OptionErrors, at, entry_at
 from .table import Table, parse
 
 OUR_LABELS = "io.meshwork.swarm."
@@ -47,11 +47,10 @@ def parse_items(table: Table, entries: Sequence[Mapping[str, Any]], option: str,
     errors = OptionErrors()
     for index, entry in enumerate(entries):
         name = str(entry.get(key) or "")
-        label = str(entry.get("name") or name)
-        where = f"{option}[{index}] ({label})" if label else f"{option}[{index}]"
+        where = entry_at(option, index, str(entry.get("name") or name))
         if name and name in seen:
             with errors.collect():
-                raise InvalidOption(f"{where}.{key}", f"each {key} only once", name, f"{option}[{seen[name]}] has the same {key}")
+                raise InvalidOption(at(where, key), f"each {key} only once", name, f"{option}[{seen[name]}] has the same {key}")
         seen[name] = index
         state = str(entry.get("state") or "present")
         with errors.collect():
@@ -86,4 +85,5 @@ def of_ours(labels: Mapping[str, str]) -> dict[str, str]:
 def check_labels(item: Item) -> None:
     """Raise InvalidOption for a label with the prefix of this collection, since it would never be compared."""
     for name in of_ours(item.values.get("labels") or {}):
-        raise InvalidOption(f"{item.where}.labels", f"a name without the prefix {OUR_LABELS}, which is reserved for this collection", name)
+        expected = f"a name without the prefix {OUR_LABELS}, which is reserved for this collection"
+        raise InvalidOption(at(item.where, "labels"), expected, name)

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any, Generic, TypedDict, TypeVar
 
-from .errors import sentence
+from .errors import about, sentence
 
 State = TypeVar("State")
 EFFECTS = "_effects"
@@ -82,7 +82,7 @@ class Problem:
     """The option that declares the missing object for check mode."""
 
     def __str__(self) -> str:
-        return f"{self.item}: {sentence(self.reason, capital=False)} {sentence(self.fix)}"
+        return about(self.item, f"{sentence(self.reason, capital=False)} {sentence(self.fix)}")
 
 
 def empty_exclusive_list(kind: str, kept: Sequence[Any], removed: Sequence[str]) -> tuple[Problem, ...]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from .errors import about
 from .item import STACK_LABEL, Item, of_ours, of_users
 from .plan import Problem
 from .table import Difference, Json, Kind, Row, dig
@@ -108,8 +109,9 @@ def stack_warnings(present: Sequence[Item], found: Mapping[str, Item], changed: 
         stack = stack_of(current.document) if current else ""
         similar = next((name for name in sorted(stacks) if item.name.startswith(f"{name}_")), "")
         if stack and item.name in changed and item.values:
-            warnings.append(f"{item.where}: the next `docker stack deploy` of {stack} will overwrite these changes.")
+            warnings.append(about(item.where, f"the next `docker stack deploy` of {stack} will overwrite these changes."))
         elif current is None and similar:
             inner = item.name[len(similar) + 1 :]
-            warnings.append(f"{item.where}: stack {similar} can no longer have a service {inner}, because its full name would be the same.")
+            reason = f"stack {similar} can no longer have a service {inner}, because its full name would be the same."
+            warnings.append(about(item.where, reason))
     return warnings

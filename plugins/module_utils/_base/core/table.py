@@ -17,7 +17,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from .errors import InvalidOption, OptionErrors, SwarmError
+from .errors import InvalidEntry, InvalidOption, OptionErrors, at
 from .sensitive import hide_change
 from .wording import describe_change, value_text
 
@@ -178,9 +178,9 @@ def _parse(row: Row, written: Any, item: str) -> Any:
     try:
         return row.kind.parse(written)
     except Unfit as error:
-        raise InvalidOption(f"{item}.{row.option}{error.place}", str(error), error.found) from None
+        raise InvalidOption(at(item, f"{row.option}{error.place}"), str(error), error.found) from None
     except ValueError as error:
-        raise InvalidOption(f"{item}.{row.option}", str(error), written) from None
+        raise InvalidOption(at(item, row.option), str(error), written) from None
 
 
 def read(table: Table, document: Mapping[str, Any]) -> dict[str, Any]:
@@ -249,7 +249,7 @@ def too_new(table: Table, values: Values, api: tuple[int, int]) -> list[tuple[st
 def check_api(table: Table, values: Values, api: tuple[int, int], item: str) -> None:
     """Raise SwarmError for an option that needs a newer Engine, which would ignore it without an error."""
     for option, since in too_new(table, values, api):
-        raise SwarmError(f"{item}.{option}: this option needs {_engine(since)}, and this host has {_engine(api)}. Remove the option.")
+        raise InvalidEntry(at(item, option), f"this option needs {_engine(since)}, and this host has {_engine(api)}. Remove the option.")
 
 
 def _engine(api: tuple[int, int]) -> str:

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ..._base.core.errors import SwarmError
+from ..._base.core.errors import InvalidEntry, about
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Difference, differences, merged, read, write
@@ -183,7 +183,7 @@ def find_id(name: str, found: Nodes, where: str, removes: bool) -> str:
         return name
     if len(named) > 1:
         ids = ", ".join(f"{node.id} ({node.document['Status']['State']})" for node in named)
-        raise SwarmError(f"{where}: {len(named)} nodes have the hostname {name}. Set `id` to one of {ids}.")
+        raise InvalidEntry(where, f"{len(named)} nodes have the hostname {name}. Set `id` to one of {ids}.")
     return named[0].id
 
 
@@ -191,9 +191,8 @@ def _refuse_inventory_name(name: str, found: Nodes, where: str) -> None:
     """Raise SwarmError if a node has this name in the inventory. It can be matched by its address alone, which is too weak to change it."""
     for node in found:
         if node_name(node) == name:
-            raise SwarmError(
-                f"{where}: {name} is a name in the inventory. Set `name` to its hostname {hostname(node)}, or `id` to {node.id}."
-            )
+            fix = f"Set `name` to its hostname {hostname(node)}, or `id` to {node.id}."
+            raise InvalidEntry(where, f"{name} is a name in the inventory. {fix}")
 
 
 def _unknown_hostnames(requested: RequestedNodes, found: Nodes) -> Iterator[str]:
@@ -201,7 +200,7 @@ def _unknown_hostnames(requested: RequestedNodes, found: Nodes) -> Iterator[str]
     for item in requested.items:
         if item.state == "absent" and item.name in requested.unmatched:
             known = ", ".join(sorted(map(hostname, found)))
-            yield f"{item.where}: no node has this hostname, so the module removes nothing. The hostnames are {known}."
+            yield about(item.where, f"no node has this hostname, so the module removes nothing. The hostnames are {known}.")
 
 
 def null_labels(entries: Sequence[Mapping[str, Any]]) -> dict[str, list[str]]:

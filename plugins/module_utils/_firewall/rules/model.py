@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from ..._base.core.errors import InvalidOption
+from ..._base.core.errors import InvalidOption, at, entry_at
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
 
 FAMILIES = (4, 6)
@@ -292,7 +292,7 @@ def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ..
     found: dict[tuple[int, str], Published] = {}
     for index, entry in enumerate(entries):
         ports, protocol = port_range(entry["port"]), entry.get("protocol") or "tcp"
-        where = f"published[{index}].port"
+        where = at(entry_at("published", index), "port")
         # "80:8080" is the syntax of `publish`, and would close all ports between the two
         if not ports or ":" in str(entry["port"]):
             raise InvalidOption(where, "a port from 1 to 65535, or a range such as 8000-8009", entry["port"])
@@ -303,7 +303,7 @@ def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ..
         sources: dict[int, list[str]] = {family: [] for family in FAMILIES}
         for number, source in enumerate(entry["sources"]):
             if source != PEERS:
-                subnet = _subnet(f"published[{index}].sources[{number}]", source)
+                subnet = _subnet(at(entry_at("published", index), f"sources[{number}]"), source)
                 sources[subnet.version].append(str(subnet.network_address) if subnet.num_addresses == 1 else str(subnet))
         ordered = {family: tuple(sorted(set(subnets), key=_subnet_number)) for family, subnets in sources.items()}
         found[ports.start, protocol] = Published(protocol, ports.start, ordered, PEERS in entry["sources"], len(ports))
@@ -329,7 +329,7 @@ def parse_peers(values: Sequence[Any]) -> dict[int, tuple[str, ...]]:
         raise InvalidOption("peers", "the addresses of all hosts of the cluster", list(values))
     found: dict[int, dict[int, str]] = {family: {} for family in FAMILIES}
     for index, value in enumerate(values):
-        item, text = f"peers[{index}]", str(value).strip()
+        item, text = entry_at("peers", index), str(value).strip()
         try:
             address = ipaddress.ip_address(text)
         except ValueError:

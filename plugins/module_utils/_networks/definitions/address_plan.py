@@ -18,7 +18,7 @@ from typing import Any, Union
 
 from ..._base.core.bridge_subnets import SMALLEST_SUMMARY, SSH_CLIENT, LocalAddresses, describe
 from ..._base.core.context import Context
-from ..._base.core.errors import InvalidOption
+from ..._base.core.errors import InvalidOption, about
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.values import host_part, overlap, subnet
@@ -179,7 +179,7 @@ def check_host_addresses(
         if reason and item.name in mtu_is_set:
             problems.append(Problem(where, f"mtu {item.values['mtu']} is too large: {reason}", f"Set `mtu: {mtu}` or less"))
         elif reason:
-            warnings.append(f"{where}: large packets will be fragmented or lost: {reason}. Set `mtu: {mtu}`.")
+            warnings.append(about(where, f"large packets will be fragmented or lost: {reason}. Set `mtu: {mtu}`."))
     for item in existing:
         warnings += _overlap_warnings(item, hosts)
         reason, mtu = _mtu_fault(item, hosts)

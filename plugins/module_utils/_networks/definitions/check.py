@@ -9,7 +9,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Sequence
 
-from ..._base.core.errors import InvalidOption, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOption, at
 from ..._base.core.item import Item, check_labels
 from .model import NODE_LOCAL, container_mtu, requested_driver, subnets_of, underlay_mtu
 from .names import check_swarm_name
@@ -33,17 +33,17 @@ def check_network(item: Item) -> None:
         _refuse(item, ("subnets", "ipam_driver", "ipam_opts", "enable_ipv6", "mtu", "driver_opts"), f"{reason}. {fix}.")
     if driver == "overlay" and not config_only:
         if item.values.get("scope") == "local":
-            raise InvalidOption(f"{item.where}.driver", "bridge, macvlan or ipvlan for a local network", driver)
+            raise InvalidOption(at(item.where, "driver"), "bridge, macvlan or ipvlan for a local network", driver)
         _check_overlay(item)
     else:
         _refuse(item, ("encrypted", "vnis"), "only networks with the driver overlay have this option. Remove it.")
     if driver in ("host", "null") and item.name not in ("host", "none") and not config_only:
-        raise InvalidOption(f"{item.where}.driver", f"another driver: Docker allows only one network with the driver {driver}", driver)
+        raise InvalidOption(at(item.where, "driver"), f"another driver: Docker allows only one network with the driver {driver}", driver)
     if item.values.get("mtu") is not None and item.values["mtu"] < 68:
-        raise InvalidOption(f"{item.where}.mtu", "at least 68, the minimum for IPv4", item.values["mtu"])
+        raise InvalidOption(at(item.where, "mtu"), "at least 68, the minimum for IPv4", item.values["mtu"])
     parallel = item.values.get("parallel_subnet")
     if parallel and ipaddress.ip_network(parallel).version != 4:
-        raise InvalidOption(f"{item.where}.parallel_subnet", "an IPv4 subnet such as 10.20.250.0/24", parallel)
+        raise InvalidOption(at(item.where, "parallel_subnet"), "an IPv4 subnet such as 10.20.250.0/24", parallel)
     _check_subnets(item)
 
 
@@ -51,7 +51,7 @@ def _check_name(item: Item) -> None:
     """A local network can have almost any name, and its entry can describe a predefined one."""
     in_swarm = item.values.get("scope") == "swarm"
     if item.name == "default" or (item.name in PREDEFINED_TRAITS and in_swarm):
-        raise InvalidOption(f"{item.where}.name", "another name: Docker reserves this one", item.name)
+        raise InvalidOption(at(item.where, "name"), "another name: Docker reserves this one", item.name)
     if in_swarm or (requested_driver(item) == "overlay" and not item.values.get("config_only")):
         check_swarm_name(item)
 
@@ -60,14 +60,14 @@ def _refuse(item: Item, options: Sequence[str], message: str) -> None:
     """Raise SwarmError if one of the options is set. The values false, 0 and empty are allowed, because they change nothing."""
     for option in options:
         if item.values.get(option):
-            raise SwarmError(f"{item.where}.{option}: {message}")
+            raise InvalidEntry(at(item.where, option), message)
 
 
 def _check_config_only(item: Item) -> None:
     """Check the same rules as validateConfiguration in moby libnetwork."""
     if item.values.get("scope") == "swarm":
         message = "a config-only network exists on one host, not in the swarm. Set `scope: local`, or use swarm_local_networks."
-        raise SwarmError(f"{item.where}.config_only: {message}")
+        raise InvalidEntry(at(item.where, "config_only"), message)
     # the Engine reports the driver null for a config-only network
     driver = () if item.values.get("driver") == "null" else ("driver",)
     message = "a config-only network cannot have this option. Set it on the networks that use this one in `config_from`."
@@ -78,7 +78,7 @@ def _check_config_from(item: Item) -> None:
     """Check the same rules as validateConfiguration in moby libnetwork, which also refuses labels."""
     if requested_driver(item) not in NODE_LOCAL:
         raise InvalidOption(
-            f"{item.where}.driver", f"{', '.join(NODE_LOCAL[:-1])} or {NODE_LOCAL[-1]} with config_from", requested_driver(item)
+            at(item.where, "driver"), f"{', '.join(NODE_LOCAL[:-1])} or {NODE_LOCAL[-1]} with config_from", requested_driver(item)
         )
     message = "this option is not allowed together with `config_from`. Set it on the config-only network."
     _refuse(item, ("subnets", "ipam_driver", "ipam_opts", "enable_ipv6", "mtu", "driver_opts", "labels"), message)
@@ -91,38 +91,40 @@ def _check_overlay(item: Item) -> None:
     if item.values.get("encrypted") and mtu is not None and mtu % 4:
         # ESP pads packets to a multiple of 4. Its header needs room, too, if the value is that of a network without encryption
         fitting = max(68, container_mtu(underlay_mtu(mtu, encrypted=False), encrypted=True))
-        raise InvalidOption(f"{item.where}.mtu", f"a multiple of 4 on an encrypted network, such as {fitting}", mtu)
+        raise InvalidOption(at(item.where, "mtu"), f"a multiple of 4 on an encrypted network, such as {fitting}", mtu)
     subnet_count = len(pools) if pools else 1
     if vnis and len(vnis) != subnet_count:
         expected = "one VNI for each subnet" if pools else "one VNI for the subnet from the default address pools"
-        raise InvalidOption(f"{item.where}.vnis", expected, list(vnis))
+        raise InvalidOption(at(item.where, "vnis"), expected, list(vnis))
     if pools is not None and not pools:
-        raise SwarmError(f"{item.where}.subnets: the list is empty. Remove this option to get a subnet from the default address pools.")
+        fix = "Remove this option to get a subnet from the default address pools."
+        raise InvalidEntry(at(item.where, "subnets"), f"the list is empty. {fix}")
     if vnis is not None and not vnis:
-        raise SwarmError(f"{item.where}.vnis: the list is empty. Remove this option, and Docker chooses a VNI.")
+        raise InvalidEntry(at(item.where, "vnis"), "the list is empty. Remove this option, and Docker chooses a VNI.")
     for pool in pools or ():
         if ipaddress.ip_network(pool.subnet).num_addresses < 8:
             smallest = "/29" if ipaddress.ip_network(pool.subnet).version == 4 else "/125"
-            raise InvalidOption(f"{item.where}.subnets", f"a subnet of {smallest} or larger: Docker itself needs 4 addresses", pool.subnet)
+            expected = f"a subnet of {smallest} or larger: Docker itself needs 4 addresses"
+            raise InvalidOption(at(item.where, "subnets"), expected, pool.subnet)
         if pool.aux_addresses:
             message = "Docker ignores this option on networks of the swarm. Set an `ip_range` without these addresses."
-            raise SwarmError(f"{item.where}.subnets.aux_addresses: {message}")
+            raise InvalidEntry(at(item.where, "subnets.aux_addresses"), message)
 
 
 def _check_subnets(item: Item) -> None:
     subnets = subnets_of(item)
-    where = f"{item.where}.subnets"
+    where = at(item.where, "subnets")
     for index, own in enumerate(subnets):
         for other in subnets[index + 1 :]:
             if ipaddress.ip_network(own).overlaps(ipaddress.ip_network(other)):
-                raise SwarmError(f"{where}: {own} and {other} overlap. Use subnets that do not overlap.")
+                raise InvalidEntry(where, f"{own} and {other} overlap. Use subnets that do not overlap.")
     versions = [ipaddress.ip_network(own).version for own in subnets]
     if 6 in versions and not item.values.get("enable_ipv6"):
-        raise SwarmError(f"{item.where}.enable_ipv6: the network has an IPv6 subnet. Set `enable_ipv6: true`.")
+        raise InvalidEntry(at(item.where, "enable_ipv6"), "the network has an IPv6 subnet. Set `enable_ipv6: true`.")
     # for an overlay network, this depends on the Engine
     if item.values.get("enable_ipv6") and 6 not in versions and subnets and requested_driver(item) != "overlay":
-        raise SwarmError(f"{where}: enable_ipv6 is true, but there is no IPv6 subnet. Add one, such as fd00:20::/64.")
+        raise InvalidEntry(where, "enable_ipv6 is true, but there is no IPv6 subnet. Add one, such as fd00:20::/64.")
     if subnets and 4 not in versions and item.values.get("scope") == "local" and item.values.get("enable_ipv4", True):
-        raise SwarmError(f"{where}: there is no IPv4 subnet, so Docker would add one from its own pool. Add an IPv4 subnet.")
+        raise InvalidEntry(where, "there is no IPv4 subnet, so Docker would add one from its own pool. Add an IPv4 subnet.")
     if requested_driver(item) == "bridge" and not item.values.get("config_only") and versions.count(4) > 1:
-        raise SwarmError(f"{where}: a bridge network can have only one IPv4 subnet. Remove the others.")
+        raise InvalidEntry(where, "a bridge network can have only one IPv4 subnet. Remove the others.")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from ..._base.core.errors import InvalidOption
+from ..._base.core.errors import InvalidOption, at
 from ..._base.core.item import Item
 
 LONGEST_NAME = 63
@@ -20,4 +20,4 @@ def check_swarm_name(item: Item) -> None:
     """Raise InvalidOption if the swarm refuses the name."""
     if not _NAME.fullmatch(item.name) or len(item.name) > LONGEST_NAME:
         expected = f"up to {LONGEST_NAME} letters and digits, with - and _ between them"
-        raise InvalidOption(f"{item.where}.name", expected, item.name)
+        raise InvalidOption(at(item.where, "name"), expected, item.name)

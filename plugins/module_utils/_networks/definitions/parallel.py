@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from ..._base.core.errors import about
 from ..._base.core.item import JOURNAL, Item
 from .model import Networks
 
@@ -40,10 +41,9 @@ def without_moving_options(
         if replaced and protected:
             item = replace(item, values={option: value for option, value in item.values.items() if option not in protected})
             shown = " and ".join(dict.fromkeys(option.partition(".")[0] for option in protected))
-            warnings.append(
-                f"{item.where}: {shown} are not compared until the interrupted replacement of network {replaced} is complete. "
-                f"The playbook site completes it, unless its tags leave out {INGRESS if replaced == INGRESS else 'networks'}."
-            )
+            reason = f"{shown} are not compared until the interrupted replacement of network {replaced} is complete"
+            fix = f"The playbook site completes it, unless its tags leave out {INGRESS if replaced == INGRESS else 'networks'}"
+            warnings.append(about(item.where, f"{reason}. {fix}."))
         result.append(item)
     return tuple(result), warnings
 

@@ -10,6 +10,7 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from ..._base.core.errors import about, at
 from ..._base.core.item import Item, owned
 from ..._base.core.plan import Plan, Problem, empty_exclusive_list
 from .address_plan import HostAddresses, check_host_addresses, with_chosen_mtu
@@ -161,14 +162,12 @@ def check_ipv6(networks: Mapping[str, Item], engine_major: int) -> tuple[list[Pr
             reason = f"Docker {engine_major} cannot allocate an overlay network with the IPv6 subnet {subnets} (moby/moby#52469)"
             problems.append(Problem(where, reason, IPV6_FIX))
         elif subnets:
-            warnings.append(
-                f"{where}: Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN} cannot allocate an overlay network with the IPv6 subnet "
-                f"{subnets} (moby/moby#52469). {IPV6_FIX} before a manager runs one of these versions."
-            )
+            reason = f"Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN} cannot allocate an overlay network with the IPv6 subnet {subnets}"
+            warnings.append(about(where, f"{reason} (moby/moby#52469). {IPV6_FIX} before a manager runs one of these versions."))
         elif 0 < engine_major < FIRST_WITHOUT_SUBNETS:
-            problems.append(
-                Problem(f"{where}.subnets", "enable_ipv6 is true, but there is no IPv6 subnet", "Add one, such as fd00:20::/64")
-            )
+            reason = "enable_ipv6 is true, but there is no IPv6 subnet"
+            problems.append(Problem(at(where, "subnets"), reason, "Add one, such as fd00:20::/64"))
         else:
-            warnings.append(f"{where}: the swarm assigns no IPv6 addresses on this network, so its containers must use IPv4 between nodes.")
+            reason = "the swarm assigns no IPv6 addresses on this network"
+            warnings.append(about(where, f"{reason}, so its containers must use IPv4 between nodes."))
     return problems, warnings

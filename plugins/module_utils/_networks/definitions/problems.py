@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 
+from ..._base.core.errors import about
 from ..._base.core.item import Item, owned
 from ..._base.core.plan import Problem
 from ..._cluster.membership.addresses import overlaps
@@ -95,10 +96,9 @@ def hidden_subnet_warnings(requested: Sequence[Item], existing: Mapping[str, Ite
     warnings = []
     for network in requested:
         if subnets_of(network) and network.name in existing and hides_subnets(existing[network.name].document):
-            warnings.append(
-                f"{network.where}: this Engine does not show the subnets of a config-only network, so they are not compared. "
-                "Run the module as root on the host of the Engine, where it reads them from the files of Docker."
-            )
+            reason = "this Engine does not show the subnets of a config-only network, so they are not compared"
+            fix = "Run the module as root on the host of the Engine, where it reads them from the files of Docker"
+            warnings.append(str(Problem(network.where, reason, fix)))
     return warnings
 
 
@@ -178,7 +178,7 @@ def missing_config_warnings(missing: Sequence[Item], current: Networks, planned:
     existing = _config_only_names(current.items).union(planned)
     names = [(item.where, item.values.get("config_from")) for item in missing]
     return tuple(
-        f"{where}: there is no config-only network {name} on this manager. Nodes without it reject the tasks."
+        about(where, f"there is no config-only network {name} on this manager. Nodes without it reject the tasks.")
         for where, name in names
         if name and name not in existing
     )

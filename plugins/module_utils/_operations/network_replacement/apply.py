@@ -13,7 +13,7 @@ from itertools import takewhile
 from typing import Any
 
 from ..._base.core.context import NetworksContext
-from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequence
+from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequence, at
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Step
@@ -241,7 +241,7 @@ class NetworksWork(ManagerWork[Networks]):
 def _with_scope(item: Item, scope: str) -> Item:
     if item.values.get("scope", scope) != scope:
         fix = "Manage networks of different scopes in separate tasks, with the option scope of the module"
-        raise InvalidOption(f"{item.where}.scope", scope, item.values["scope"], fix)
+        raise InvalidOption(at(item.where, "scope"), scope, item.values["scope"], fix)
     return replace(item, values={**item.values, "scope": scope})
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 
+from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Json
@@ -95,4 +96,4 @@ def container_warnings(replacement: Replacement, stage: Stage, current: UsedNetw
     if not known or stage.on_network or current.container_nodes is None:
         return []
     fix = "Those in swarm_containers get the new one. Disconnect and connect the others before you start them."
-    return [f"{replacement.requested.where}: stopped containers keep the ID of the old network: {', '.join(known)}. {fix}"]
+    return [about(replacement.requested.where, f"stopped containers keep the ID of the old network: {', '.join(known)}. {fix}")]

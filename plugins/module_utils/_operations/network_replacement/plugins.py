@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from ..._base.core.errors import at
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.wording import list_names
@@ -60,7 +61,7 @@ def check_plugins(requested: Sequence[Item], current: Networks, plugins: Plugins
     problems, warnings = [], []
     by_name = {item.name: item for item in current.items}
     for network, option, name in requested_plugins(requested):
-        where, existing = f"{network.where}.{option}", by_name.get(network.name)
+        where, existing = at(network.where, option), by_name.get(network.name)
         is_new = existing is None or existing.values[option] != name
         tagged = sorted(own for own in plugins.own if own.rpartition(":")[0] == name)
         if tagged and is_new:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..._base.core.errors import at
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import differences
@@ -46,7 +47,7 @@ def replacement_problems(replacement: Replacement, stage: Stage, current: UsedNe
     unknown = [name for name in replacement.requested.values.get("replace_order") or () if name not in names]
     if unknown and replacement.policy == "rolling" and not replacement.parallel:
         fix = f"Use only services on this network: {', '.join(names)}" if names else "Remove this option: no service uses the network"
-        problems.append(Problem(f"{where}.replace_order", f"{', '.join(unknown)} does not use the network", fix))
+        problems.append(Problem(at(where, "replace_order"), f"{', '.join(unknown)} does not use the network", fix))
     if not replacement.parallel:
         problems += [problem for name in names for problem in _service_problems(where, current.services[name], stage)]
     return problems
@@ -89,7 +90,7 @@ def subnet_problems(replacement: Replacement, others: Sequence[Item], hosts: Hos
         if host_subnet.subnet not in reported and overlap(parallel, host_subnet.subnet)
     ]
     fix = "Use a subnet that is free on every host, or remove this option to use one from the default address pools"
-    return problems + [Problem(f"{where}.parallel_subnet", f"{parallel} overlaps {conflict}", fix) for conflict in conflicts]
+    return problems + [Problem(at(where, "parallel_subnet"), f"{parallel} overlaps {conflict}", fix) for conflict in conflicts]
 
 
 def option_problems(

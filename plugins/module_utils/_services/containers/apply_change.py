@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..._base.core.errors import EngineError, NotReady, SwarmError, sentence
+from ..._base.core.errors import EngineError, InvalidEntry, NotReady, SwarmError, sentence
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Step
 from ..._base.core.table import Json, differences, dig
@@ -243,7 +243,7 @@ class Changes:
         ignored = differences(CONTAINER, entry.values, self._containers.one(trial.started, entry).values)
         if ignored:
             warnings = answer.get("Warnings") or ()
-            raise SwarmError(" ".join([f"{entry.where}: Docker has ignored an option: {ignored[0]}.", *warnings]))
+            raise InvalidEntry(entry.where, " ".join([f"Docker has ignored an option: {ignored[0]}.", *warnings]))
 
     def _reconnect(self, old: Item, networks: tuple[str, ...]) -> None:
         for network in networks:

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import InvalidOption, OptionErrors, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOption, OptionErrors, at
 from ..._base.core.item import Item, check_labels, parse_items
 from ..._base.core.stack import labels_row
 from ..._base.core.table import Json, Kind, Row, Table, dig, nested
@@ -210,22 +210,23 @@ def check_sysctls(item: Item, api: tuple[int, int]) -> None:
         found = re.fullmatch(r"(net\.[^.]+\.[^.]+)\.eth[^.]*\.(.+)", name)
         if found:
             option = f"com.docker.network.endpoint.sysctls: {found[1]}.IFNAME.{found[2]}={value}"
-            raise SwarmError(f"{item.where}.sysctls: since Docker 27, {name} belongs to a network. Set `{option}` in its driver_opts.")
+            fix = f"Set `{option}` in its driver_opts."
+            raise InvalidEntry(at(item.where, "sysctls"), f"since Docker 27, {name} belongs to a network. {fix}")
 
 
 def _check_name(item: Item) -> None:
     if not _NAME.fullmatch(item.name):
-        raise InvalidOption(f"{item.where}.name", "two or more letters, digits, _, . or -, with a letter or a digit first", item.name)
+        raise InvalidOption(at(item.where, "name"), "two or more letters, digits, _, . or -, with a letter or a digit first", item.name)
 
 
 def _check_networks(item: Item) -> None:
     networks = item.values.get("networks")
     if networks == ():
-        raise SwarmError(f"{item.where}.networks: the list is empty. Use [none] for no network, or [bridge] for Docker's default.")
+        raise InvalidEntry(at(item.where, "networks"), "the list is empty. Use [none] for no network, or [bridge] for Docker's default.")
     for index, network in enumerate(networks or ()):
-        name, place = network["name"], f"{item.where}.networks[{index}]"
+        name, place = network["name"], at(item.where, f"networks[{index}]")
         if name in ALONE and len(networks or ()) > 1:
-            raise SwarmError(f"{place}: a container on the network {name} can have no other network. Remove one of them.")
+            raise InvalidEntry(place, f"a container on the network {name} can have no other network. Remove one of them.")
         for option in ("aliases", "ipv4_address", "ipv6_address"):
             if name in PREDEFINED and network.get(option):
-                raise SwarmError(f"{place}.{option}: Docker does not support this on the network {name}. Use a network of your own.")
+                raise InvalidEntry(at(place, option), f"Docker does not support this on the network {name}. Use a network of your own.")

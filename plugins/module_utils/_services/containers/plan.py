@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.errors import about
 from ..._base.core.item import Item, owned
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, Values, differences, dig
@@ -94,7 +95,7 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
         old = found.items.get(entry.name) or previous
         if old and "networks" in entry.values and any(map(PARALLEL.match, _endpoints(old))):
             entry = replace(entry, values={option: value for option, value in entry.values.items() if option != "networks"})
-            warnings.append(f"{entry.where}: its networks stay unchanged until the interrupted replacement of a network is complete.")
+            warnings.append(about(entry.where, "its networks stay unchanged until the interrupted replacement of a network is complete."))
         if old and previous:
             entry_steps, result = _plan_interrupted(entry, old, previous, found)
         else:
@@ -152,14 +153,13 @@ def _plan_interrupted(entry: Item, new: Item, previous: Item, found: Containers)
 def _losses(old: Item, new: Item) -> Iterator[str]:
     """Yield what a recreated container does not get from the old one, although its entry does not show that."""
     for name, path in left_behind(new.document, old.document):
-        yield (
-            f"{new.where}: the data in {path} is in the anonymous volume {name}, and the new container will not see it. Copy the data "
-            "to the new mount, or use this volume as its source. `docker volume prune` deletes a volume that no container has."
-        )
+        reason = f"the data in {path} is in the anonymous volume {name}, and the new container will not see it"
+        fix = "Copy the data to the new mount, or use this volume as its source"
+        yield about(new.where, f"{reason}. {fix}. `docker volume prune` deletes a volume that no container has.")
     kept = other_options(new.document)
     for target, words in other_options(old.document).items():
         if target not in kept and any(mount["target"] == target for mount in new.values["mounts"]):
-            yield f"{new.where}: the mount at {target} loses the options {','.join(words)}, which do not fit its entry."
+            yield about(new.where, f"the mount at {target} loses the options {','.join(words)}, which do not fit its entry.")
 
 
 def _plan_entry(entry: Item, old: Item | None, found: Containers) -> tuple[list[Step], Item | None]:

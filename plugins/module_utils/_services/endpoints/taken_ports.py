@@ -156,8 +156,7 @@ def _earlier_senders(where: str, new: Sequence[Port]) -> Iterator[str]:
     """
     numbers = [port.published for port in new if (port.protocol, port.mode) == ("udp", "ingress")]
     if numbers:
-        yield (
-            f"{where}: clients that already send to {ranges(numbers)}/udp miss the service until their conntrack entries are deleted. "
-            "The playbooks and roles do so on their hosts. After a failed run, or on other nodes, "
-            f"run `conntrack -D -p udp --dport {numbers[0] if len(numbers) == 1 else 'PORT'}`."
-        )
+        reason = f"clients that already send to {ranges(numbers)}/udp miss the service until their conntrack entries are deleted"
+        command = f"conntrack -D -p udp --dport {numbers[0] if len(numbers) == 1 else 'PORT'}"
+        fix = f"The playbooks and roles do so on their hosts. After a failed run, or on other nodes, run `{command}`"
+        yield str(Problem(where, reason, fix))

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote, unquote, urlsplit
 
-from ..._base.core.errors import SwarmError
+from ..._base.core.errors import InvalidEntry, SwarmError, at
 from ..._base.core.table import Document, Json, dig
 
 LABEL = "meshwork.swarm.check"
@@ -115,16 +115,16 @@ def parse_check(entry: Document, where: str) -> Check:
     if entry.get("url"):
         entry = {**entry, **_split_url(entry, where)}
     if not 0 < entry.get("port", 0) < 65536:
-        raise SwarmError(f"{where}.port: set the port of the service, from 1 to 65535.")
+        raise InvalidEntry(at(where, "port"), "set the port of the service, from 1 to 65535.")
     path = entry.get("path", "/")
     if not path.startswith("/"):
-        raise SwarmError(f"{where}.path: must begin with a slash, such as /health.")
+        raise InvalidEntry(at(where, "path"), "must begin with a slash, such as /health.")
     scheme = entry.get("scheme", "http")
     if scheme not in DEFAULT_PORTS:
-        raise SwarmError(f"{where}.scheme: must be http or https.")
+        raise InvalidEntry(at(where, "scheme"), "must be http or https.")
     timeout = entry.get("timeout", DEFAULT_TIMEOUT)
     if not 0 < timeout <= MAX_TIMEOUT:
-        raise SwarmError(f"{where}.timeout: must be above 0, and at most {MAX_TIMEOUT} seconds.")
+        raise InvalidEntry(at(where, "timeout"), f"must be above 0, and at most {MAX_TIMEOUT} seconds.")
     return Check(
         service="" if entry.get("url") else entry["service"],
         host=entry.get("host", ""),
@@ -144,29 +144,29 @@ def parse_check(entry: Document, where: str) -> Check:
 
 def _check_subject(entry: Document, where: str) -> None:
     if entry.get("stack") and not entry.get("url"):
-        raise SwarmError(f"{where}.stack: this option is for a url. Set service, with the prefix of its stack, and port.")
+        raise InvalidEntry(at(where, "stack"), "this option is for a url. Set service, with the prefix of its stack, and port.")
     if not entry.get("url") and not entry.get("service"):
-        raise SwarmError(f"{where}: set either url, or service and port.")
+        raise InvalidEntry(where, "set either url, or service and port.")
     if entry.get("stack") and entry.get("service"):
-        raise SwarmError(f"{where}: set either stack or service. The name of a service has the prefix of its stack.")
+        raise InvalidEntry(where, "set either stack or service. The name of a service has the prefix of its stack.")
 
 
 def _check_types(entry: Document, where: str) -> None:
     """Check the names and types of the options. Ansible has not validated those of a label."""
     for option, value in entry.items():
         if option not in OPTIONS:
-            raise SwarmError(f"{where}: unknown option {option}. Use {', '.join(OPTIONS)}.")
+            raise InvalidEntry(where, f"unknown option {option}. Use {', '.join(OPTIONS)}.")
         types, description = _TYPES[OPTIONS[option]["type"]]
         if not isinstance(value, types) or (isinstance(value, bool) and bool not in types):
-            raise SwarmError(f"{where}.{option}: must be {description}.")
+            raise InvalidEntry(at(where, option), f"must be {description}.")
 
 
 def _split_url(entry: Document, where: str) -> Document:
     """Return the scheme, host, port and path of the option `url`."""
     for option in ("port", "path", "scheme"):
         if option in entry:
-            raise SwarmError(f"{where}.{option}: this option is for a check without a url. Put it into the url.")
-    invalid = SwarmError(f"{where}.url: must be a URL such as https://app.example.org/health.")
+            raise InvalidEntry(at(where, option), "this option is for a check without a url. Put it into the url.")
+    invalid = InvalidEntry(at(where, "url"), "must be a URL such as https://app.example.org/health.")
     try:
         url = urlsplit(entry["url"])
         port = url.port
@@ -176,7 +176,7 @@ def _split_url(entry: Document, where: str) -> Document:
     if url.scheme not in DEFAULT_PORTS or port == 0 or not re.fullmatch(r"[\w.:%-]+", host):
         raise invalid
     if url.username is not None:
-        raise SwarmError(f"{where}.url: must not contain a user. Set the header Authorization.")
+        raise InvalidEntry(at(where, "url"), "must not contain a user. Set the header Authorization.")
     path = url.path or "/"
     if url.query:
         path += f"?{url.query}"
@@ -187,7 +187,7 @@ def _parse_status(given: Any, where: str) -> tuple[int, ...]:
     codes = given if isinstance(given, list) else [given]
     for code in codes:
         if not isinstance(code, int) or not 200 <= code <= 599:
-            raise SwarmError(f"{where}.status: must have status codes from 200 to 599.")
+            raise InvalidEntry(at(where, "status"), "must have status codes from 200 to 599.")
     return tuple(codes)
 
 
@@ -196,9 +196,9 @@ def _parse_headers(given: Mapping[Any, Any], where: str) -> dict[str, str]:
     for name, value in given.items():
         # a missing space in YAML makes a value part of its name
         if not _HEADER_NAME.fullmatch(str(name)) or value is None:
-            raise SwarmError(f"{where}.headers: an entry is not valid. Write `Name: value`.")
+            raise InvalidEntry(at(where, "headers"), "an entry is not valid. Write `Name: value`.")
         if type(value) in (bool, float, list, dict) or not _HEADER_VALUE.fullmatch(str(value).strip()):
-            raise SwarmError(f"{where}.headers: {name} must be one line of ASCII text, in quotes.")
+            raise InvalidEntry(at(where, "headers"), f"{name} must be one line of ASCII text, in quotes.")
         headers[str(name)] = str(value).strip()
     return headers
 
@@ -214,9 +214,9 @@ def parse_label(service: str, text: str) -> list[Check]:
     checks = []
     for entry in entries:
         if not isinstance(entry, dict):
-            raise SwarmError(f"""{where}: must be JSON, such as '{{"port": 8080, "path": "/health"}}'.""")
+            raise InvalidEntry(where, """must be JSON, such as '{"port": 8080, "path": "/health"}'.""")
         if "url" in entry or "service" in entry or "stack" in entry:
-            raise SwarmError(f"{where}: a label checks its own service. Remove url, service and stack.")
+            raise InvalidEntry(where, "a label checks its own service. Remove url, service and stack.")
         checks.append(parse_check({**entry, "service": service}, where))
     return checks
 

@@ -14,6 +14,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Values, differences, dig
@@ -80,21 +81,20 @@ class JobEntries:
         reason = "Before Engine 29.6, completed tasks keep their reservations, until Docker stops other services."
         # without them, Docker could start all tasks on one node
         if (values.get("max_concurrent") or 1) > 1:
-            self.warnings.append(f"{item.where}: remove this job when it has completed. {reason}")
+            self.warnings.append(about(item.where, f"remove this job when it has completed. {reason}"))
             return {}
-        self.warnings.append(f"{item.where}: new tasks of this job reserve nothing. {reason} Use `limits`, or upgrade the managers.")
+        self.warnings.append(about(item.where, f"new tasks of this job reserve nothing. {reason} Use `limits`, or upgrade the managers."))
         return dict.fromkeys(reserved, 0)
 
     def _warn(self, item: Item, written: Values, values: Values) -> None:
         if written.get("healthcheck.test"):
-            self.warnings.append(
-                f"{item.where}: Docker stops this job if its health check fails, and reports a success if it then exits with 0. "
-                "If the check is meant for a server, set `healthcheck: {disable: true}`."
-            )
+            reason = "Docker stops this job if its health check fails, and reports a success if it then exits with 0"
+            fix = "If the check is meant for a server, set `healthcheck: {disable: true}`"
+            self.warnings.append(str(Problem(item.where, reason, fix)))
         has_schedule = SCHEDULE_LABEL in (values.get("labels") or {})
         if has_schedule and written.get("total_completions") == 0 and "max_concurrent" not in written:
             self.warnings.append(
-                f"{item.where}: total_completions has no effect on a schedule. Remove it. To pause the job, set `replicas: 0`."
+                about(item.where, "total_completions has no effect on a schedule. Remove it. To pause the job, set `replicas: 0`.")
             )
 
 

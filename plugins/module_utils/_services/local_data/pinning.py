@@ -17,6 +17,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..._base.core.constraint import HOSTNAME, Constraint, canonical, named_node
+from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, dig, write
@@ -134,7 +135,7 @@ class Pins:
         before = current.values if current else {}
         managed = exact or CONSTRAINTS in item.values
         if current and STOPPED_LABEL in (current.document["Spec"].get("Labels") or {}) and not before.get("replicas"):
-            self.warnings.append(f"{item.where}: move_volume or restore_volume has stopped it. If that run was interrupted, repeat it.")
+            self.warnings.append(about(item.where, "move_volume or restore_volume has stopped it. If that run was interrupted, repeat it."))
             self._check_stopped(item, current)
         if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
             return self._held(item, current, exact)
@@ -218,7 +219,7 @@ class Pins:
         if not exact and not {"pinned", *_HELD} & set(item.values):
             return item
         reason = "its placement stays unchanged, because the service waits for the node with its data"
-        self.warnings.append(f"{item.where}: {reason}. Run the interrupted playbook again.")
+        self.warnings.append(about(item.where, f"{reason}. Run the interrupted playbook again."))
         return _with(item, {option: current.values[option] for option in ("pinned", *_HELD)})
 
     def _bound_node(self, item: Item, current: Item, pin: str) -> Item | None:
@@ -237,7 +238,7 @@ class Pins:
         last_node = last_created(started).get("NodeID", labeled.id)
         if last_node == labeled.id:
             old_name = named_node(pin)
-            self.warnings.append(f"{item.where}: its node {old_name} now has the hostname {hostname(labeled)}. The pin follows it.")
+            self.warnings.append(about(item.where, f"its node {old_name} now has the hostname {hostname(labeled)}. The pin follows it."))
             return labeled
         if named and last_node == named.id:
             return self._one_copy(item, current, named, [labeled], "The hostname of its pin now belongs to the other node")
@@ -322,7 +323,8 @@ class Pins:
         nodes = [node for node in current_nodes(ids, self.nodes) if not any(rival.home == node for rival in rivals)]
         if len(nodes) > 1:
             reason = f"removed services have left its data on {', '.join(map(name_and_hostname, nodes))}"
-            self.warnings.append(f"{item.where}: {reason}. To choose the copy, add the constraint `node.hostname == HOSTNAME` for one run.")
+            fix = "To choose the copy, add the constraint `node.hostname == HOSTNAME` for one run"
+            self.warnings.append(about(item.where, f"{reason}. {fix}."))
         return nodes
 
     def _one_copy(self, item: Item, current: Item, latest: Item, earlier: Sequence[Item], cause: str) -> Item:
@@ -405,4 +407,5 @@ def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
 def declaration_warnings(item: Item, spec: Document) -> list[str]:
     """Warn about entries of a label that name no mount. A misspelled entry would leave the mount local data without a word."""
     fix = "Use the name of a volume, a folder of the host or a path in the container, separated by commas."
-    return [f"{item.where}: the label {label} has {name!r}, which is no mount of it. {fix}" for label, name in unknown_declarations(spec)]
+    unknown = unknown_declarations(spec)
+    return [about(item.where, f"the label {label} has {name!r}, which is no mount of it. {fix}") for label, name in unknown]

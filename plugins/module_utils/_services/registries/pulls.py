@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum
 
-from ..._base.core.errors import EngineError
+from ..._base.core.errors import EngineError, about
 from ..._base.core.item import OUR_LABELS
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, Json, dig
@@ -154,7 +154,7 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
     certain = copies.from_registry or (copies.only_here and not pull.inherits_login)
     if certain and pull.starts_tasks and not copies.on_a_node:
         return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
-    return f"{pull.where}: {reason}. Tasks can fail on nodes that do not have the image. {fix}."
+    return about(pull.where, f"{reason}. Tasks can fail on nodes that do not have the image. {fix}.")
 
 
 def judge_rate_limit(pull: Pull, answer: Answer, targets: Sequence[Target]) -> Problem | str:

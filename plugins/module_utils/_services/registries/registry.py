@@ -11,7 +11,7 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..._base.core.errors import InvalidOption, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOption, entry_at
 from ..spec.image_names import HUB, host
 
 HUB_SERVER = "https://index.docker.io/v1/"
@@ -33,11 +33,11 @@ def credentials(entries: Sequence[Mapping[str, Any]]) -> dict[str, str]:
     """Return the header X-Registry-Auth for each registry. Raises InvalidOption, without secrets in its message."""
     found: dict[str, str] = {}
     for index, entry in enumerate(entries):
-        where, server = f"registries[{index}] ({entry['server']})", host(entry["server"])
+        where, server = entry_at("registries", index, entry["server"]), host(entry["server"])
         if server in found:
             raise InvalidOption(where, "each server only once", server)
         if not entry.get("identity_token") and not (entry.get("username") and entry.get("password")):
-            raise SwarmError(f"{where}: the credentials are not complete. Set `username` and `password`, or `identity_token`.")
+            raise InvalidEntry(where, "the credentials are not complete. Set `username` and `password`, or `identity_token`.")
         sent = {"serveraddress": HUB_SERVER if server == HUB else server}
         if entry.get("identity_token"):
             sent["identitytoken"] = entry["identity_token"]

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
+from ..._base.core.errors import about
 from ..._base.core.item import Item, owned
 from ..._base.core.plan import Problem, empty_exclusive_list
 from ..._base.core.table import dig
@@ -71,7 +72,7 @@ def check_teams(entries: Sequence[Item], current: Sequence[Item], reach: Reach) 
             continue
         reason = f"the service with this name belongs to the team {owner}"
         if reach.team in (None, owner):
-            warnings.append(f"{entry.where}: {reason}, and this entry takes it over. For a separate service, use another name.")
+            warnings.append(about(entry.where, f"{reason}, and this entry takes it over. For a separate service, use another name."))
         else:
             fix = "use another name. To take it over, run once without limiting exclusive to a team"
             problems.append(Problem(entry.where, reason, fix))

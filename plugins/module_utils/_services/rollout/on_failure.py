@@ -10,7 +10,7 @@ from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Optional
 
-from ..._base.core.errors import InvalidOption
+from ..._base.core.errors import InvalidOption, at
 from ..._base.core.item import Item
 from ..._base.core.plan import Step, Wait
 from ..._base.core.table import Document, dig
@@ -46,12 +46,12 @@ def with_on_failure(item: Item, policy: str) -> Item:
     if policy in ("fail", ROLLBACK_ALL):
         return item
     if item.values.get("mode") in JOBS:
-        raise InvalidOption(f"{item.where}.on_failure", "fail for a job, since jobs have no updates", policy)
+        raise InvalidOption(at(item.where, "on_failure"), "fail for a job, since jobs have no updates", policy)
     if policy == "rollback":
         return item
     requested = item.values.get(ACTION)
     if requested not in (None, "pause"):
-        raise InvalidOption(f"{item.where}.on_failure", f"fail or rollback with `{ACTION}: {requested}`", policy)
+        raise InvalidOption(at(item.where, "on_failure"), f"fail or rollback with `{ACTION}: {requested}`", policy)
     return replace(item, values={**item.values, ACTION: "pause"})
 
 

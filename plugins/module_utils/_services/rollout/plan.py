@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.errors import about, at
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.stack import stack_problems, stack_warnings
@@ -204,7 +205,7 @@ def _check_env(draft: _Draft, item: Item, current: Item | None) -> None:
     for variable in item.values.get("env") or ():
         if variable not in old:
             name, _sign, value = variable.partition("=")
-            draft.problems += sops_problems(f"{item.where}.env.{name}", value.encode(errors="replace"))
+            draft.problems += sops_problems(at(item.where, f"env.{name}"), value.encode(errors="replace"))
 
 
 def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Services) -> None:
@@ -275,9 +276,10 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     draft.after[item.name] = after
     if current.name in found.broken:
         # its rollback never ends, so the update does not wait for it
-        draft.warnings.append(f"{item.where}: it uses a removed secret or config. Do not roll back this update: that would stop it again.")
+        fix = "Do not roll back this update: that would stop it again"
+        draft.warnings.append(str(Problem(item.where, "it uses a removed secret or config", fix)))
     elif current.name in found.stuck:
-        draft.warnings.append(f"{item.where}: its current update makes no progress, so this update replaces it.")
+        draft.warnings.append(about(item.where, "its current update makes no progress, so this update replaces it."))
     elif updating(current) and not requested.supersede:
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)

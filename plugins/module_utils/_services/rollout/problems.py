@@ -9,6 +9,7 @@ from __future__ import annotations
 import difflib
 from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 
+from ..._base.core.errors import about, at
 from ..._base.core.item import STACK_LABEL, Item, owned
 from ..._base.core.plan import Problem, Step
 from ..._base.core.stack import stack_of
@@ -101,7 +102,7 @@ def option_conflicts(present: Sequence[Item], after: Mapping[str, Item], before:
         for conflict in conflicts({**after[item.name].values, **item.values}):
             if conflict not in known:
                 reason = f"{value_text(conflict.found)} conflicts with the other options of the service"
-                problems.append(Problem(f"{item.where}.{conflict.option}", reason, f"use {conflict.expected}"))
+                problems.append(Problem(at(item.where, conflict.option), reason, f"use {conflict.expected}"))
     return problems
 
 
@@ -178,10 +179,8 @@ def monitor_warnings(
         values = after[item.name].values
         monitor = int(values.get("update_config.monitor") or 0)
         if item.name in changed and values["mode"] not in JOBS and monitor >= wait_timeout * SECOND:
-            warnings.append(
-                f"{item.where}: Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor), but the run waits only "
-                f"{wait_timeout:g} s and will fail. Raise {timeout}."
-            )
+            monitored = f"Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor)"
+            warnings.append(about(item.where, f"{monitored}, but the run waits only {wait_timeout:g} s and will fail. Raise {timeout}."))
     return warnings
 
 
@@ -195,4 +194,4 @@ def start_first_warnings(item: Item, step: Step) -> list[str]:
     if (settings and settings.get("Test") != ["NONE"]) or not dig(spec, ("EndpointSpec", "Ports")):
         return []
     fix = "Enable the health check." if settings else "Add `healthcheck`, unless the image has one."
-    return [f"{item.where}: it has start-first, but no health check. Docker can stop an old task before the new one listens. {fix}"]
+    return [about(item.where, f"it has start-first, but no health check. Docker can stop an old task before the new one listens. {fix}")]

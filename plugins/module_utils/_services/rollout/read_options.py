@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..._base.core.context import ServicesContext
-from ..._base.core.errors import InvalidOption
+from ..._base.core.errors import InvalidOption, at
 from ..._base.core.item import Item, parse_items
 from ..._base.core.table import argument_spec
 from ..._base.engine import client
@@ -28,7 +28,7 @@ def failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]
     """Return the option `failure_timeout` by service. Raises InvalidOption."""
     for item, entry in zip(items, entries):
         if (entry["failure_timeout"] or 0) < 0:
-            raise InvalidOption(f"{item.where}.failure_timeout", "seconds, or 0 to wait until wait_timeout", entry["failure_timeout"])
+            raise InvalidOption(at(item.where, "failure_timeout"), "seconds, or 0 to wait until wait_timeout", entry["failure_timeout"])
     return {entry["name"]: entry["failure_timeout"] for entry in entries}
 
 

@@ -18,7 +18,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ..._base.core.errors import InvalidOption, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOption, SwarmError, at
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.plan import Problem
 from ..._base.core.stack import labels_row
@@ -92,12 +92,12 @@ def content_of(family: Family, item: Item, entry: Mapping[str, Any]) -> bytes | 
     """Return the content of an entry, None if it has none. Reads the file `src`. Raises SwarmError, without the content in its message."""
     given = [name for name in SOURCES if entry.get(name) is not None]
     if len(given) > 1:
-        raise SwarmError(f"{item.where}: {' and '.join(given)} are both set. Use only one of {', '.join(SOURCES)}.")
+        raise InvalidEntry(item.where, f"{' and '.join(given)} are both set. Use only one of {', '.join(SOURCES)}.")
     if not given:
         return None
-    where = f"{item.where}.{given[0]}"
+    where = at(item.where, given[0])
     if item.values.get("driver.name"):
-        raise SwarmError(f"{where}: the driver {item.values['driver.name']} provides the content. Remove {given[0]} or the driver.")
+        raise InvalidEntry(where, f"the driver {item.values['driver.name']} provides the content. Remove {given[0]} or the driver.")
     check_size(family, item.where, entry)
     content = _read(where, given[0], entry[given[0]], family.limit)
     if not 0 < len(content) < family.limit:
@@ -110,13 +110,13 @@ def check_size(family: Family, where: str, entry: Mapping[str, Any]) -> None:
     for source, share in (("content", 1), ("content_base64", 0.75)):
         # base64 has up to two characters of padding
         if isinstance(entry.get(source), str) and len(entry[source]) * share >= family.limit + 2:
-            raise _wrong_size(family, f"{where}.{source}", family.limit)
+            raise _wrong_size(family, at(where, source), family.limit)
 
 
 def _wrong_size(family: Family, where: str, size: int) -> SwarmError:
     found = f"the content has {family.limit // 1024} KiB or more" if size else "the content is empty"
     fix = " Put larger files into an image or a volume." if size else ""
-    return SwarmError(f"{where}: {found}. Docker accepts 1 to {family.limit - 1} bytes for a {family.noun}.{fix}")
+    return InvalidEntry(where, f"{found}. Docker accepts 1 to {family.limit - 1} bytes for a {family.noun}.{fix}")
 
 
 def _read(where: str, source: str, value: str, limit: int) -> bytes:
@@ -126,22 +126,22 @@ def _read(where: str, source: str, value: str, limit: int) -> bytes:
                 return file.read(limit)
         except OSError as error:
             reason = f"cannot read the file {value} on this host ({error.strerror})"
-            raise SwarmError(f"{where}: {reason}. For a file on the Ansible controller, use `content` with the lookup `file`.") from None
+            raise InvalidEntry(where, f"{reason}. For a file on the Ansible controller, use `content` with the lookup `file`.") from None
     try:
         return base64.b64decode(value, validate=True) if source == "content_base64" else value.encode()
     except UnicodeEncodeError:
-        raise SwarmError(f"{where}: the value is no text. Use `content_base64`, or unlock its file if git-crypt encrypts it.") from None
+        raise InvalidEntry(where, "the value is no text. Use `content_base64`, or unlock its file if git-crypt encrypts it.") from None
     except (binascii.Error, ValueError):
-        raise SwarmError(f"{where}: the value is not valid base64. For plain text, use `content`.") from None
+        raise InvalidEntry(where, "the value is not valid base64. For plain text, use `content`.") from None
 
 
 def check_content(item: Item) -> None:
     """Raise InvalidOption for an invalid name, and for driver options without a driver."""
     if not _NAME.fullmatch(item.name) or len(item.name) > LONGEST_NAME:
         expected = f"up to {LONGEST_NAME} letters and digits, with -, _ and . between them"
-        raise InvalidOption(f"{item.where}.name", expected, item.name)
+        raise InvalidOption(at(item.where, "name"), expected, item.name)
     if item.values.get("driver.options") and not item.values.get("driver.name"):
-        raise SwarmError(f"{item.where}.driver: options are set without a driver. Set `name`.")
+        raise InvalidEntry(at(item.where, "driver"), "options are set without a driver. Set `name`.")
 
 
 def read_content(family: Family, document: Mapping[str, Any]) -> Item:

@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..._base.core.errors import InvalidOption, OptionErrors, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOption, OptionErrors, at
 from ..._base.core.item import Item, check_labels
 from ..._networks.definitions.names import check_swarm_name
 from ..http_checks.model import label_problem
@@ -37,12 +37,12 @@ def check_service(item: Item) -> None:
     check_labels(item)
     problem = label_problem(item.values.get("labels") or {})
     if problem:
-        raise SwarmError(f"{item.where}: {problem}")
+        raise InvalidEntry(item.where, problem)
     check_swarm_name(item)
     errors = OptionErrors()
     for conflict in conflicts(item.values):
         with errors.collect():
-            raise InvalidOption(f"{item.where}.{conflict.option}", conflict.expected, conflict.found)
+            raise InvalidOption(at(item.where, conflict.option), conflict.expected, conflict.found)
     errors.check()
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import difflib
 
+from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._networks.connectivity.untested_ports import LABEL as UNTESTED_LABEL
 from ..._networks.connectivity.untested_ports import parse_entries
@@ -38,7 +39,7 @@ def label_warnings(service: Item) -> list[str]:
     for entry, ports in parse_entries(labels.get(UNTESTED_LABEL, "")).items():
         if not ports:
             warnings.append(f"the label {UNTESTED_LABEL} has {entry!r}, which is no port. Use a list such as 25,8000-8001, or all.")
-    return [f"{service.where}: {warning}" for warning in warnings]
+    return [about(service.where, warning) for warning in warnings]
 
 
 def _what_was_meant(label: str) -> str:

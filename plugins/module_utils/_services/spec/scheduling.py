@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ..._base.core.errors import about, at
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.wording import list_names
@@ -61,10 +62,10 @@ def check_placement(
         if limit.tasks > limit.capacity and limit.services & changed:
             problems.append(Problem(limit.where, limit.describe(limit.tasks, limit.capacity), limit.fix))
         elif limit.tasks > limit.capacity:
-            warnings.append(f"{limit.where}: {limit.describe(limit.tasks, limit.capacity)}.")
+            warnings.append(about(limit.where, f"{limit.describe(limit.tasks, limit.capacity)}."))
         elif limit.tasks_now > limit.capacity_now:
             reason = limit.describe(limit.tasks_now, limit.capacity_now)
-            warnings.append(f"{limit.where}: {reason} now. The other tasks wait until more nodes are ready and active.")
+            warnings.append(about(limit.where, f"{reason} now. The other tasks wait until more nodes are ready and active."))
     for item in present:
         others = _nodes_with_other_platform(after[item.name].values, candidates)
         if others:
@@ -155,7 +156,7 @@ def _constraint_warning(item: Item, after: Item, candidates: Candidates) -> str:
     if candidates.suitable(after.values):
         return ""
     hint = hostname_hint(after.values.get("placement.constraints") or (), candidates.nodes)
-    return f"{item.where}: {_why_no_node(after.values, candidates.nodes)}. The tasks wait for such a node.{hint}"
+    return about(item.where, f"{_why_no_node(after.values, candidates.nodes)}. The tasks wait for such a node.{hint}")
 
 
 def _why_no_node(values: Mapping[str, Any], nodes: Sequence[Item]) -> str:
@@ -178,7 +179,7 @@ def _start_first_warning(item: Item, after: Item, candidates: Candidates) -> str
     if not full or after.values.get("update_config.order") != "start-first":
         return ""
     reason = f"with placement.replicas_max_per_node {maximum}, no node has room for a new task before an old one stops"
-    return f"{item.where}: {reason}. Updates would never end. Lower replicas, or set `update_config.order: stop-first`."
+    return about(item.where, f"{reason}. Updates would never end. Lower replicas, or set `update_config.order: stop-first`.")
 
 
 @dataclass(frozen=True)
@@ -316,9 +317,9 @@ def _host_network_conflicts(where: str, values: Mapping[str, Any]) -> list[Probl
     if others := [name for name in names if name != "host"]:
         reason = f"a task on the network host cannot also use {', '.join(others)}"
         fix = "use only host, or remove host and publish the ports in host mode"
-        found.append(Problem(f"{where}.networks", reason, fix))
+        found.append(Problem(at(where, "networks"), reason, fix))
     if any(port.mode == "ingress" for port in values.get("publish") or ()):
         reason = "a task on the network host cannot publish ports through the routing mesh"
         fix = "remove the ports, since the program listens on its node itself, or use another network"
-        found.append(Problem(f"{where}.publish", reason, fix))
+        found.append(Problem(at(where, "publish"), reason, fix))
     return found

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from ..._base.core.errors import at
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
@@ -24,7 +25,7 @@ def check_volume_names(
     """Return the problems and warnings for such names that are new in the `spec` of a service. A run that `waits` would fail on them."""
     known = _invalid_names(current.document.get("Spec", {})) if current else set()
     names = sorted(_invalid_names(spec) - known)
-    problems = [Problem(f"{entry.where}.mounts", f"Docker cannot create a local volume with the name {name!r}", FIX) for name in names]
+    problems = [Problem(at(entry.where, "mounts"), f"Docker cannot create a local volume with the name {name!r}", FIX) for name in names]
     has_tasks = dig(spec, ("Mode", "Replicated", "Replicas")) != 0
     does_harm = bool(names) and has_tasks and (waits or current is not None)
     # a mount without a driver takes an existing volume of any driver

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..._base.core.errors import InvalidOption, OptionErrors, SwarmError
+from ..._base.core.errors import InvalidEntry, InvalidOption, OptionErrors, SwarmError, at
 from ..._base.core.item import Item, check_labels, parse_items
 from ..._base.core.stack import labels_row
 from ..._base.core.table import Row, Table, parse, read
@@ -53,7 +53,7 @@ def parse_volumes(entries: Sequence[Mapping[str, Any]]) -> tuple[tuple[Item, ...
     for entry, item in zip(entries, parse_items((*VOLUME, *FOLDER), named, "volumes")):
         with errors.collect():
             if bool(entry.get("name")) == bool(entry.get("path")):
-                raise SwarmError(f"{item.where}: an entry is a volume or a folder. Set either name or path.")
+                raise InvalidEntry(item.where, "an entry is a volume or a folder. Set either name or path.")
             if entry.get("path"):
                 _check_folder(item, entry["path"])
                 folders.append(item)
@@ -67,22 +67,22 @@ def parse_volumes(entries: Sequence[Mapping[str, Any]]) -> tuple[tuple[Item, ...
 def _check_volume(item: Item) -> None:
     _refuse_options(item, FOLDER, "folders, which have a path")
     if not VOLUME_NAME.fullmatch(item.name):
-        raise InvalidOption(f"{item.where}.name", "two or more letters, digits, _, . or -. For a folder, use path", item.name)
+        raise InvalidOption(at(item.where, "name"), "two or more letters, digits, _, . or -. For a folder, use path", item.name)
     check_labels(item)
 
 
 def _check_folder(item: Item, path: str) -> None:
     _refuse_options(item, VOLUME, "volumes, which have a name")
     if not item.name.startswith("/") or "\0" in item.name:
-        raise InvalidOption(f"{item.where}.path", "an absolute path", path)
+        raise InvalidOption(at(item.where, "path"), "an absolute path", path)
     if item.state == "absent":
-        raise SwarmError(f"{item.where}.state: no run removes a folder. Delete this entry, and remove the folder on the host.")
+        raise InvalidEntry(at(item.where, "state"), "no run removes a folder. Delete this entry, and remove the folder on the host.")
 
 
 def _refuse_options(item: Item, options: Table, kind: str) -> None:
     for row in options:
         if row.option in item.values:
-            raise SwarmError(f"{item.where}.{row.option}: this option is only for {kind}. Remove it.")
+            raise InvalidEntry(at(item.where, row.option), f"this option is only for {kind}. Remove it.")
 
 
 @dataclass(frozen=True)

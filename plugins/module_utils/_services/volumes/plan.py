@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
+from ..._base.core.errors import at
 from ..._base.core.item import Item, owner_label
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import differences, write
@@ -138,7 +139,7 @@ def _folder_problems(item: Item, found: Volumes) -> list[Problem]:
     if current and not current.directory:
         return [Problem(item.where, "this path exists, but is not a folder", "Remove this entry, or use another path")]
     return [
-        Problem(f"{item.where}.{option}", f"this host has no {kind} {item.values[option]}", "Create it first, or use the numeric ID")
+        Problem(at(item.where, option), f"this host has no {kind} {item.values[option]}", "Create it first, or use the numeric ID")
         for option, kind in (("owner", "user"), ("group", "group"))
         if option in item.values and (option, item.values[option]) not in found.ids
     ]
