@@ -7,10 +7,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import asdict
 from typing import Any
 
 from .._base.core.context import Context
-from .._base.core.errors import EngineUnreachable, MissingLibrary
+from .._base.core.errors import EngineUnreachable, MissingLibrary, place_of
 from .._base.core.item import STACK_LABEL, owned
 from .._base.core.table import Json
 from .._base.engine import client
@@ -44,9 +45,16 @@ def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[
 
 def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> DeployReport:
     """Return the return values of the module `host_plan`."""
+    plans = {name: _with_places(plan) for name, plan in plans.items()}
     if not kinds:
         return {"plans": plans}
     return {"plans": plans, "_unlisted": _read_unlisted(kinds, entries, plans)}
+
+
+def _with_places(plan: Json) -> Json:
+    """Ansible carries only the text of a problem, so its place travels beside it."""
+    places = [place and asdict(place) for place in map(place_of, plan["problems"])]
+    return {**plan, "_places": places} if any(places) else plan
 
 
 def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping[str, Json]) -> list[Json]:

@@ -11,6 +11,7 @@ from typing import Any, Callable
 
 from .._base.core.constraint import HOSTNAME, NODE_LABELS, OS, ROLE, Constraint
 from .._base.core.docker_names import VNI_OPTION
+from .._base.core.errors import place_of, placed
 from .._base.core.item import Item
 from .._base.core.table import Document, Json
 from .._base.core.work import Module
@@ -77,7 +78,7 @@ def add_later_problems(plans: Mapping[str, Json], entries: Sequence[Document], m
         # the first plan warns where the answer depends on what only a member reports, such as its plugins
         problems = [problem for problem in plan["problems"] if problem not in first["warnings"]]
         if entry["module"] == "services":
-            problems = [f"{problem} {SWARM_FIRST}" for problem in problems]
+            problems = [placed(place_of(problem), f"{problem} {SWARM_FIRST}") for problem in problems]
         first["problems"] = first["problems"] or problems
         if after:
             swarm.note(entry["module"], after)

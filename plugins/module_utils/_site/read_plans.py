@@ -195,7 +195,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
     except NoLeader:
         raise
     except SwarmError as error:
-        return {**shown, "problems": str(error).splitlines()}, None
+        return {**shown, "problems": error.lines()}, None
     return {
         **shown,
         "steps": [step.shown() for step in plan.steps],

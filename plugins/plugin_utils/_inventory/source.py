@@ -59,7 +59,7 @@ def short_path(path: str) -> str:
 
 def located(place: str, message: str) -> str:
     """Return a message that begins with the result of `where`."""
-    return f"{place}: {message}" if place else message
+    return f"{place}: {message}" if place else str(message)
 
 
 class _Text:

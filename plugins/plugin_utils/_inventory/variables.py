@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Callable
@@ -15,7 +14,7 @@ from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 
 from ...module_utils._backups.schedules.model import BACKUPS
 from ...module_utils._base.core import renames
-from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.errors import SwarmError, entry_at, place_of
 from ...module_utils._base.core.table import argument_spec
 from ...module_utils._firewall.rules.model import OPTIONS as FIREWALL
 from ...module_utils._hosts.floating_addresses.model import ADDRESSES as FLOATING
@@ -109,8 +108,6 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_ignored_variables": {"type": "list", "elements": "str"},
 }
 """All variables of the inventory. The JSON Schema in docs/ is generated from them."""
-_ENTRY = re.compile(r"\w+\[(\d+)\](?: \(([^)]+)\))?((?:\.\w+)*)")
-"""The beginning of a message about an entry of a list: "services[1] (web).limits.memory: ..."."""
 
 
 @dataclass(frozen=True)
@@ -170,9 +167,9 @@ def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -
         if UNKNOWN in str(entry):
             continue
         try:
-            parse_check(entry, f"{name}[{index}]")
+            parse_check(entry, entry_at(name, index))
         except SwarmError as error:
-            problems.append(locate(str(error), [raw]))
+            problems += [locate(line, [raw]) for line in error.lines()]
     return problems
 
 
@@ -201,17 +198,16 @@ def locate(problem: str, lists: Sequence[Any]) -> str:
 
     The module can have fewer entries than the lists. So the name of the entry counts, and its number only if it has none.
     """
-    found = _ENTRY.match(problem)
+    place = place_of(problem)
     entries = [entry for value in lists if isinstance(value, list) for entry in value]
-    if not found or not entries:
-        return problem
-    index, name, path = found.groups()
-    first = min(int(index), len(entries) - 1)
+    if not place or not entries:
+        return str(problem)
+    first = min(place.index, len(entries) - 1)
     chosen = entries[first]
-    if name:
-        named = (entry for entry in entries[first:] + entries[:first] if isinstance(entry, Mapping) and _name(entry) == name)
+    if place.name:
+        named = (entry for entry in entries[first:] + entries[:first] if isinstance(entry, Mapping) and _name(entry) == place.name)
         chosen = next(named, chosen)
-    return located(where(chosen, *path.split(".")[1:]), problem)
+    return located(where(chosen, *place.keys), problem)
 
 
 def _name(entry: Mapping[str, Any]) -> Any:

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from itertools import zip_longest
 
+from ...module_utils._base.core.errors import EntryPlace, placed
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.apply_manager import ASSUMED
 from .._inventory.source import located, where
@@ -112,11 +114,13 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         if phase == "host":
             warnings += mtu_warnings(run)
             warnings += bridge_warnings(run)
-        problems = [_locate_ingress(run, locate(problem, lists)) for problem in plan["problems"]]
+        places = [record and EntryPlace(**record) for record in plan.get("_places", ())]
+        problems = [_locate_ingress(run, locate(placed(place, text), lists)) for place, text in zip_longest(places, plan["problems"])]
         messages = {"problems": problems, "warnings": warnings}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]
         found[name] = {**plan, **messages, "phase": phase}
+        found[name].pop("_places", None)
     return found
 
 

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import about, at, entry_at
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES, locate, unknown_variables, where
 
 from .reading import clean, load, load_inventory, parse, service
@@ -256,9 +257,9 @@ def test_the_place_of_an_option_is_the_line_of_its_name() -> None:
 @pytest.mark.parametrize(
     ("problem", "place"),
     [
-        ("networks[0] (back): differs.", "all.yml:4: "),
-        ("networks[1] (back).mtu: too large.", "all.yml:5: "),
-        ("networks[0]: differs.", "all.yml:2: "),
+        (about(entry_at("networks", 0, "back"), "differs."), "all.yml:4: "),
+        (about(at(entry_at("networks", 1, "back"), "mtu"), "too large."), "all.yml:5: "),
+        (about(entry_at("networks", 0), "differs."), "all.yml:2: "),
         ("The swarm is locked.", ""),
     ],
 )

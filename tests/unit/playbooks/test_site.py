@@ -88,10 +88,11 @@ def test_five_mistakes_in_five_areas_are_reported_by_one_run_that_changes_nothin
         "swarm_netwroks: []\nswarm_availability: active\nswarm_services:\n  - name: web\n    image: nginx:1.27\n    replica: 3\n"
         "swarm_secrets:\n  - name: one\n  - {name: password, digest: sometimes}\nswarm_configs:\n  - name: web\n"
     )
+    web = {"option": "configs", "index": 0, "name": "web", "path": ""}
     problems = {
         **NOTHING,
         "w1": {"firewall": {"problems": ["firewall: SSH would be blocked. Add the client to the peers."]}},
-        "m1": {"configs": {"problems": ["configs[0] (web): the config has no content. Set `content`."]}},
+        "m1": {"configs": {"problems": ["configs[0] (web): the config has no content. Set `content`."], "_places": [web]}},
     }
     done = play("site", SITE, "-e", "@shop.yml", plans=problems)
     expected = [

@@ -5,13 +5,22 @@
 
 from __future__ import annotations
 
+import json
+import pickle
 from dataclasses import replace
 
 import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EntryPlace, about, entry_at
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Problem
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import serve_plans
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import site_module
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import NoEngine, plan_entries
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import HostPlans, explained
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import compose_places, stacks
+from fakes.site import run_of
 
-from .validating import assert_messages, project
+from .validating import assert_messages, project, write
 
 WEB = "services:\n  web:\n    image: app\n"
 MISTAKES = {
@@ -46,3 +55,33 @@ def test_a_problem_of_an_entry_keeps_its_place(wording: str, monkeypatch: pytest
     monkeypatch.setattr(Problem, "__init__", lambda problem, item, *_texts: initialize(problem, item, wording, "Correct it"))
     networks = ["  - {name: a, subnet: 10.20.0.0/24}", "  - {name: b, subnet: 192.0.2.0/24}"]
     assert_messages(project("swarm_networks:", *networks).problems, ("swarm.yml:3: network b", "Correct it."))
+
+
+NETWORKS = ("swarm_networks:", "  - name: a", "  - name: b", "    driver: overlay", "    mtu: 1")
+
+
+@pytest.fixture
+def other_wording(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(EntryPlace, "__str__", lambda place: f"entry {place.index + 1} of {place.option}{place.path}")
+
+
+@pytest.mark.usefixtures("other_wording")
+def test_validate_finds_an_option_in_any_wording_of_its_place() -> None:
+    assert_messages(project(*NETWORKS).problems, ("swarm.yml:5", "entry 2 of networks.mtu: 1 is not valid."))
+
+
+@pytest.mark.usefixtures("other_wording")
+def test_the_place_of_a_problem_travels_from_the_host_to_the_controller() -> None:
+    write({"all.yml": "\n".join(NETWORKS)})
+    variables = DataLoader().load_from_file("all.yml")
+    entry = {"name": "networks", "module": "networks", "options": {"networks": variables["swarm_networks"]}}
+    returned = serve_plans({"plans": [entry]}, lambda entries: plan_entries(entries, site_module, NoEngine()))
+    plans = json.loads(json.dumps(returned["plans"]))
+    plan = explained(run_of({"m1": variables}), HostPlans(phases={"networks": "networks"}), plans)["networks"]
+    assert_messages(plan["problems"], ("all.yml:5", "entry 2 of networks.mtu: 1 is not valid."))
+    assert "_places" not in plan
+
+
+def test_a_message_reaches_another_process_of_ansible_as_a_plain_text() -> None:
+    message = pickle.loads(pickle.dumps(about(entry_at("networks", 1, "b"), "it differs.")))
+    assert (type(message), message) == (str, "networks[1] (b): it differs.")

@@ -71,10 +71,11 @@ def entry_at(option: str, index: int, name: str = "") -> str:
     return placed(place, str(place))
 
 
-def at(where: str, option: str) -> str:
-    """Return the `where` of an option: "networks[3] (backend).subnets"."""
+def at(where: str, key: str | int) -> str:
+    """Return the `where` of an option, or of a position in it: "networks[3] (backend).subnets[0]"."""
     place = place_of(where)
-    return placed(place and replace(place, path=f"{place.path}.{option}"), f"{where}.{option}")
+    step = f"[{key}]" if isinstance(key, int) else f".{key}"
+    return placed(place and replace(place, path=place.path + step), where + step)
 
 
 def about(where: str, text: str) -> str:

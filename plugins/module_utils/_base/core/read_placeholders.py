@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from types import SimpleNamespace
 from typing import Any
 
-from .errors import SwarmError
+from .errors import InvalidEntry, at, entry_at, place_of
 from .private import CHANGED, HIDDEN, entry_name, hide, mask
 from .sensitive import LISTS, texts_in
 from .table import Document, Json
@@ -65,7 +65,7 @@ def _filled(value: Any, current: Any, place: str) -> Any:
     if isinstance(value, LISTS):
         return _filled_entries(value, current if isinstance(current, LISTS) else (), place)
     if not isinstance(current, str) or value not in (HIDDEN, CHANGED, hide(current), mask(current)):
-        raise SwarmError(f"{place}: this placeholder keeps the current value, but there is no such value. Set the real one.")
+        raise InvalidEntry(place, "this placeholder keeps the current value, but there is no such value. Set the real one.")
     return current
 
 
@@ -79,13 +79,14 @@ def _filled_options(options: Document, current: Document, place: str) -> Json:
             # a variable without a value
             found[name] = None
         elif name not in CONTENTS:
-            found[name] = _filled(value, current.get(name), f"{place}.{name}")
+            found[name] = _filled(value, current.get(name), at(place, str(name)))
     return found
 
 
 def _filled_entries(entries: Sequence[Any], current: Sequence[Any], place: str) -> list[Any]:
     by_key = {_key(entry, index): entry for index, entry in enumerate(current)}
-    return [_filled(entry, by_key.get(_key(entry, index)), f"{place}[{index}]") for index, entry in enumerate(entries)]
+    where = at if place_of(place) else entry_at
+    return [_filled(entry, by_key.get(_key(entry, index)), where(place, index)) for index, entry in enumerate(entries)]
 
 
 def _key(entry: Any, index: int) -> Any:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 from urllib.parse import quote
 
+from ....module_utils._base.core.errors import about, entry_at
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.traits import planned_traits
 from ..._inventory.variables import locate
@@ -34,8 +35,8 @@ def _problems(run: Run) -> list[str]:
     for index, attachment in enumerate(attachments):
         name = attachment["container"]
         if name in listed:
-            problem = f"attachments[{index}]: container {name} is in swarm_containers. Set its networks there, and remove this entry."
-            found.append(locate(problem, lists))
+            problem = f"container {name} is in swarm_containers. Set its networks there, and remove this entry."
+            found.append(locate(about(entry_at("attachments", index), problem), lists))
     return found + access.container_problems(run, own.containers_list, "containers_list")
 
 

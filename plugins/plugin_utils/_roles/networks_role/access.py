@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ....module_utils._base.core.errors import about, entry_at
 from ....module_utils._base.core.item import STACK_LABEL
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.access_rules import Rule, User, network_rules, refused
@@ -50,7 +51,7 @@ def stack_problems(run: Run) -> list[str]:
         return []
     numbers = {stack["name"]: index for index, stack in enumerate(run.own.stacks_list)}
     users = [
-        _user(f"stacks[{numbers[stack.name]}] ({stack.name}): service {service['name']}", service)
+        _user(about(entry_at("stacks", numbers[stack.name], stack.name), f"service {service['name']}"), service)
         for stack in load_stacks({"stacks": run.own.stacks_list}, run.own.template).stacks
         for service in stack.services
     ]
@@ -67,11 +68,11 @@ def attachment_problems(run: Run) -> list[str]:
 
     Docker cannot change the labels of an existing container, so its team is only in the entry.
     """
-    users = [
-        User(f"attachments[{index}]: container {entry.get('container')}", (str(entry.get("network")),), str(entry.get("team") or ""))
-        for index, entry in enumerate(run.own.attachments_list)
-        if entry.get("state") != "absent"
-    ]
+    users = []
+    for index, entry in enumerate(run.own.attachments_list):
+        if entry.get("state") != "absent":
+            where = about(entry_at("attachments", index), f"container {entry.get('container')}")
+            users.append(User(where, (str(entry.get("network")),), str(entry.get("team") or "")))
     return _problems(run, host_rules(run), users, "attachments_list") if users else []
 
 
@@ -92,7 +93,7 @@ def _user(where: str, entry: Mapping[str, Any]) -> User:
 
 
 def _users(option: str, entries: Sequence[Json]) -> list[User]:
-    return [_user(f"{option}[{index}] ({entry['name']})", entry) for index, entry in enumerate(entries) if entry.get("state") != "absent"]
+    return [_user(entry_at(option, index, entry["name"]), entry) for index, entry in enumerate(entries) if entry.get("state") != "absent"]
 
 
 def _problems(run: Run, rules: Mapping[str, Rule], users: Iterable[User], variable: str) -> list[str]:
