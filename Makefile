@@ -154,7 +154,7 @@ unit-playbooks: venv ## run the other tests of playbooks and roles, the complete
 
 .PHONY: plays
 plays: venv ## run the plays of tests/plays on simulated hosts, and compare what they do with the recorded releases
-	@hash nft iptables-nft ipset 2>/dev/null || tests/bin/debian-packages.sh nftables iptables ipset
+	@hash nft iptables-nft ipset restic 2>/dev/null || tests/bin/debian-packages.sh nftables iptables ipset restic
 	@pytest $(IN_PARALLEL) --dist worksteal tests/plays --junitxml=$(RESULTS)/plays.xml
 
 .PHONY: record-plays

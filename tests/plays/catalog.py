@@ -21,11 +21,16 @@ COLLECTION = "meshwork.swarm."
 OPTIONS = ("check", "limit", "start-at-task", "when", "serial", "exclusive")
 SOURCES = ("inventory", "vars_files", "include_vars", "prompt", "vault")
 STATES = ("new", "converged", "changed", "down")
+WORKLOAD = "workload"
+"""The state of the hosts of workload.py. It is not part of the pairs."""
+VARIABLES = {"changed": ("converged", "changed", "new_ports"), "down": ("converged", "changed"), WORKLOAD: ("workload",)}
 HOSTS = ("node1", "node2")
 LOST_HOST = "node3"
 START = "Start here"
 RESULTS = "RESULTS"
 """The task at the end of a play prints this word, and then the results."""
+REPORTS = "reports"
+"""The files that a play writes to this folder of the project are compared."""
 FACTS = ("live_manager_host", "live_manager_view", "nodes_demoted")
 Json = dict[str, Any]
 
@@ -51,12 +56,22 @@ class Play:
     managers: Sequence[str] = HOSTS[:1]
     extra: Mapping[str, Any] = field(default_factory=dict)
     unrelated: Sequence[str] = ()
+    after: str = ""
+    prints: str = ""
     daily: bool = False
+
+    @property
+    def earlier(self) -> Play | None:
+        """Return the play that has left the hosts on which this one begins. None for new hosts."""
+        first = "workload-site" if self.state == WORKLOAD else "site-new"
+        name = self.after or first
+        return None if self.state == "new" or name == self.name else PLAYS[name]
 
     def write(self, folder: Path) -> list[str]:
         """Write the project into a new folder. Returns the arguments of ansible-playbook."""
         shutil.copytree(PROJECT, folder)
         (folder / "tasks").mkdir()
+        (folder / REPORTS).mkdir()
         for name in self.unrelated:
             _dump(folder / "tasks" / name, [{"ansible.builtin.debug": {"msg": "This file belongs to another play."}}])
         _dump(folder / "hosts.yml", self._inventory())
@@ -88,8 +103,9 @@ class Play:
         shared = {"ansible_connection": "tests.plays.simulated", "ansible_user": "root", "ansible_python_interpreter": "/usr/bin/python3"}
         return {"swarm": {"children": groups, "vars": {**shared, "stage": "production"}}}
 
-    def _variables(self) -> Json:
-        of_state = {"changed": ("converged", "changed", "new_ports"), "down": ("converged", "changed")}.get(self.state, ("converged",))
+    def all_variables(self) -> Json:
+        """Return the variables of the group, and under `hosts` those of each host."""
+        of_state = VARIABLES.get(self.state, ("converged",))
         variables: Json = {"team": "web"}
         for name in self.variables or of_state:
             variables |= load(PROJECT / "vars" / f"{name}.yml")
@@ -99,11 +115,12 @@ class Play:
 
     def _place_variables(self, folder: Path) -> tuple[Json, list[Json], list[str]]:
         """Write the variables to their source. Returns the keywords, the first tasks and the arguments that read them."""
-        variables = self._variables()
+        variables = self.all_variables()
+        of_hosts = {"hosts": variables.pop("hosts")} if "hosts" in variables else {}
         default_team = variables.pop("team") if self.source == "prompt" else ""
         in_inventory = {} if self.source in ("vars_files", "include_vars") else variables
         inventory = folder / "variables.yml"
-        _dump(inventory, {"swarm": {"vars": in_inventory}})
+        _dump(inventory, {"swarm": {"vars": in_inventory, **of_hosts}})
         _dump(folder / "production.yml", variables)
         if self.source == "vault":
             (folder / "password").write_text("password")
@@ -155,5 +172,3 @@ def _dump(path: Path, content: Any) -> None:
 
 
 PLAYS = {name: Play(name, **row) for name, row in load(HERE / "plays.yml").items()}
-FIRST = PLAYS["site-new"]
-"""Builds the swarm on which the plays of the other states begin."""

@@ -14,6 +14,12 @@
   plays: [site-new-port-on-lost-node]
   lines: ['node\d .+ < .+', 'run < node\d changed', 'run > node1 failed']
 
+# `tasks_from: removed` also removes the absent local networks. Until 1.9.0, only the role itself did.
+- changelog: one run removes a service, its macvlan network and the config-only network
+  releases: [1.8.0, 1.9.0]
+  plays: [entry-points-by-host]
+  lines: [node2 Engine networks legacy > REMOVE]
+
 # The other rows are defects of 1.9.0. The record of 1.8.0 has the exact lines of their plays.
 - changelog: took the only call of the role for another one
   releases: [1.9.0]
@@ -22,8 +28,8 @@
 
 - changelog: only the first host got the limit of a new port
   releases: [1.9.0]
-  plays: [entry-points-changed]
-  lines: ['node2 (rules|\S+/rules\.nft) > .* 9000 .*', node2 /var/log/units > stop meshwork-swarm-firewall-rollback\.service]
+  plays: [entry-points-changed, entry-points-by-host]
+  lines: ['node2 (rules|\S+/rules\.nft) > .* 900[01] .*', node2 /var/log/units > stop meshwork-swarm-firewall-rollback\.service]
 
 - changelog: a run can start at the task for kernel modules and sysctls again
   releases: [1.9.0]

@@ -20,7 +20,7 @@ from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from socketserver import ThreadingUnixStreamServer
-from typing import Any
+from typing import Any, ClassVar
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
@@ -90,10 +90,10 @@ def install(root: Path) -> None:
     """Write the files of a new host with Docker. It gets only the listed programs, whatever else this machine has."""
     links = {"bin": "usr/bin", "sbin": "usr/sbin", "lib": "usr/lib", "lib64": "machine/usr/lib64", "var/run": "../run"}
     links["etc/systemd/system/multi-user.target.wants/docker.service"] = "/etc/systemd/system/docker.service"
-    links["usr/bin/python3"] = _of_machine(sys.executable)
+    links["usr/bin/python3"] = of_machine(sys.executable)
     links["usr/sbin/systemctl"] = str(PROGRAMS / "systemctl")
-    links |= {f"usr/bin/{name}": _of_machine(name) for name in REAL.split()}
-    links |= {f"machine/bin/{name}": _of_machine(name) for name in WRAPPED.split()}
+    links |= {f"usr/bin/{name}": of_machine(name) for name in REAL.split()}
+    links |= {f"machine/bin/{name}": of_machine(name) for name in WRAPPED.split()}
     links |= {f"usr/sbin/{name}": str(PROGRAMS / "others") for name in f"{FAKE} {WRAPPED}".split()}
     libraries = [path for pattern in ("*-linux-*", "python3*") for path in Path("/usr/lib").glob(pattern)]
     links |= {f"usr/lib/{path.name}": f"/machine{path}" for path in libraries}
@@ -108,7 +108,7 @@ def install(root: Path) -> None:
         (root / name).symlink_to(target)
 
 
-def _of_machine(program: str) -> str:
+def of_machine(program: str) -> str:
     """Return the path of a program of this machine, as a host sees it."""
     found = shutil.which(program.replace("tables", "tables-nft"))
     assert found, f"{program} is not installed"
@@ -152,6 +152,7 @@ class Swarm:
     rules: dict[str, dict[str, list[str]]] = field(default_factory=dict)
     """The rules while the hosts do not run."""
     writes: list[Write] = field(default_factory=list)
+    engine_type: ClassVar[type[FakeEngine]] = FakeEngine
 
     @classmethod
     def new(cls, folder: Path, names: Sequence[str]) -> Swarm:
@@ -165,8 +166,12 @@ class Swarm:
     def add_engine(self, name: str) -> FakeEngine:
         peers = next((engine.hosts for engine in self.engines.values()), {})
         at_once = Delays(allocation=0, lingering=0, task_start=0, promotion=0)
-        self.engines[name] = FakeEngine(f"10.97.0.{11 + len(peers)}", name, at_once, peers, version="26.1.5", api=(1, 45))
+        self.engines[name] = self.engine_type(f"10.97.0.{11 + len(peers)}", name, at_once, peers, version="26.1.5", api=(1, 45))
         return self.engines[name]
+
+    def snapshots(self) -> list[str]:
+        """Return a line for each snapshot. The stand-in for restic makes none."""
+        return []
 
     @contextmanager
     def running(self, visible: Sequence[Path]) -> Iterator[Mapping[str, Host]]:
@@ -184,7 +189,7 @@ class Swarm:
                 assert processes[name].stdout.readline() == b"up\n", f"{name} has not started"
                 self._connect(host)
                 servers.append(self._serve(host, hosts))
-            _publish(hosts)
+            self._publish(hosts)
             yield hosts
             self.rules = {name: host.rules() for name, host in hosts.items()}
         finally:
@@ -227,17 +232,20 @@ class Swarm:
             if call.method != "GET":
                 self.writes.append(Write(engine.hostname, call, answer))
                 _store_membership(host)
-                _leave_drained_nodes(engine)
+                self._follow(host)
                 _add_named_bridge(host, call)
             elif call.path.startswith("/networks/"):
                 _leave_out_remote_endpoints(answer.get("Services", {}))
-            _publish(hosts)
+            self._publish(hosts)
             return answer
 
+    def _follow(self, host: Host) -> None:
+        """Do what the swarm does after a write."""
+        _leave_drained_nodes(host.engine)
 
-def _publish(hosts: Mapping[str, Host]) -> None:
-    for host in hosts.values():
-        host.ports.open_only(published_on(host.engine))
+    def _publish(self, hosts: Mapping[str, Host]) -> None:
+        for host in hosts.values():
+            host.ports.open_only(published_on(host.engine))
 
 
 def _add_named_bridge(host: Host, call: Call) -> None:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
@@ -24,6 +24,8 @@ HEADER = """# yamllint disable-file
 ---
 """
 SAME = "same"
+ROW_NAME = re.compile(r"\w+")
+ROW_FIELD = re.compile(r", (\w+)[\w.]*=.*?(?=, [\w.]+=|$)")
 
 
 def versions() -> list[str]:
@@ -100,9 +102,11 @@ class Difference(NamedTuple):
 
 
 def differences(play: str, old: Record, new: Record) -> Iterator[Difference]:
-    """Yield how two records of a play differ. A further return value is no difference."""
+    """Yield how two records of a play differ. A further return value, field of a report or metric is no difference."""
     for subject in {**old, **new}:
         before, after = old.get(subject, []), new.get(subject, [])
+        if subject.startswith("report ") and before:
+            after = _known_fields(before, after)
         lost, added = Counter(before) - Counter(after), Counter(after) - Counter(before)
         # this subject has several objects, which a host pulls at the same time
         is_ordered = not subject.endswith("Engine images")
@@ -113,6 +117,14 @@ def differences(play: str, old: Record, new: Record) -> Iterator[Difference]:
             added = Counter(line for line in added if _field(line) in known)
         yield from (Difference(play, subject, "<", line) for line in lost)
         yield from (Difference(play, subject, ">", line) for line in added)
+
+
+def _known_fields(before: Sequence[str], after: Sequence[str]) -> list[str]:
+    """Return the later rows of a report without the tables, fields and metrics that the earlier one lacks."""
+    tables = {ROW_NAME.match(row)[0] for row in before}
+    fields = {name for row in before for name in ROW_FIELD.findall(row)}
+    rows = [row for row in after if ROW_NAME.match(row)[0] in tables]
+    return [ROW_FIELD.sub(lambda field: field[0] if field[1] in fields else "", row) for row in rows]
 
 
 def _field(line: str) -> str:

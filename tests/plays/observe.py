@@ -18,13 +18,14 @@ from .hosts import Host, Swarm, Write
 
 Record = dict[str, list[str]]
 LOCK = "meshwork.swarm.lock"
-FOLDERS = ("etc", "kernel", "opt", "root", "srv", "usr/local", "var/lib/meshwork-swarm", "var/log")
+FOLDERS = ("etc", "kernel", "opt", "root", "srv", "usr/local", "var/lib/docker/volumes", "var/lib/meshwork-swarm", "var/log")
 NAMES = Path(__file__).resolve().parents[1] / "unit" / "released" / "names.txt"
 DOCUMENTED = frozenset(re.findall(r"^return (\S+)", NAMES.read_text(), re.MULTILINE))
 UNCOMPARED = ("description", "says", "impact", "costs", "call", "msg", "why", "what", "said", "clock", "clock_offset", "kernel", "python")
 """Results that are sentences, or that depend on the machine."""
 VARYING = (
     (re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:[\d.]+(Z|\+00:00| UTC)?|\b1(?!\d{3}0{6})\d{9}(\.\d+)?\b"), "TIME"),
+    (re.compile(r"\d{8}T\d{6}Z"), "TIME"),
     (re.compile(r"-----BEGIN CERTIFICATE.*", re.DOTALL), "CERTIFICATE"),
     (re.compile(r"\bz9[0-9a-z]{23}\b"), "ID"),
     (re.compile(r"scrypt\$\S+"), "SALTED"),
@@ -69,6 +70,8 @@ class Played(NamedTuple):
     names: Mapping[str, str]
     before: Mapping[str, State]
     after: Mapping[str, State]
+    others: Record
+    """The subjects that belong to no host."""
 
 
 def state_of(host: Host) -> State:
@@ -81,6 +84,8 @@ def state_of(host: Host) -> State:
             state[str(Path(*Path(name).parts[:5]))] = ["Python files"]
         elif path.is_symlink():
             state[name] = [f"link to {path.readlink()}"]
+        elif name.startswith("/var/lib/meshwork-swarm/backups/") and path.suffix == ".json":
+            state[name] = [f"mode={path.stat().st_mode & 0o7777:o}", *flat(json.loads(path.read_text()))]
         elif path.is_file():
             lines = [line.strip() for line in path.read_text(errors="replace").splitlines()]
             state[name] = [f"mode={path.stat().st_mode & 0o7777:o}", *(line for line in lines if line and not line.startswith("#"))]
@@ -174,7 +179,7 @@ def record_of(played: Played) -> Record:
     words = ("changed", "unreachable", "failed")
     outcomes = [f"{host} {word}" for host, *counts in recap for word, count in zip(words, counts, strict=True) if int(count)]
     record = {"run": [f"exit code {played.returncode}", *outcomes]}
-    record |= _writes(played.writes, played.first_write, played.names) | _results(played.output)
+    record |= _writes(played.writes, played.first_write, played.names) | _results(played.output) | played.others
     for host in played.after:
         before, after = ({"rules": _rules(state.rules), **state.files} for state in (played.before[host], played.after[host]))
         for subject in {**before, **after}:

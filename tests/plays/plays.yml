@@ -63,6 +63,7 @@ entry-points-converged: {tasks: entry_points, state: converged, options: [exclus
 entry-points-check: {tasks: entry_points, state: changed, options: [check], source: vars_files}
 entry-points-limit: {tasks: entry_points, state: down, options: [limit], source: prompt}
 entry-points-new: {tasks: entry_points, state: new, options: [serial], source: include_vars}
+entry-points-by-host: {tasks: entry_points_by_host, state: converged, variables: [converged, by_host]}
 
 modules-new: {tasks: modules, state: new, options: [start-at-task], source: vault}
 modules-converged: {tasks: modules, state: converged, options: [when]}
@@ -80,3 +81,23 @@ molecule-teams: {file: molecule/teams.yml, state: new, variables: [teams]}
 molecule-encrypted: {file: molecule/encrypted.yml, state: new, variables: [encrypted]}
 molecule-data-path: {file: molecule/data-path.yml, state: new, variables: [data-path]}
 molecule-ha: {file: molecule/ha.yml, state: down, managers: [node1, node2], extra: {removal_node: node3, removal_force: true}}
+
+workload-site: {state: workload}
+backup_volume: {playbook: backup_volume, state: workload}
+list_snapshots: {playbook: list_snapshots, state: workload, after: backup_volume, prints: '(?:Backup \w+:|  [0-9a-f]{8}  .+)'}
+drill: {playbook: drill, state: workload, after: backup_volume, extra: {restore_volume_backup: files}}
+restore_volume: {file: own/restore_volume.yml, state: workload, after: backup_volume, extra: {restore_volume_backup: files}}
+undo_restore: {playbook: undo_restore, state: workload, after: restore_volume, extra: {restore_volume_backup: files}}
+restore_volume-dump: {file: own/restore_volume.yml, state: workload, after: backup_volume, extra: {restore_volume_backup: dump, restore_volume_node: node1}}
+move_volume: {playbook: move_volume, state: workload, extra: {move_volume_service: db, move_volume_node: node1}}
+backup-and-restore: {file: own/lost_manager.yml, state: workload, extra: {backup_allow_interruption: true}}
+
+status: {playbook: status, state: workload, after: backup_volume, prints: '(?:node\d|db|web|dump|files)  +[^: ].+'}
+doctor: {playbook: doctor, state: workload, after: backup_volume, variables: &reports [workload, reports]}
+verify: {playbook: verify, state: workload, variables: *reports}
+faults: {file: own/faults.yml, state: workload}
+doctor-faults: {playbook: doctor, state: workload, after: faults, variables: *reports}
+verify-faults: {playbook: verify, state: workload, after: faults, variables: *reports}
+
+maintenance-in-turn: {file: own/maintenance_in_turn.yml, state: workload, variables: [workload, maintenance]}
+maintenance-at-once: {tasks: maintenance_at_once, state: workload, variables: [workload, maintenance]}

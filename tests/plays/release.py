@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import importlib.util
+import shutil
 import socket
 import subprocess
 import sys
@@ -28,6 +29,8 @@ class Release:
         connections = folder / "ansible_collections" / "tests" / "plays" / "plugins" / "connection"
         connections.mkdir(parents=True)
         (connections / "simulated.py").symlink_to(HERE / "connection.py")
+        (connections.parent / "modules").mkdir()
+        shutil.copy(HERE / "programs" / "package", connections.parent / "modules")
         with socket.socket(socket.AF_UNIX) as listener:
             listener.bind(str(folder / "shell"))
             listener.listen(64)

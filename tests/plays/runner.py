@@ -17,10 +17,12 @@ from pathlib import Path
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 
-from .catalog import FIRST, HOSTS, LOST_HOST, PLAYS, Play
+from .catalog import HOSTS, LOST_HOST, PLAYS, WORKLOAD, Play
 from .hosts import Swarm, run
-from .observe import Played, names_in, state_of
+from .observe import Played, changes, names_in, state_of
 from .release import Release
+from .reports import on_controller
+from .workload import Workload
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 UNSHARE = ("unshare", "--map-root-user", "--net", "--mount", "--pid", "--fork", "--mount-proc", "--kill-child")
@@ -44,7 +46,7 @@ def runner_of(tree: Path, folder: Path) -> Iterator[Runner]:
     """Start the runner for the collection in `tree`. The path of the `folder` must be short enough for Unix sockets."""
     paths = os.pathsep.join(str(CHECKOUT / name) for name in ("tests", ".build/collections"))
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "SSH_", "CI", "GIT"))}
-    environment |= {"PYTHONPATH": paths, "PATH": f"{os.environ['PATH']}:/usr/sbin", "PYTHONDONTWRITEBYTECODE": ""}
+    environment |= {"PYTHONPATH": paths, "PATH": f"{os.environ['PATH']}:/usr/sbin", "PYTHONDONTWRITEBYTECODE": "", "TZ": "UTC"}
     command = [*UNSHARE, sys.executable, "-m", "plays.runner", str(tree), str(folder)]
     with subprocess.Popen(command, env=environment, cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         yield Runner(process)
@@ -56,35 +58,36 @@ class _Stage:
     def __init__(self, tree: Path, folder: Path) -> None:
         self._release = Release(tree, folder)
         self._folder = folder
-        self._first: tuple[Played, Swarm] | None = None
+        self._kept: dict[str, tuple[Played, Swarm]] = {}
         # this process holds the published ports
         Path("/proc/self/comm").write_text("dockerd")
         run("ip", "link", "add", "switch", "up", "type", "bridge")
 
     def play(self, play: Play) -> Played:
-        if play == FIRST:
-            return self._built()[0]
+        if any(other.earlier == play for other in PLAYS.values()):
+            return self._keep(play)[0]
         folder = self._folder / "hosts"
         shutil.rmtree(folder, ignore_errors=True)
-        return self._play(play, self._swarm(play.state, folder))
+        return self._play(play, self._swarm(play, folder))
 
-    def _built(self) -> tuple[Played, Swarm]:
-        if not self._first:
-            swarm = Swarm.new(self._folder / "built", HOSTS)
-            self._first = self._play(FIRST, swarm), swarm
-        return self._first
+    def _keep(self, play: Play) -> tuple[Played, Swarm]:
+        """Run a play once, and keep its hosts for the plays that begin on them."""
+        if play.name not in self._kept:
+            swarm = self._swarm(play, self._folder / f"kept{list(PLAYS).index(play.name)}")
+            self._kept[play.name] = self._play(play, swarm), swarm
+        return self._kept[play.name]
 
-    def _swarm(self, state: str, folder: Path) -> Swarm:
-        if state == "new":
-            return Swarm.new(folder, HOSTS)
-        played, built = self._built()
+    def _swarm(self, play: Play, folder: Path) -> Swarm:
+        if not play.earlier:
+            return (Workload if play.state == WORKLOAD else Swarm).new(folder, HOSTS)
+        played, built = self._keep(play.earlier)
         assert played.returncode == 0, played.output
         swarm = copy.deepcopy(built)
         swarm.folder = Path(shutil.copytree(built.folder, folder, symlinks=True))
         # a host stays reserved for some seconds after a run
         for lock in folder.glob("*/run/*.lock"):
             lock.unlink()
-        if state == "down":
+        if play.state == "down":
             manager, lost = swarm.engines[HOSTS[0]], swarm.add_engine(LOST_HOST)
             join = {"RemoteAddrs": [manager.address], "JoinToken": manager.managed().cluster["JoinTokens"]["Worker"]}
             lost.do(Call("POST", "/swarm/join", body=join))
@@ -95,12 +98,13 @@ class _Stage:
         project = self._folder / "project"
         shutil.rmtree(project, ignore_errors=True)
         arguments = play.write(project)
-        first_write = len(swarm.writes)
+        first_write, snapshots = len(swarm.writes), swarm.snapshots()
         with swarm.running([CHECKOUT, self._release.tree]) as hosts:
             before = {name: state_of(host) for name, host in hosts.items()}
             ended = self._release.play(arguments, project, swarm.folder)
             after = {name: state_of(host) for name, host in hosts.items()}
-        return Played(ended.returncode, ended.output, swarm.writes, first_write, names_in(swarm), before, after)
+        others = {**on_controller(play, project, ended.output), "snapshots": changes(snapshots, swarm.snapshots())}
+        return Played(ended.returncode, ended.output, swarm.writes, first_write, names_in(swarm), before, after, others)
 
 
 if __name__ == "__main__":

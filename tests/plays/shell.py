@@ -14,6 +14,7 @@ import importlib
 import json
 import os
 import re
+import runpy
 import select
 import signal
 import socket
@@ -23,7 +24,6 @@ import time
 import traceback
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 from ansible.module_utils.testing import patch_module_args
 
@@ -32,7 +32,6 @@ OUR_MODULE = re.compile(r"python3 \S+/AnsiballZ_(\w+)\.py ([^\s;']+/args)")
 """Ansible gives a file with the options only to the placeholders of our modules."""
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin", "HOME": "/root", "LC_ALL": "C.UTF-8"}
 SPEED = 20
-IPVS_OPTIONS = range(0x480, 0x490)
 LIBC = ctypes.CDLL(None, use_errno=True)
 
 
@@ -46,17 +45,6 @@ def shorten_waits() -> None:
 
     time.sleep = short_sleep
     time.monotonic = lambda: monotonic() + skipped[0]
-
-
-def pretend_ipvs() -> None:
-    """The kernel of this machine can lack IPVS."""
-    set_option = socket.socket.setsockopt
-
-    def without_ipvs(self: socket.socket, level: int, option: int, *value: Any) -> None:
-        if level != socket.IPPROTO_IP or option not in IPVS_OPTIONS:
-            set_option(self, level, option, *value)
-
-    socket.socket.setsockopt = without_ipvs
 
 
 def import_modules(tree: Path) -> None:
@@ -121,7 +109,7 @@ def answer(client: socket.socket) -> None:
 
 def serve(tree: Path, listener: socket.socket) -> None:
     shorten_waits()
-    pretend_ipvs()
+    runpy.run_path(str(Path(__file__).with_name("pretend.py")))["pretend"]()
     import_modules(tree)
     gc.disable()
     while True:

@@ -15,12 +15,14 @@ from pathlib import Path
 import pytest
 import yaml
 
-from plays.catalog import OPTIONS, PLAYS, PROJECT, SOURCES, STATES, Play
+from plays import workload
+from plays.catalog import OPTIONS, PLAYS, PROJECT, SOURCES, STATES, WORKLOAD, Play
 from plays.judge import ROWS, Row, differences, records_of, unlisted, versions
 from plays.observe import NAMES, record_of
 from plays.runner import CHECKOUT, UNSHARE, Runner, runner_of
 
 WAYS = ("site", "tag", "deploy", "roles", "entry_points", "modules")
+WORKLOAD_PLAYBOOKS = "backup backup_volume doctor drill list_snapshots move_volume restore restore_volume status undo_restore verify"
 IMPOSSIBLE = {("site", "serial"), ("tag", "serial"), ("deploy", "serial")}
 """A user cannot set `serial` for our playbooks."""
 
@@ -33,9 +35,14 @@ def runner() -> Iterator[Runner]:
         yield running
 
 
+def marks_of(play: Play) -> list[pytest.MarkDecorator]:
+    marks = [pytest.mark.daily] * play.daily
+    return [*marks, pytest.mark.programs("bridge", *workload.REAL)] if play.state == WORKLOAD else marks
+
+
 @pytest.mark.playbook
 @pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")
-@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.daily] * play.daily) for name, play in PLAYS.items()])
+@pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(play)) for name, play in PLAYS.items()])
 def test_a_play_does_what_it_did(runner: Runner, name: str) -> None:
     played = runner.play(name)
 
@@ -77,6 +84,16 @@ def test_only_a_further_return_value_is_no_difference() -> None:
     assert found == ["node1 host_result > files.1.path=/b", "node1 rules > another order"]
 
 
+def test_a_report_can_have_further_fields_and_metrics_but_no_other_rows() -> None:
+    old = {"report a.json": ["finding: id=F01, host=node1, repair.0=up"], "report a.prom": ["findings 1"]}
+    rows = ["finding: id=F01, new.0=[1, 2], host=node1, repair.0=up", "finding: id=F02, host=node2, new=1"]
+    new = {"report a.json": rows, "report a.prom": ["findings 2", "new 1"]}
+
+    found = [str(difference) for difference in differences("play", old, new)]
+
+    assert found == ["report a.json > finding: id=F02, host=node2", "report a.prom < findings 1", "report a.prom > findings 2"]
+
+
 @pytest.mark.parametrize("version", versions())
 def test_a_release_has_a_record_of_each_play(version: str) -> None:
     assert list(records_of(version)) == list(PLAYS)
@@ -100,7 +117,7 @@ def way_of(play: Play) -> str:
 
 
 def test_each_pair_has_a_play() -> None:
-    plays = [play for play in PLAYS.values() if not play.file]
+    plays = [play for play in PLAYS.values() if not play.file and play.state != WORKLOAD]
     covered = {pair for play in plays for pair in product((way_of(play), *play.options, play.source, play.state), repeat=2)}
 
     pairs = [pair for first, second in combinations((WAYS, OPTIONS, SOURCES, STATES), 2) for pair in product(first, second)]
@@ -114,3 +131,38 @@ def test_each_tag_of_site_and_each_public_module_has_a_play() -> None:
 
     assert set(tags) == {play.tag for play in PLAYS.values() if play.tag}
     assert set(modules) == set(re.findall(r"meshwork\.swarm\.(\w+):", (PROJECT / "own" / "modules.yml").read_text()))
+
+
+def text_of(play: Play) -> str:
+    """Return the user's own tasks of a play."""
+    name = play.file or (play.tasks and f"own/{play.tasks}.yml")
+    return (PROJECT / name).read_text() if name else ""
+
+
+def documented_entry_points() -> set[tuple[str, str]]:
+    """Return the role and the `tasks_from` of each entry point that was released, or that the role describes."""
+    found = set(re.findall(r"^role (\w+)\.(\w+)", NAMES.read_text(), re.MULTILINE))
+    for specs in CHECKOUT.glob("roles/*/meta/argument_specs.yml"):
+        role = specs.parents[1]
+        names = re.findall(r"^  (\w+):", specs.read_text(), re.MULTILINE)
+        names += re.findall(r"tasks_from(?:: |=)(\w+)", (role / "README.md").read_text())
+        found |= {(role.name, name) for name in names}
+    return {(role, name) for role, name in found if name != "main"}
+
+
+def test_each_documented_tasks_from_has_a_play_with_other_variables_on_each_host() -> None:
+    played = set()
+    for play in PLAYS.values():
+        of_hosts = play.all_variables().get("hosts") if play.variables else None
+        if of_hosts and of_hosts["node1"] != of_hosts["node2"]:
+            played |= set(re.findall(r"name: meshwork\.swarm\.(\w+), tasks_from: (\w+)", text_of(play)))
+
+    assert {("networks", "removed"), ("maintenance", "packages")} <= documented_entry_points() <= played
+
+
+@pytest.mark.parametrize("version", versions())
+def test_a_release_has_completed_each_playbook_that_needs_a_workload(version: str) -> None:
+    completed = [play for play in PLAYS.values() if "exit code 0" in records_of(version)[play.name]["run"]]
+    imported = re.findall(r"import_playbook: meshwork\.swarm\.(\w+)", "".join(map(text_of, completed)))
+
+    assert set(WORKLOAD_PLAYBOOKS.split()) <= {*imported, *(play.playbook for play in completed)}

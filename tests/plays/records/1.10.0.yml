@@ -210,7 +210,7 @@ entry-points-changed:
   - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9000 ip saddr 10.1.0.0/24 accept comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9000 drop comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9000 drop comment "meshwork.swarm: published"'
-  node2 /var/log/units: [stop meshwork-swarm-firewall-rollback.service, stop meshwork-swarm-firewall-rollback.service]
+  node2 /var/log/units: &id001 [stop meshwork-swarm-firewall-rollback.service, stop meshwork-swarm-firewall-rollback.service]
   node2 Engine containers agent: same
   node2 Engine images: same
   node2 facts: same
@@ -220,6 +220,34 @@ entry-points-converged: same
 entry-points-check: same
 entry-points-limit: same
 entry-points-new: same
+entry-points-by-host:
+  node1 /etc/meshwork-swarm/firewall/rules.v4: same
+  node1 /etc/meshwork-swarm/firewall/rules.v6: same
+  node1 /var/log/units: same
+  node1 Engine configs meshwork.swarm.release.HEX.1: same
+  node1 Engine configs meshwork.swarm.release.HEX.2: same
+  node1 Engine containers agent: same
+  node1 Engine images: same
+  node1 Engine networks back: same
+  node1 Engine networks first: same
+  node1 Engine networks legacy: same
+  node1 Engine networks unused: same
+  node1 Engine services shop_api: same
+  node1 Engine services web: same
+  node1 facts: same
+  node1 rules: same
+  node2 /etc/meshwork-swarm/firewall/rules.nft:
+  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9001 ip saddr 10.2.0.0/24 accept comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9001 drop comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9001 drop comment "meshwork.swarm: published"'
+  node2 /var/log/units: *id001
+  node2 Engine containers agent: same
+  node2 Engine images: same
+  node2 Engine networks legacy: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.9.0/24, Labels.io.meshwork.swarm.owned=true, Name=legacy, Scope=local, REMOVE]
+  node2 Engine networks second: same
+  node2 facts: same
+  node2 rules: [nft != "lo" tcp 9001 10.2.0.0/24 accept "published", nft != "lo" tcp 9001 drop "published", nft != "lo" tcp 9001 drop "published"]
+  run: same
 modules-new: same
 modules-converged: same
 modules-exclusive: same
@@ -234,3 +262,20 @@ molecule-teams: same
 molecule-encrypted: same
 molecule-data-path: same
 molecule-ha: same
+workload-site: same
+backup_volume: same
+list_snapshots: same
+drill: same
+restore_volume: same
+undo_restore: same
+restore_volume-dump: same
+move_volume: same
+backup-and-restore: same
+status: same
+doctor: same
+verify: same
+faults: same
+doctor-faults: same
+verify-faults: same
+maintenance-in-turn: same
+maintenance-at-once: same

@@ -4,7 +4,7 @@
 ---
 site-new:
   node1 /etc/docker/daemon.json: [mode=600, '{', '"max-concurrent-downloads": 4', '}']
-  node1 /etc/meshwork-swarm/firewall/peers.v4: &id052 [mode=644, 'create meshwork-swarm-4 hash:ip family inet', add meshwork-swarm-4 10.97.0.11, add meshwork-swarm-4 10.97.0.12]
+  node1 /etc/meshwork-swarm/firewall/peers.v4: &id053 [mode=644, 'create meshwork-swarm-4 hash:ip family inet', add meshwork-swarm-4 10.97.0.11, add meshwork-swarm-4 10.97.0.12]
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -134,7 +134,7 @@ site-new:
   - OOMScoreAdjust=-500
   - '[Install]'
   - WantedBy=multi-user.target
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: &id053
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: &id054
   - mode=644
   - '[Unit]'
   - Description=Peers for firewall rules for Docker Swarm (meshwork.swarm)
@@ -159,13 +159,13 @@ site-new:
   - enable meshwork-swarm-firewall.service
   - stop meshwork-swarm-firewall-rollback.service
   - enable meshwork-swarm-containers.service
-  node1 Engine configs meshwork.swarm.release.HEX.1: &id054
+  node1 Engine configs meshwork.swarm.release.HEX.1: &id055
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": null, "is_closed": false, "is_created": true, "patch": {}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.1
-  node1 Engine configs page: &id055 [CREATE, Data=hello, Labels.io.meshwork.swarm.name=page, Labels.io.meshwork.swarm.owned=true, Name=page]
+  node1 Engine configs page: &id056 [CREATE, Data=hello, Labels.io.meshwork.swarm.name=page, Labels.io.meshwork.swarm.owned=true, Name=page]
   node1 Engine containers agent: &id004
   - CREATE
   - HostConfig.NetworkMode=bridge
@@ -176,7 +176,7 @@ site-new:
   - START
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks back: &id056 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=back, Options.encrypted=, Scope=swarm]
+  node1 Engine networks back: &id057 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=back, Options.encrypted=, Scope=swarm]
   node1 Engine networks front: [CREATE, Attachable=true, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.1.0/24, Labels.io.meshwork.swarm.owned=true, Name=front, Scope=swarm]
   node1 Engine networks ingress: &id025 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.0.0/24, Ingress=true, Labels.io.meshwork.swarm.owned=true, Name=ingress]
   node1 Engine networks shop_default:
@@ -189,18 +189,18 @@ site-new:
   - Labels.com.docker.stack.namespace=shop
   - Name=shop_default
   - Scope=swarm
-  node1 Engine networks unused: &id057 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.3.0/24, Labels.io.meshwork.swarm.owned=true, Name=unused, Scope=swarm]
+  node1 Engine networks unused: &id058 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.3.0/24, Labels.io.meshwork.swarm.owned=true, Name=unused, Scope=swarm]
   node1 Engine nodes node1: [UPDATE, Availability=active, Labels.io.meshwork.swarm.set-up=true, Role=manager, UPDATE, '- Labels.io.meshwork.swarm.set-up=true', UPDATE, Labels.zone=a]
   node1 Engine nodes node2: [UPDATE, Availability=active, Labels.zone=a, Role=worker]
-  node1 Engine secrets key: &id058 [CREATE, Data=first-password, Labels.io.meshwork.swarm.digest=SALTED, Labels.io.meshwork.swarm.name=key, Labels.io.meshwork.swarm.owned=true, Name=key]
-  node1 Engine services retired: &id059
+  node1 Engine secrets key: &id059 [CREATE, Data=first-password, Labels.io.meshwork.swarm.digest=SALTED, Labels.io.meshwork.swarm.name=key, Labels.io.meshwork.swarm.owned=true, Name=key]
+  node1 Engine services retired: &id060
   - CREATE
   - EndpointSpec.Mode=vip
   - Labels.io.meshwork.swarm.deployed-image=retired:1@sha256:HEX
   - Labels.io.meshwork.swarm.owned=true
   - Name=retired
   - TaskTemplate.ContainerSpec.Image=retired:1
-  node1 Engine services shop_api: &id060
+  node1 Engine services shop_api: &id061
   - CREATE
   - EndpointSpec.Mode=vip
   - Labels.com.docker.stack.image=api:1
@@ -212,7 +212,7 @@ site-new:
   - TaskTemplate.ContainerSpec.Labels.com.docker.stack.namespace=shop
   - TaskTemplate.Networks.0.Aliases=["api"]
   - TaskTemplate.Networks.0.Target=shop_default
-  node1 Engine services web: &id061
+  node1 Engine services web: &id062
   - CREATE
   - EndpointSpec.Mode=vip
   - EndpointSpec.Ports.0.Protocol=tcp
@@ -312,7 +312,7 @@ site-new:
   node2 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node2 /etc/systemd/system/meshwork-swarm-containers.service: *id002
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-nftables.service: &id063
+  node2 /etc/systemd/system/meshwork-swarm-nftables.service: &id064
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -898,9 +898,27 @@ tag-volume_backups:
   - TimeoutStartSec=3720
   node1 /etc/systemd/system/meshwork-backup-data.timer: [mode=644, '[Unit]', Description=Backup data of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
   node1 /etc/systemd/system/timers.target.wants/meshwork-backup-data.timer: [link to /etc/systemd/system/meshwork-backup-data.timer]
-  node1 /var/lib/meshwork-swarm/backups/data/status.json:
+  node1 /var/lib/meshwork-swarm/backups/data/status.json: &id104
   - mode=600
-  - '{"due": TIME, "error": "", "format_version": 1, "generation": 0, "histories": [], "last_attempt": 0, "last_check": 0, "last_proof": 0, "last_success": 0, "last_test": 0, "next_run": TIME, "paused": [], "repository_error": "", "restored": 0, "running": false, "second_writer": "", "snapshot": "", "test_due": 0, "test_error": "", "testing": false, "warning": ""}'
+  - due=TIME
+  - error=
+  - format_version=1
+  - generation=0
+  - last_attempt=0
+  - last_check=0
+  - last_proof=0
+  - last_success=0
+  - last_test=0
+  - next_run=TIME
+  - repository_error=
+  - restored=0
+  - running=false
+  - second_writer=
+  - snapshot=
+  - test_due=0
+  - test_error=
+  - testing=false
+  - warning=
   node1 /var/lib/meshwork-swarm/backups/data/status.lock: [mode=600]
   node1 /var/log/units: [enable meshwork-backup-data.timer, restart meshwork-backup-data.timer]
   run: [exit code 0, node1 changed]
@@ -1399,9 +1417,82 @@ entry-points-new:
   node1 Engine containers agent: *id004
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
   run: [exit code 2, node1 changed, node1 failed]
+entry-points-by-host:
+  node1 /etc/meshwork-swarm/firewall/rules.v4: *id047
+  node1 /etc/meshwork-swarm/firewall/rules.v6: *id048
+  node1 /var/log/units: *id028
+  node1 Engine configs meshwork.swarm.release.HEX.1:
+  - REMOVE
+  - CREATE
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"web": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1"}, "Networks": [{"Target": "back"}]}}}}, "stack": "", "time": "", "unverified": {"web": {"before": {"port 8080/tcp of service web": true}, "earlier": {"fingerprint": "HEX", "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1"}, "Networks": [{"Target": "back"}]}}}, "fingerprints": ["HEX", "HEX"], "service_id": "<web>", "time": ""}}, "values_before": {}}'
+  - Labels.io.meshwork.swarm.release=service web
+  - Labels.io.meshwork.swarm.unproved=web
+  - Name=meshwork.swarm.release.HEX.1
+  - REMOVE
+  node1 Engine configs meshwork.swarm.release.HEX.2:
+  - CREATE
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1", "io.meshwork.swarm.deployed-image": "api:1@sha256:HEX"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - Labels.com.docker.stack.namespace=shop
+  - Labels.io.meshwork.swarm.release=stack shop
+  - Name=meshwork.swarm.release.HEX.2
+  - CREATE
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"web": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1"}, "Networks": [{"Target": "back"}]}}}}, "stack": "", "time": "TIME", "unverified": {}, "values_before": {}}'
+  - Labels.io.meshwork.swarm.release=service web
+  - Name=meshwork.swarm.release.HEX.2
+  node1 Engine containers agent: *id005
+  node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
+  node1 Engine networks back: [REMOVE]
+  node1 Engine networks first: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.1.0/24, Labels.io.meshwork.swarm.owned=true, Name=first, Scope=local]
+  node1 Engine networks legacy: &id052 [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.9.0/24, Labels.io.meshwork.swarm.owned=true, Name=legacy, Scope=local]
+  node1 Engine networks unused: [REMOVE]
+  node1 Engine services shop_api:
+  - UPDATE
+  - '- Labels.io.meshwork.swarm.deployed-image=api:1@sha256:HEX'
+  - Labels.com.docker.stack.image=api:2
+  - TaskTemplate.ContainerSpec.Image=api:2@sha256:HEX
+  - TaskTemplate.ForceUpdate=0
+  node1 Engine services web:
+  - UPDATE
+  - '- Labels.io.meshwork.swarm.deployed-image=web:1@sha256:HEX'
+  - '- TaskTemplate.Networks.0.Target=back'
+  - Mode.Replicated.Replicas=1
+  - TaskTemplate.ContainerSpec.Image=web:2@sha256:HEX
+  - TaskTemplate.ContainerSpec.Isolation=default
+  - TaskTemplate.ForceUpdate=0
+  - TaskTemplate.Runtime=container
+  node1 facts: *id044
+  node1 rules: *id049
+  node2 /etc/meshwork-swarm/firewall/rules.nft:
+  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9001 ip saddr 10.2.0.0/24 accept comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9001 drop comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9001 drop comment "meshwork.swarm: published"'
+  node2 /var/log/units: *id028
+  node2 Engine containers agent:
+  - STOP
+  - RENAME
+  - query.name=agent.replaced-HEX
+  - CREATE
+  - HostConfig.Binds=["HEX:/cache"]
+  - HostConfig.LogConfig.Config.max-file=3
+  - HostConfig.LogConfig.Type=json-file
+  - HostConfig.NetworkMode=bridge
+  - HostConfig.PortBindings.80/tcp.0.HostIp=
+  - HostConfig.PortBindings.80/tcp.0.HostPort=9001
+  - HostConfig.RestartPolicy.Name=unless-stopped
+  - Image=agent:3
+  - Labels.io.meshwork.swarm.owned=true
+  - query.name=agent
+  - START
+  - REMOVE
+  node2 Engine images: [CREATE, query.fromImage=agent, query.tag=3]
+  node2 Engine networks legacy: *id052
+  node2 Engine networks second: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=second, Scope=local]
+  node2 facts: *id044
+  node2 rules: [nft != "lo" tcp 9001 10.2.0.0/24 accept "published", nft != "lo" tcp 9001 drop "published", nft != "lo" tcp 9001 drop "published"]
+  run: [exit code 0, node1 changed, node2 changed]
 modules-new:
   node1 /etc/docker/daemon.json: [mode=600, '{', '"max-concurrent-downloads": 4', '}']
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -1443,10 +1534,10 @@ modules-new:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id062 [mode=644, net.bridge.bridge-nf-call-iptables = 1, net.netfilter.nf_conntrack_max = 131072]
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id063 [mode=644, net.bridge.bridge-nf-call-iptables = 1, net.netfilter.nf_conntrack_max = 131072]
   node1 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node1 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id097
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id098
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -1484,17 +1575,17 @@ modules-new:
   - 'ExecReload=/bin/sh -c ''ip6tables --wait=10 -t mangle -C PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL -m comment --comment "meshwork.swarm: published ports" -j MESHWORK-PUBLISHED 2>/dev/null || ip6tables --wait=10 -t mangle -I PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL -m comment --comment "meshwork.swarm: published ports" -j MESHWORK-PUBLISHED'''
   - '[Install]'
   - WantedBy=multi-user.target
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 65536', '131072']
   node1 /var/log/units: [reload docker.service, enable meshwork-swarm-firewall.service, enable meshwork-swarm-containers.service]
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id054
-  node1 Engine configs page: *id055
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id055
+  node1 Engine configs page: *id056
   node1 Engine containers agent: *id004
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks back: *id056
-  node1 Engine networks docker_gwbridge: &id064
+  node1 Engine networks back: *id057
+  node1 Engine networks docker_gwbridge: &id065
   - CREATE
   - CheckDuplicate=true
   - Driver=bridge
@@ -1515,17 +1606,17 @@ modules-new:
   - CONNECT
   - Container=<agent>
   node1 Engine networks ingress: *id025
-  node1 Engine networks shop_default: &id094 [CREATE, Attachable=false, CheckDuplicate=true, Driver=overlay, Internal=false, Labels.com.docker.stack.namespace=shop, Name=shop_default, Scope=swarm]
-  node1 Engine networks unused: *id057
+  node1 Engine networks shop_default: &id095 [CREATE, Attachable=false, CheckDuplicate=true, Driver=overlay, Internal=false, Labels.com.docker.stack.namespace=shop, Name=shop_default, Scope=swarm]
+  node1 Engine networks unused: *id058
   node1 Engine nodes node1: *id029
   node1 Engine nodes node2: [UPDATE, Availability=active, Labels.zone=a, Role=worker, UPDATE, Labels.io.meshwork.swarm.set-up=true, UPDATE, '- Labels.io.meshwork.swarm.set-up=true']
-  node1 Engine secrets key: *id058
-  node1 Engine services retired: *id059
-  node1 Engine services shop_api: *id060
-  node1 Engine services web: *id061
+  node1 Engine secrets key: *id059
+  node1 Engine services retired: *id060
+  node1 Engine services shop_api: *id061
+  node1 Engine services web: *id062
   node1 Engine swarm: [INIT, AdvertiseAddr=10.97.0.11, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, Spec.Orchestration.TaskHistoryRetentionLimit=3, SubnetSize=24]
   node1 Engine volumes data: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=data]
-  node1 attachments_result: &id070
+  node1 attachments_result: &id071
   - changed=true
   - failed=false
   - attachments.0.container=agent
@@ -1534,7 +1625,7 @@ modules-new:
   - attachments.0.address=10.20.1.2
   - steps.0.action=connect
   - steps.0.item=agent on front
-  node1 backup_result: &id071
+  node1 backup_result: &id072
   - changed=false
   - failed=true
   - path=/root/swarm.tar.gz
@@ -1555,7 +1646,7 @@ modules-new:
   - manifest.nodes.1.address=10.97.0.12
   - manifest.availability=
   - manifest.taken=TIME
-  node1 cluster_info_result: &id072
+  node1 cluster_info_result: &id073
   - changed=false
   - failed=false
   - membership.state=active
@@ -1609,7 +1700,7 @@ modules-new:
   - steps.0.action=init
   - steps.0.item=swarm
   node1 configs_result: [changed=true, failed=false, configs.0.name=page, configs.0.object=page, steps.0.action=create, steps.0.item=config page]
-  node1 containers_result: &id065
+  node1 containers_result: &id066
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -1625,7 +1716,7 @@ modules-new:
   - steps.1.item=container agent
   - steps.2.action=install
   - steps.2.item=meshwork-swarm-containers.service
-  node1 daemon_config_result: &id066
+  node1 daemon_config_result: &id067
   - changed=true
   - failed=false
   - installed=true
@@ -1684,7 +1775,7 @@ modules-new:
   - steps.4.action=boot
   - steps.4.item=meshwork-swarm-firewall.service
   - confirmation_awaited=false
-  node1 gwbridge_result: &id067
+  node1 gwbridge_result: &id068
   - changed=true
   - failed=false
   - gwbridge.name=docker_gwbridge
@@ -1698,7 +1789,7 @@ modules-new:
   - steps.0.action=create
   - steps.0.item=network docker_gwbridge
   - recorded=
-  node1 host_result: &id068
+  node1 host_result: &id069
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -1918,7 +2009,7 @@ modules-new:
   - steps.1.action=create
   - steps.1.item=service retired
   node1 stacks_result: [changed=true, failed=false, steps.0.action=create, steps.0.item=network shop_default, steps.1.action=create, steps.1.item=service shop_api]
-  node1 volumes_result: &id069 [changed=true, failed=false, volumes.0.name=data, volumes.0.driver=local, steps.0.action=create, steps.0.item=volume data]
+  node1 volumes_result: &id070 [changed=true, failed=false, volumes.0.name=data, volumes.0.driver=local, steps.0.action=create, steps.0.item=volume data]
   node2 /etc/docker/daemon.json: [mode=600, '{', '"max-concurrent-downloads": 4', '}']
   node2 /etc/meshwork-swarm/firewall/rules.nft:
   - mode=644
@@ -1952,22 +2043,22 @@ modules-new:
   - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id062
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id063
   node2 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node2 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id063
+  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id064
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
   node2 /etc/systemd/system/nftables.service.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
   node2 /proc/sys/net/netfilter/nf_conntrack_max: ['- 65536', '131072']
   node2 /var/log/units: [reload docker.service, enable meshwork-swarm-nftables.service, enable meshwork-swarm-containers.service]
   node2 Engine containers agent: *id004
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
-  node2 Engine networks docker_gwbridge: *id064
+  node2 Engine networks docker_gwbridge: *id065
   node2 Engine swarm: [JOIN, AdvertiseAddr=10.97.0.12, JoinToken=TOKEN, 'ListenAddr=0.0.0.0:2377', 'RemoteAddrs=["10.97.0.11:2377"]']
   node2 Engine volumes data: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=data]
-  node2 containers_result: *id065
-  node2 daemon_config_result: *id066
-  node2 firewall_result: &id078
+  node2 containers_result: *id066
+  node2 daemon_config_result: *id067
+  node2 firewall_result: &id079
   - changed=true
   - failed=false
   - backend=nftables
@@ -1999,8 +2090,8 @@ modules-new:
   - steps.1.action=boot
   - steps.1.item=meshwork-swarm-nftables.service
   - confirmation_awaited=false
-  node2 gwbridge_result: *id067
-  node2 host_result: *id068
+  node2 gwbridge_result: *id068
+  node2 host_result: *id069
   node2 membership_result:
   - changed=true
   - failed=false
@@ -2047,15 +2138,15 @@ modules-new:
   - nft != "lo" tcp 8080 192.0.2.0/24 accept "published"
   - nft != "lo" tcp 8080 drop "published"
   - nft != "lo" tcp 8080 drop "published"
-  node2 volumes_result: *id069
+  node2 volumes_result: *id070
   run: [exit code 0, node1 changed, node2 changed]
 modules-converged:
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id086 ['- net.ipv4.neigh.default.gc_thresh1 = 8192', '- net.ipv4.neigh.default.gc_thresh2 = 49152', '- net.ipv4.neigh.default.gc_thresh3 = 65536']
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id087 ['- net.ipv4.neigh.default.gc_thresh1 = 8192', '- net.ipv4.neigh.default.gc_thresh2 = 49152', '- net.ipv4.neigh.default.gc_thresh3 = 65536']
   node1 Engine networks front: [CONNECT, Container=<agent>]
-  node1 attachments_result: *id070
-  node1 backup_result: *id071
-  node1 cluster_info_result: *id072
-  node1 cluster_result: &id087
+  node1 attachments_result: *id071
+  node1 backup_result: *id072
+  node1 cluster_info_result: *id073
+  node1 cluster_result: &id088
   - changed=false
   - failed=false
   - cluster.data_path_port=4789
@@ -2085,7 +2176,7 @@ modules-converged:
   - membership.managers=["10.97.0.11:2377"]
   - membership.restart_needed=false
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id088
+  node1 containers_result: &id089
   - changed=false
   - failed=false
   - containers.0.name=agent
@@ -2095,7 +2186,7 @@ modules-converged:
   - containers.0.logging.driver=json-file
   - containers.0.logging.options.max-file=3
   - containers.0.running=true
-  node1 daemon_config_result: &id089
+  node1 daemon_config_result: &id090
   - changed=false
   - failed=false
   - installed=true
@@ -2108,7 +2199,7 @@ modules-converged:
   - put_back=false
   - recorded=
   - recorded_node=
-  node1 firewall_result: &id082
+  node1 firewall_result: &id083
   - changed=false
   - failed=false
   - backend=iptables
@@ -2140,7 +2231,7 @@ modules-converged:
   - starts_firewalld=false
   - confirmation_pending=false
   - confirmation_awaited=false
-  node1 gwbridge_result: &id073
+  node1 gwbridge_result: &id074
   - changed=false
   - failed=true
   - gwbridge.name=docker_gwbridge
@@ -2152,7 +2243,7 @@ modules-converged:
   - needs_drain=false
   - saved_availability=
   - recorded=
-  node1 host_result: &id090
+  node1 host_result: &id091
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -2193,7 +2284,7 @@ modules-converged:
   - files=["/etc/modules-load.d/meshwork-swarm.conf", "/etc/sysctl.d/99-zz-meshwork-swarm.conf"]
   - steps.0.action=write
   - steps.0.item=/etc/sysctl.d/99-zz-meshwork-swarm.conf
-  node1 ingress_network_result: &id074
+  node1 ingress_network_result: &id075
   - changed=false
   - failed=false
   - ingress.name=ingress
@@ -2206,7 +2297,7 @@ modules-converged:
   - ingress.encrypted=false
   - ingress.mtu=1450
   - ingress.vnis=[4097]
-  node1 networks_result: &id091
+  node1 networks_result: &id092
   - changed=false
   - failed=false
   - networks.0.name=front
@@ -2239,7 +2330,7 @@ modules-converged:
   - networks.2.encrypted=false
   - networks.2.mtu=1450
   - networks.2.vnis=[4100]
-  node1 nodes_result: &id092
+  node1 nodes_result: &id093
   - changed=false
   - failed=false
   - nodes.0.id=<node1>
@@ -2264,7 +2355,7 @@ modules-converged:
   - nodes.1.engine_version=20.10.24+dfsg1
   node1 restore_result: [changed=false, failed=true]
   node1 secrets_result: [changed=false, failed=false, secrets.0.name=key, secrets.0.object=key]
-  node1 services_result: &id093
+  node1 services_result: &id094
   - changed=false
   - failed=false
   - services.0.name=web
@@ -2327,7 +2418,7 @@ modules-exclusive:
   node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
   node1 /etc/meshwork-swarm/firewall/rules.v4: *id020
   node1 /etc/meshwork-swarm/firewall/rules.v6: *id021
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id075
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id076
   - '- net.ipv4.neigh.default.gc_thresh1 = 8192'
   - '- net.ipv4.neigh.default.gc_thresh2 = 49152'
   - '- net.ipv4.neigh.default.gc_thresh3 = 65536'
@@ -2386,10 +2477,10 @@ modules-exclusive:
   - TaskTemplate.Networks.0.Target=back
   node1 Engine swarm: *id017
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node1 attachments_result: *id070
-  node1 backup_result: *id071
-  node1 cluster_info_result: *id072
-  node1 cluster_result: &id081
+  node1 attachments_result: *id071
+  node1 backup_result: *id072
+  node1 cluster_info_result: *id073
+  node1 cluster_result: &id082
   - changed=true
   - failed=false
   - cluster.data_path_port=4789
@@ -2421,7 +2512,7 @@ modules-exclusive:
   - steps.0.action=update
   - steps.0.item=swarm
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id076
+  node1 containers_result: &id077
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -2438,7 +2529,7 @@ modules-exclusive:
   - steps.0.item=agent:2
   - steps.1.action=replace
   - steps.1.item=container agent
-  node1 daemon_config_result: &id077
+  node1 daemon_config_result: &id078
   - changed=true
   - failed=false
   - installed=true
@@ -2493,8 +2584,8 @@ modules-exclusive:
   - steps.2.action=boot
   - steps.2.item=meshwork-swarm-firewall.service
   - confirmation_awaited=false
-  node1 gwbridge_result: *id073
-  node1 host_result: &id079
+  node1 gwbridge_result: *id074
+  node1 host_result: &id080
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -2537,7 +2628,7 @@ modules-exclusive:
   - steps.0.item=kernel parameters
   - steps.1.action=write
   - steps.1.item=/etc/sysctl.d/99-zz-meshwork-swarm.conf
-  node1 ingress_network_result: *id074
+  node1 ingress_network_result: *id075
   node1 networks_result:
   - changed=true
   - failed=false
@@ -2602,7 +2693,7 @@ modules-exclusive:
   - steps.0.item=node2
   node1 restore_result: [changed=false, failed=true]
   node1 rules: *id037
-  node1 secrets_result: &id083
+  node1 secrets_result: &id084
   - changed=true
   - failed=false
   - secrets.0.name=key
@@ -2683,7 +2774,7 @@ modules-exclusive:
   - steps.3.action=remove
   - steps.3.item=secret key
   node1 stacks_result: [changed=true, failed=false, steps.0.action=update, steps.0.item=service shop_api]
-  node1 volumes_result: &id080
+  node1 volumes_result: &id081
   - changed=true
   - failed=false
   - volumes.0.name=data
@@ -2694,18 +2785,18 @@ modules-exclusive:
   - steps.0.item=volume cache
   node2 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
   node2 /etc/meshwork-swarm/firewall/rules.nft: *id038
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id075
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id076
   node2 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node2 /var/log/units: [reload docker.service, reload docker.service]
   node2 Engine containers agent: *id005
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node2 containers_result: *id076
-  node2 daemon_config_result: *id077
-  node2 firewall_result: *id078
-  node2 gwbridge_result: *id073
-  node2 host_result: *id079
-  node2 membership_result: &id085
+  node2 containers_result: *id077
+  node2 daemon_config_result: *id078
+  node2 firewall_result: *id079
+  node2 gwbridge_result: *id074
+  node2 host_result: *id080
+  node2 membership_result: &id086
   - changed=false
   - failed=false
   - membership.state=active
@@ -2723,7 +2814,7 @@ modules-exclusive:
   - membership.managers=["10.97.0.11:2377"]
   - membership.restart_needed=false
   node2 rules: *id040
-  node2 volumes_result: *id080
+  node2 volumes_result: *id081
   run: [exit code 0, node1 changed, node2 changed]
 modules-check:
   node1 attachments_result:
@@ -2759,10 +2850,10 @@ modules-check:
   - manifest.nodes.2.address=10.97.0.13
   - manifest.availability=
   - manifest.taken=TIME
-  node1 cluster_info_result: *id072
-  node1 cluster_result: *id081
+  node1 cluster_info_result: *id073
+  node1 cluster_result: *id082
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id084
+  node1 containers_result: &id085
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -2776,11 +2867,11 @@ modules-check:
   - steps.0.item=agent:2
   - steps.1.action=replace
   - steps.1.item=container agent
-  node1 daemon_config_result: *id077
-  node1 firewall_result: *id082
-  node1 gwbridge_result: *id073
-  node1 host_result: *id079
-  node1 ingress_network_result: *id074
+  node1 daemon_config_result: *id078
+  node1 firewall_result: *id083
+  node1 gwbridge_result: *id074
+  node1 host_result: *id080
+  node1 ingress_network_result: *id075
   node1 networks_result:
   - changed=true
   - failed=false
@@ -2849,7 +2940,7 @@ modules-check:
   - steps.0.action=update
   - steps.0.item=node2
   node1 restore_result: [changed=false, failed=true]
-  node1 secrets_result: *id083
+  node1 secrets_result: *id084
   node1 services_result:
   - changed=true
   - failed=false
@@ -2906,9 +2997,9 @@ modules-check:
   - steps.1.action=create
   - steps.1.item=service tick
   node1 stacks_result: [changed=true, failed=false, steps.0.action=update, steps.0.item=service shop_api]
-  node1 volumes_result: *id080
-  node2 containers_result: *id084
-  node2 daemon_config_result: *id077
+  node1 volumes_result: *id081
+  node2 containers_result: *id085
+  node2 daemon_config_result: *id078
   node2 firewall_result:
   - changed=false
   - failed=false
@@ -2937,30 +3028,30 @@ modules-check:
   - starts_firewalld=false
   - confirmation_pending=false
   - confirmation_awaited=false
-  node2 gwbridge_result: *id073
-  node2 host_result: *id079
-  node2 membership_result: *id085
-  node2 volumes_result: *id080
+  node2 gwbridge_result: *id074
+  node2 host_result: *id080
+  node2 membership_result: *id086
+  node2 volumes_result: *id081
   run: [exit code 0, node1 changed, node2 changed]
 modules-serial:
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id086
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id087
   node1 Engine networks front: [CONNECT, Container=<agent>]
-  node1 attachments_result: *id070
-  node1 backup_result: *id071
-  node1 cluster_info_result: *id072
-  node1 cluster_result: *id087
+  node1 attachments_result: *id071
+  node1 backup_result: *id072
+  node1 cluster_info_result: *id073
+  node1 cluster_result: *id088
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: *id088
-  node1 daemon_config_result: *id089
-  node1 firewall_result: *id082
-  node1 gwbridge_result: *id073
-  node1 host_result: *id090
-  node1 ingress_network_result: *id074
-  node1 networks_result: *id091
-  node1 nodes_result: *id092
+  node1 containers_result: *id089
+  node1 daemon_config_result: *id090
+  node1 firewall_result: *id083
+  node1 gwbridge_result: *id074
+  node1 host_result: *id091
+  node1 ingress_network_result: *id075
+  node1 networks_result: *id092
+  node1 nodes_result: *id093
   node1 restore_result: [changed=false, failed=true]
   node1 secrets_result: [changed=false, failed=false, secrets.0.name=key, secrets.0.object=key]
-  node1 services_result: *id093
+  node1 services_result: *id094
   node1 stacks_result: [changed=false, failed=false]
   node1 volumes_result: [changed=false, failed=false, volumes.0.name=data, volumes.0.driver=local]
   run: [exit code 0, node1 changed]
@@ -3022,11 +3113,11 @@ manual-readme:
   node1 Engine services web: [UPDATE, Mode.Replicated.Replicas=6, TaskTemplate.ContainerSpec.Isolation=default, TaskTemplate.ForceUpdate=0, TaskTemplate.Runtime=container]
   run: [exit code 0, node1 changed]
 manual-roles:
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id054
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id055
   node1 Engine images: [CREATE, query.fromImage=nginx, query.tag=1.27, CREATE, query.fromImage=api, query.tag=1.4]
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks back: *id056
-  node1 Engine networks ingress: &id095
+  node1 Engine networks back: *id057
+  node1 Engine networks ingress: &id096
   - CREATE
   - CheckDuplicate=true
   - Driver=overlay
@@ -3035,7 +3126,7 @@ manual-roles:
   - Ingress=true
   - Labels.io.meshwork.swarm.owned=true
   - Name=ingress
-  node1 Engine networks shop_default: *id094
+  node1 Engine networks shop_default: *id095
   node1 Engine nodes node1: *id029
   node1 Engine services shop_api:
   - CREATE
@@ -3109,7 +3200,7 @@ manual-import:
   run: [exit code 0, node1 changed, node2 changed]
 molecule-default:
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id096
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id097
   - mode=644
   - net.bridge.bridge-nf-call-iptables = 1
   - net.ipv4.neigh.default.gc_thresh1 = 8192
@@ -3169,7 +3260,7 @@ molecule-default:
   - Labels.io.meshwork.swarm.owned=true
   - Name=front
   - Scope=swarm
-  node1 Engine networks ingress: *id095
+  node1 Engine networks ingress: *id096
   node1 Engine nodes ID: *id029
   node1 Engine services agent:
   - CREATE
@@ -3230,7 +3321,7 @@ molecule-default:
   - query.force=True
   node1 Engine volumes cache-data: [CREATE, DriverOpts.device=tmpfs, DriverOpts.o=size=1m, DriverOpts.type=tmpfs, Labels.io.meshwork.swarm.owned=true, Name=cache-data]
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
@@ -3269,7 +3360,7 @@ molecule-default:
   node2 Engine volumes cache-data: [CREATE, DriverOpts.device=tmpfs, DriverOpts.o=size=1m, DriverOpts.type=tmpfs, Labels.io.meshwork.swarm.owned=true, Name=cache-data, REMOVE]
   run: [exit code 0, node1 changed, node2 changed]
 molecule-teams:
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3308,17 +3399,17 @@ molecule-teams:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9100 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id097
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id098
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/log/units: &id098
+  node1 /var/log/units: &id099
   - enable meshwork-swarm-guard.service
   - restart meshwork-swarm-guard.service
   - enable meshwork-swarm-firewall.service
@@ -3397,7 +3488,7 @@ molecule-teams:
   - UPDATE
   - TaskTemplate.Networks.0.Target=<shared>
   - TaskTemplate.Networks.1.Target=<payments>
-  node1 Engine swarm: &id099 [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, SubnetSize=24]
+  node1 Engine swarm: &id100 [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, SubnetSize=24]
   node1 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -3425,7 +3516,7 @@ molecule-teams:
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
-  node2 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node2 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node2 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node2 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3462,17 +3553,17 @@ molecule-teams:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9100 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
-  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id097
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id098
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
-  node2 /var/log/units: *id098
+  node2 /var/log/units: *id099
   node2 Engine swarm: *id027
   node2 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
@@ -3501,7 +3592,7 @@ molecule-teams:
   - ip6tables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
   run: [exit code 0, node1 changed, node2 changed]
 molecule-encrypted:
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3538,10 +3629,10 @@ molecule-encrypted:
   - '-A MESHWORK-OUTPUT -p udp -m udp --dport 4789 -m owner --socket-exists -m comment --comment "meshwork.swarm: programs" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
   node1 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node1 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id100
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id101
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -3580,14 +3671,14 @@ molecule-encrypted:
   - '[Install]'
   - WantedBy=multi-user.target
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/log/units: &id101
+  node1 /var/log/units: &id102
   - enable meshwork-swarm-guard.service
   - restart meshwork-swarm-guard.service
   - enable meshwork-swarm-firewall.service
@@ -3648,7 +3739,7 @@ molecule-encrypted:
   - TaskTemplate.ContainerSpec.Image=meshwork-lab:1
   - TaskTemplate.Networks.0.Target=private
   - TaskTemplate.Placement.Constraints=["node.role == worker"]
-  node1 Engine swarm: *id099
+  node1 Engine swarm: *id100
   node1 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -3678,7 +3769,7 @@ molecule-encrypted:
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A OUTPUT -p udp "packets of programs on this host" -j MESHWORK-OUTPUT
-  node2 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node2 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node2 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node2 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3713,19 +3804,19 @@ molecule-encrypted:
   - '-A MESHWORK-OUTPUT -p udp -m udp --dport 4789 -m owner --socket-exists -m comment --comment "meshwork.swarm: programs" -j DROP'
   - COMMIT
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
   node2 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node2 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id100
+  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id101
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
-  node2 /var/log/units: *id101
+  node2 /var/log/units: *id102
   node2 Engine containers store-node2:
   - CREATE
   - Env=["MESSAGE=records of node2"]
@@ -3767,7 +3858,7 @@ molecule-encrypted:
   - ip6tables -A OUTPUT -p udp "packets of programs on this host" -j MESHWORK-OUTPUT
   run: [exit code 0, node1 changed, node2 changed]
 molecule-data-path:
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3796,8 +3887,8 @@ molecule-data-path:
   - '-A MESHWORK-SWARM -p udp -m multiport --dports 7789,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp6-adm-prohibited'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id102
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id103
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -3832,14 +3923,14 @@ molecule-data-path:
   - '[Install]'
   - WantedBy=multi-user.target
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/log/units: *id098
+  node1 /var/log/units: *id099
   node1 Engine networks apps: [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.77.0.0/24, Labels.io.meshwork.swarm.owned=true, Name=apps, Scope=swarm]
   node1 Engine networks lan: [CREATE, CheckDuplicate=true, ConfigFrom.Network=lan-config, Driver=macvlan, Name=lan, Scope=swarm]
   node1 Engine networks lan-config:
@@ -3894,7 +3985,7 @@ molecule-data-path:
   - ip6tables -A MESHWORK-SWARM -p udp -m udp --dport 7789 -m set --match-set meshwork-swarm-6 src "data-path" -j ACCEPT
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 7789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
-  node2 /etc/meshwork-swarm/firewall/peers.v4: *id052
+  node2 /etc/meshwork-swarm/firewall/peers.v4: *id053
   node2 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node2 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3921,17 +4012,17 @@ molecule-data-path:
   - '-A MESHWORK-SWARM -p udp -m multiport --dports 7789,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp6-adm-prohibited'
   - COMMIT
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
-  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id102
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id103
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id053
+  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id054
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
-  node2 /var/log/units: *id098
+  node2 /var/log/units: *id099
   node2 Engine networks lan-config:
   - CREATE
   - CheckDuplicate=true
@@ -4014,3 +4105,742 @@ molecule-ha:
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node2 rules: ['- nft 10.97.0.11 10.97.0.12', nft 10.97.0.11 10.97.0.12 10.97.0.13, nft @peers4 tcp 2377 accept "management", nft @peers6 tcp 2377 accept "management"]
   run: [exit code 4, node1 changed, node2 changed, node3 unreachable]
+workload-site:
+  node1 /etc/meshwork-swarm/backups/dump.json: &id105
+  - mode=600
+  - '{"command": ["cat", "/data/rows"], "database": "", "env": {"RESTIC_PASSWORD": "hunter22"}, "folders": [], "forget_without_origin": false, "format_version": 1, "healthchecks_url": "", "keep": {"daily": 7, "last": 3, "monthly": 6, "weekly": 4}, "name": "dump", "ntfy_url": "", "pause": false, "repository": "/mnt/backups", "restore_command": ["tee", "/data/rows"], "restore_from": "", "restore_only": false, "saved_as": {}, "schedule": "daily", "service": "db", "ssh_key": "", "ssh_known_hosts": "", "test_command": [], "test_healthchecks_url": "", "test_read_percent": 10, "test_schedule": "", "timeout": 3600, "volumes": []}'
+  node1 /etc/meshwork-swarm/backups/files.json: &id106
+  - mode=600
+  - '{"command": [], "database": "", "env": {"RESTIC_PASSWORD": "hunter22"}, "folders": [], "forget_without_origin": false, "format_version": 1, "healthchecks_url": "", "keep": {"daily": 7, "last": 3, "monthly": 6, "weekly": 4}, "name": "files", "ntfy_url": "", "pause": false, "repository": "/mnt/backups", "restore_command": [], "restore_from": "", "restore_only": false, "saved_as": {}, "schedule": "daily", "service": "db", "ssh_key": "", "ssh_known_hosts": "", "test_command": ["grep", "started", "/data/rows"], "test_healthchecks_url": "", "test_read_percent": 10, "test_schedule": "", "timeout": 3600, "volumes": ["db"]}'
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
+  node1 /etc/meshwork-swarm/firewall/rules.v4:
+  - mode=644
+  - '*filter'
+  - :MESHWORK-SWARM - [0:0]
+  - '-A MESHWORK-SWARM -i lo -p tcp -m multiport --dports 2377,7946 -m comment --comment "meshwork.swarm: this host" -j ACCEPT'
+  - '-A MESHWORK-SWARM -i lo -p udp -m multiport --dports 4789,7946 -m comment --comment "meshwork.swarm: this host" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p tcp -m tcp --dport 2377 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: management" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p tcp -m tcp --dport 7946 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: gossip-tcp" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p udp -m udp --dport 7946 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: gossip-udp" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p udp -m udp --dport 4789 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: data-path" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp-admin-prohibited'
+  - '-A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp-admin-prohibited'
+  - COMMIT
+  - '*mangle'
+  - :MESHWORK-PUBLISHED - [0:0]
+  - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: published" -j RETURN'
+  - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
+  - COMMIT
+  node1 /etc/meshwork-swarm/firewall/rules.v6:
+  - mode=644
+  - '*filter'
+  - :MESHWORK-SWARM - [0:0]
+  - '-A MESHWORK-SWARM -i lo -p tcp -m multiport --dports 2377,7946 -m comment --comment "meshwork.swarm: this host" -j ACCEPT'
+  - '-A MESHWORK-SWARM -i lo -p udp -m multiport --dports 4789,7946 -m comment --comment "meshwork.swarm: this host" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p tcp -m tcp --dport 2377 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: management" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p tcp -m tcp --dport 7946 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: gossip-tcp" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p udp -m udp --dport 7946 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: gossip-udp" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p udp -m udp --dport 4789 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: data-path" -j ACCEPT'
+  - '-A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp6-adm-prohibited'
+  - '-A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp6-adm-prohibited'
+  - COMMIT
+  - '*mangle'
+  - :MESHWORK-PUBLISHED - [0:0]
+  - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: published" -j RETURN'
+  - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
+  - COMMIT
+  node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node1 /etc/systemd/system/meshwork-backup-dump.service: &id107
+  - mode=644
+  - '[Unit]'
+  - Description=Backup dump of swarm_backups
+  - Wants=network-online.target
+  - After=network-online.target remote-fs.target docker.service
+  - '[Service]'
+  - Type=oneshot
+  - User=root
+  - ExecStart="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py make dump
+  - ExecStopPost="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py finish dump
+  - TimeoutStartSec=3720
+  node1 /etc/systemd/system/meshwork-backup-dump.timer: &id108 [mode=644, '[Unit]', Description=Backup dump of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
+  node1 /etc/systemd/system/meshwork-backup-files.service: &id109
+  - mode=644
+  - '[Unit]'
+  - Description=Backup files of swarm_backups
+  - Wants=network-online.target
+  - After=network-online.target remote-fs.target docker.service
+  - '[Service]'
+  - Type=oneshot
+  - User=root
+  - ExecStart="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py make files
+  - ExecStopPost="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py finish files
+  - TimeoutStartSec=3720
+  node1 /etc/systemd/system/meshwork-backup-files.timer: &id110 [mode=644, '[Unit]', Description=Backup files of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id098
+  node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
+  node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
+  node1 /etc/systemd/system/timers.target.wants/meshwork-backup-dump.timer: [link to /etc/systemd/system/meshwork-backup-dump.timer]
+  node1 /etc/systemd/system/timers.target.wants/meshwork-backup-files.timer: [link to /etc/systemd/system/meshwork-backup-files.timer]
+  node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
+  node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
+  node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
+  node1 /usr/local/lib/meshwork-swarm: [Python files]
+  node1 /var/lib/meshwork-swarm/backups/dump/status.json: *id104
+  node1 /var/lib/meshwork-swarm/backups/dump/status.lock: [mode=600]
+  node1 /var/lib/meshwork-swarm/backups/files/status.json: *id104
+  node1 /var/lib/meshwork-swarm/backups/files/status.lock: [mode=600]
+  node1 /var/log/units:
+  - enable meshwork-swarm-guard.service
+  - restart meshwork-swarm-guard.service
+  - enable meshwork-swarm-firewall.service
+  - stop meshwork-swarm-firewall-rollback.service
+  - enable meshwork-backup-files.timer
+  - restart meshwork-backup-files.timer
+  - enable meshwork-backup-dump.timer
+  - restart meshwork-backup-dump.timer
+  node1 Engine nodes node1: [UPDATE, Availability=active, Labels.zone=node1, Role=manager]
+  node1 Engine nodes node2: [UPDATE, Availability=active, Labels.zone=node2, Role=worker, UPDATE, Labels.io.meshwork.swarm.pinned.db=true]
+  node1 Engine services db:
+  - CREATE
+  - EndpointSpec.Mode=vip
+  - Labels.io.meshwork.swarm.deployed-image=db:1@sha256:HEX
+  - Labels.io.meshwork.swarm.owned=true
+  - Labels.io.meshwork.swarm.pinned=true
+  - Name=db
+  - TaskTemplate.ContainerSpec.Image=db:1
+  - TaskTemplate.ContainerSpec.Mounts.0.Source=db
+  - TaskTemplate.ContainerSpec.Mounts.0.Target=/data
+  - TaskTemplate.ContainerSpec.Mounts.0.Type=volume
+  - TaskTemplate.Placement.Constraints=["node.hostname == node2"]
+  node1 Engine services web:
+  - CREATE
+  - EndpointSpec.Mode=vip
+  - EndpointSpec.Ports.0.Protocol=tcp
+  - EndpointSpec.Ports.0.PublishMode=ingress
+  - EndpointSpec.Ports.0.PublishedPort=8080
+  - EndpointSpec.Ports.0.TargetPort=80
+  - Labels.io.meshwork.swarm.deployed-image=web:1@sha256:HEX
+  - Labels.io.meshwork.swarm.owned=true
+  - Mode.Replicated.Replicas=2
+  - Name=web
+  - TaskTemplate.ContainerSpec.Image=web:1
+  node1 Engine swarm: *id100
+  node1 rules:
+  - ipset add meshwork-swarm-4 10.97.0.11
+  - ipset add meshwork-swarm-4 10.97.0.12
+  - iptables -A INPUT "ports of the swarm" -j MESHWORK-SWARM
+  - iptables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m set --match-set meshwork-swarm-4 src "published" -j RETURN
+  - iptables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 "published, other clients" -j DROP
+  - iptables -A MESHWORK-SWARM -i lo -p tcp -m multiport --dports 2377,7946 "this host" -j ACCEPT
+  - iptables -A MESHWORK-SWARM -i lo -p udp -m multiport --dports 4789,7946 "this host" -j ACCEPT
+  - iptables -A MESHWORK-SWARM -p tcp -m tcp --dport 2377 -m set --match-set meshwork-swarm-4 src "management" -j ACCEPT
+  - iptables -A MESHWORK-SWARM -p tcp -m tcp --dport 7946 -m set --match-set meshwork-swarm-4 src "gossip-tcp" -j ACCEPT
+  - iptables -A MESHWORK-SWARM -p udp -m udp --dport 7946 -m set --match-set meshwork-swarm-4 src "gossip-udp" -j ACCEPT
+  - iptables -A MESHWORK-SWARM -p udp -m udp --dport 4789 -m set --match-set meshwork-swarm-4 src "data-path" -j ACCEPT
+  - iptables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp-admin-prohibited
+  - iptables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp-admin-prohibited
+  - iptables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
+  - ip6tables -A INPUT "ports of the swarm" -j MESHWORK-SWARM
+  - ip6tables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m set --match-set meshwork-swarm-6 src "published" -j RETURN
+  - ip6tables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 "published, other clients" -j DROP
+  - ip6tables -A MESHWORK-SWARM -i lo -p tcp -m multiport --dports 2377,7946 "this host" -j ACCEPT
+  - ip6tables -A MESHWORK-SWARM -i lo -p udp -m multiport --dports 4789,7946 "this host" -j ACCEPT
+  - ip6tables -A MESHWORK-SWARM -p tcp -m tcp --dport 2377 -m set --match-set meshwork-swarm-6 src "management" -j ACCEPT
+  - ip6tables -A MESHWORK-SWARM -p tcp -m tcp --dport 7946 -m set --match-set meshwork-swarm-6 src "gossip-tcp" -j ACCEPT
+  - ip6tables -A MESHWORK-SWARM -p udp -m udp --dport 7946 -m set --match-set meshwork-swarm-6 src "gossip-udp" -j ACCEPT
+  - ip6tables -A MESHWORK-SWARM -p udp -m udp --dport 4789 -m set --match-set meshwork-swarm-6 src "data-path" -j ACCEPT
+  - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
+  - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
+  - ip6tables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
+  node2 /etc/meshwork-swarm/backups/dump.json: *id105
+  node2 /etc/meshwork-swarm/backups/files.json: *id106
+  node2 /etc/meshwork-swarm/firewall/rules.nft:
+  - mode=644
+  - add table inet meshwork_swarm
+  - delete table inet meshwork_swarm
+  - add table inet meshwork_swarm
+  - add set inet meshwork_swarm peers4 { type ipv4_addr; }
+  - add element inet meshwork_swarm peers4 { 10.97.0.11, 10.97.0.12 }
+  - add set inet meshwork_swarm peers6 { type ipv6_addr; }
+  - add chain inet meshwork_swarm input { type filter hook input priority -10; policy accept; }
+  - 'add rule inet meshwork_swarm input meta nfproto ipv4 iifname "lo" tcp dport { 2377, 7946 } accept comment "meshwork.swarm: this host"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv4 iifname "lo" udp dport { 4789, 7946 } accept comment "meshwork.swarm: this host"'
+  - 'add rule inet meshwork_swarm input ip saddr @peers4 tcp dport 7946 accept comment "meshwork.swarm: gossip-tcp"'
+  - 'add rule inet meshwork_swarm input ip saddr @peers4 udp dport 7946 accept comment "meshwork.swarm: gossip-udp"'
+  - 'add rule inet meshwork_swarm input ip saddr @peers4 udp dport 4789 accept comment "meshwork.swarm: data-path"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv4 tcp dport { 2377, 7946 } reject with icmpx type admin-prohibited comment "meshwork.swarm: other hosts"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv4 udp dport { 4789, 7946 } reject with icmpx type admin-prohibited comment "meshwork.swarm: other hosts"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv6 iifname "lo" tcp dport { 2377, 7946 } accept comment "meshwork.swarm: this host"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv6 iifname "lo" udp dport { 4789, 7946 } accept comment "meshwork.swarm: this host"'
+  - 'add rule inet meshwork_swarm input ip6 saddr @peers6 tcp dport 7946 accept comment "meshwork.swarm: gossip-tcp"'
+  - 'add rule inet meshwork_swarm input ip6 saddr @peers6 udp dport 7946 accept comment "meshwork.swarm: gossip-udp"'
+  - 'add rule inet meshwork_swarm input ip6 saddr @peers6 udp dport 4789 accept comment "meshwork.swarm: data-path"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv6 tcp dport { 2377, 7946 } reject with icmpx type admin-prohibited comment "meshwork.swarm: other hosts"'
+  - 'add rule inet meshwork_swarm input meta nfproto ipv6 udp dport { 4789, 7946 } reject with icmpx type admin-prohibited comment "meshwork.swarm: other hosts"'
+  - add chain inet meshwork_swarm published { type filter hook prerouting priority -150; policy accept; }
+  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 8080 ip saddr @peers4 accept comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 8080 ip6 saddr @peers6 accept comment "meshwork.swarm: published"'
+  - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
+  node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node2 /etc/systemd/system/meshwork-backup-dump.service: *id107
+  node2 /etc/systemd/system/meshwork-backup-dump.timer: *id108
+  node2 /etc/systemd/system/meshwork-backup-files.service: *id109
+  node2 /etc/systemd/system/meshwork-backup-files.timer: *id110
+  node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
+  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id064
+  node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
+  node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
+  node2 /etc/systemd/system/nftables.service.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
+  node2 /etc/systemd/system/timers.target.wants/meshwork-backup-dump.timer: [link to /etc/systemd/system/meshwork-backup-dump.timer]
+  node2 /etc/systemd/system/timers.target.wants/meshwork-backup-files.timer: [link to /etc/systemd/system/meshwork-backup-files.timer]
+  node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
+  node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
+  node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
+  node2 /usr/local/lib/meshwork-swarm: [Python files]
+  node2 /var/lib/docker/volumes/db/_data/rows: [mode=644, db has started on node2]
+  node2 /var/lib/meshwork-swarm/backups/dump/status.json: *id104
+  node2 /var/lib/meshwork-swarm/backups/dump/status.lock: [mode=600]
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: *id104
+  node2 /var/lib/meshwork-swarm/backups/files/status.lock: [mode=600]
+  node2 /var/log/units:
+  - enable meshwork-swarm-guard.service
+  - restart meshwork-swarm-guard.service
+  - enable meshwork-swarm-nftables.service
+  - stop meshwork-swarm-firewall-rollback.service
+  - enable meshwork-backup-files.timer
+  - restart meshwork-backup-files.timer
+  - enable meshwork-backup-dump.timer
+  - restart meshwork-backup-dump.timer
+  node2 Engine swarm: *id027
+  node2 rules:
+  - nft set peers4
+  - nft 10.97.0.11 10.97.0.12
+  - nft set peers6
+  - nft chain input
+  - nft "lo" tcp 2377 7946 accept "this host"
+  - nft "lo" udp 4789 7946 accept "this host"
+  - nft @peers4 tcp 7946 accept "gossip-tcp"
+  - nft @peers4 udp 7946 accept "gossip-udp"
+  - nft @peers4 udp 4789 accept "data-path"
+  - nft tcp 2377 7946 reject "other hosts"
+  - nft udp 4789 7946 reject "other hosts"
+  - nft "lo" tcp 2377 7946 accept "this host"
+  - nft "lo" udp 4789 7946 accept "this host"
+  - nft @peers6 tcp 7946 accept "gossip-tcp"
+  - nft @peers6 udp 7946 accept "gossip-udp"
+  - nft @peers6 udp 4789 accept "data-path"
+  - nft tcp 2377 7946 reject "other hosts"
+  - nft udp 4789 7946 reject "other hosts"
+  - nft chain published
+  - nft != "lo" tcp 8080 @peers4 accept "published"
+  - nft != "lo" tcp 8080 drop "published"
+  - nft != "lo" tcp 8080 @peers6 accept "published"
+  - nft != "lo" tcp 8080 drop "published"
+  run: [exit code 0, node1 changed, node2 changed]
+backup_volume:
+  node2 /var/lib/meshwork-swarm/backups/db.lock: [mode=600]
+  node2 /var/lib/meshwork-swarm/backups/dump/status.json: &id111 [histories.0.began=TIME, histories.0.latest=HEX of TIME +0000 from node2, histories.0.origin=HEX, last_attempt=TIME, last_success=TIME, snapshot=HEX]
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: *id111
+  node2 /var/log/units: [start meshwork-backup-files.service, start meshwork-backup-dump.service]
+  run: [exit code 0, node2 changed]
+  snapshots:
+  - node2 /var/lib/docker/volumes/db/_data backup=files origin=HEX format_version=1 manual=true
+  - node2 /var/lib/meshwork-swarm/backups/dump/output backup=dump origin=HEX format_version=1 manual=true
+list_snapshots:
+  output:
+  - 'Backup files:'
+  - HEX TIME +0000 node2 origin HEX, manual
+  - 'Backup dump:'
+  - HEX TIME +0000 node2 origin HEX, manual
+  - 'Backup files:'
+  - HEX TIME +0000 node2 origin HEX, manual
+  - 'Backup dump:'
+  - HEX TIME +0000 node2 origin HEX, manual
+  run: [exit code 0]
+drill:
+  node1 Engine networks meshwork-drill-files-3d7db3: [CREATE, Driver=overlay, Internal=true, Labels.io.meshwork.swarm.restores=meshwork-drill-files-3d7db3, Name=meshwork-drill-files-3d7db3, REMOVE]
+  node1 Engine services meshwork-drill-files-3d7db3:
+  - CREATE
+  - EndpointSpec.Mode=dnsrr
+  - Labels.io.meshwork.swarm.restores=meshwork-drill-files-3d7db3
+  - Labels.meshwork.swarm.disposable=/data
+  - Mode.Replicated.Replicas=1
+  - Name=meshwork-drill-files-3d7db3
+  - TaskTemplate.ContainerSpec.Healthcheck.Retries=1000000
+  - TaskTemplate.ContainerSpec.Hosts=["127.0.0.1 db", "127.0.0.1 tasks.db"]
+  - TaskTemplate.ContainerSpec.Image=db:1
+  - TaskTemplate.ContainerSpec.Isolation=default
+  - TaskTemplate.ContainerSpec.Labels.io.meshwork.swarm.restores=meshwork-drill-files-3d7db3
+  - TaskTemplate.ContainerSpec.Mounts.0.Target=/data
+  - TaskTemplate.ContainerSpec.Mounts.0.Type=volume
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Name=local
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Options.device=/var/lib/docker/volumes/db/_data.meshwork-drill-files-db-391079/ready
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Options.o=bind
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Options.type=none
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.Labels.io.meshwork.swarm.restores=meshwork-drill-files-3d7db3
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.NoCopy=false
+  - TaskTemplate.LogDriver.Name=local
+  - TaskTemplate.Networks.0.Target=meshwork-drill-files-3d7db3
+  - TaskTemplate.Placement.Constraints=["node.id == <node2>"]
+  - TaskTemplate.RestartPolicy.Condition=none
+  - REMOVE
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: [last_check=TIME, last_proof=TIME, last_test=TIME]
+  run: [exit code 0, node1 changed]
+restore_volume:
+  node1 Engine services db:
+  - UPDATE
+  - 'Labels.io.meshwork.swarm.stopped={"cause": {"backup": "files", "host": "node2", "purpose": "restore", "replaced": "", "snapshot": "HEX", "was_running": true}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=0
+  - TaskTemplate.ContainerSpec.Isolation=default
+  - TaskTemplate.ForceUpdate=0
+  - TaskTemplate.Runtime=container
+  - UPDATE
+  - '- Labels.io.meshwork.swarm.stopped={"cause": {"backup": "files", "host": "node2", "purpose": "restore", "replaced": "", "snapshot": "HEX", "was_running": true}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=1
+  node2 /var/lib/docker/volumes/db/_data.replaced-TIME/rows: [mode=644, db has started on node2, written after the backup]
+  node2 /var/lib/docker/volumes/db/_data/rows: [db has started on node2, db has started on node2]
+  node2 /var/lib/meshwork-swarm/backups/db.history.json:
+  - mode=600
+  - format_version=1
+  - switches.0.is_complete=false
+  - switches.0.outcome=void
+  - switches.0.stamp=TIME
+  - switches.0.switch.after=
+  - switches.0.switch.cause.backup=files
+  - switches.0.switch.cause.host=node2
+  - switches.0.switch.cause.purpose=restore
+  - switches.0.switch.cause.replaced=
+  - switches.0.switch.cause.snapshot=HEX
+  - switches.0.switch.cause.was_running=true
+  - switches.0.switch.is_partial=false
+  - switches.0.switch.is_shared=false
+  - switches.0.switch.layer.command_digest=
+  - switches.0.switch.layer.kind=
+  - switches.0.switch.layer.service_id=
+  - switches.0.switch.layer.time=0
+  - switches.0.switch.moves=false
+  - switches.0.switch.name=db
+  - switches.0.switch.pins=true
+  - switches.0.switch.service=db
+  - switches.0.switch.source.host=node2
+  - switches.0.switch.source.id=<node2>
+  - switches.0.switch.source.is_ready=true
+  - switches.0.switch.sources=["db"]
+  - switches.0.switch.stops=true
+  - switches.0.switch.target.host=node2
+  - switches.0.switch.target.id=<node2>
+  - switches.0.switch.target.is_ready=true
+  - switches.0.time=TIME
+  - switches.1.is_complete=true
+  - switches.1.outcome=kept
+  - switches.1.saved=["db"]
+  - switches.1.sources=["db"]
+  - switches.1.stamp=TIME
+  - switches.1.switch.after=
+  - switches.1.switch.cause.backup=files
+  - switches.1.switch.cause.host=node2
+  - switches.1.switch.cause.purpose=restore
+  - switches.1.switch.cause.replaced=
+  - switches.1.switch.cause.snapshot=HEX
+  - switches.1.switch.cause.was_running=true
+  - switches.1.switch.is_partial=false
+  - switches.1.switch.is_shared=false
+  - switches.1.switch.layer.command_digest=
+  - switches.1.switch.layer.kind=
+  - switches.1.switch.layer.service_id=
+  - switches.1.switch.layer.time=0
+  - switches.1.switch.moves=false
+  - switches.1.switch.name=db
+  - switches.1.switch.pins=true
+  - switches.1.switch.service=db
+  - switches.1.switch.source.host=node2
+  - switches.1.switch.source.id=<node2>
+  - switches.1.switch.source.is_ready=true
+  - switches.1.switch.sources=["db"]
+  - switches.1.switch.stops=true
+  - switches.1.switch.target.host=node2
+  - switches.1.switch.target.id=<node2>
+  - switches.1.switch.target.is_ready=true
+  - switches.1.time=TIME
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: [last_proof=TIME, restored=TIME]
+  run: [exit code 0, node1 changed, node2 changed]
+undo_restore:
+  node1 Engine services db:
+  - UPDATE
+  - 'Labels.io.meshwork.swarm.stopped={"cause": {"backup": "files", "host": "node2", "purpose": "undo", "replaced": "TIME", "snapshot": "", "was_running": true}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=0
+  - UPDATE
+  - '- Labels.io.meshwork.swarm.stopped={"cause": {"backup": "files", "host": "node2", "purpose": "undo", "replaced": "TIME", "snapshot": "", "was_running": true}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=1
+  node2 /var/lib/docker/volumes/db/_data.replaced-TIME/rows: [REMOVED, mode=644, db has started on node2, db has started on node2]
+  node2 /var/lib/docker/volumes/db/_data/rows: [written after the backup]
+  node2 /var/lib/meshwork-swarm/backups/db.history.json:
+  - switches.2.is_complete=true
+  - switches.2.outcome=kept
+  - switches.2.saved=["db"]
+  - switches.2.sources=["db"]
+  - switches.2.stamp=TIME
+  - switches.2.switch.after=TIME
+  - switches.2.switch.cause.backup=files
+  - switches.2.switch.cause.host=node2
+  - switches.2.switch.cause.purpose=undo
+  - switches.2.switch.cause.replaced=TIME
+  - switches.2.switch.cause.snapshot=
+  - switches.2.switch.cause.was_running=true
+  - switches.2.switch.is_partial=false
+  - switches.2.switch.is_shared=false
+  - switches.2.switch.layer.command_digest=
+  - switches.2.switch.layer.kind=
+  - switches.2.switch.layer.service_id=
+  - switches.2.switch.layer.time=0
+  - switches.2.switch.moves=false
+  - switches.2.switch.name=db
+  - switches.2.switch.pins=true
+  - switches.2.switch.service=db
+  - switches.2.switch.source.host=node2
+  - switches.2.switch.source.id=<node2>
+  - switches.2.switch.source.is_ready=true
+  - switches.2.switch.sources=["db"]
+  - switches.2.switch.stops=true
+  - switches.2.switch.target.host=node2
+  - switches.2.switch.target.id=<node2>
+  - switches.2.switch.target.is_ready=true
+  - switches.2.time=TIME
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: [restored=TIME]
+  run: [exit code 0, node1 changed]
+restore_volume-dump:
+  node1 /var/lib/docker/volumes/db/_data/rows: [mode=644, db has started on node2, db has started on node1]
+  node1 /var/lib/meshwork-swarm/backups/db.history.json:
+  - mode=600
+  - format_version=1
+  - switches.0.is_complete=false
+  - switches.0.outcome=void
+  - switches.0.stamp=TIME
+  - switches.0.switch.after=
+  - switches.0.switch.cause.backup=dump
+  - switches.0.switch.cause.host=node1
+  - switches.0.switch.cause.purpose=restore
+  - switches.0.switch.cause.replaced=
+  - switches.0.switch.cause.snapshot=HEX
+  - switches.0.switch.cause.was_running=true
+  - switches.0.switch.is_partial=false
+  - switches.0.switch.is_shared=false
+  - switches.0.switch.layer.command_digest=
+  - switches.0.switch.layer.kind=
+  - switches.0.switch.layer.service_id=
+  - switches.0.switch.layer.time=0
+  - switches.0.switch.moves=true
+  - switches.0.switch.name=db
+  - switches.0.switch.pins=true
+  - switches.0.switch.service=db
+  - switches.0.switch.source.host=node2
+  - switches.0.switch.source.id=<node2>
+  - switches.0.switch.source.is_ready=true
+  - switches.0.switch.sources=["db"]
+  - switches.0.switch.stops=true
+  - switches.0.switch.target.host=node1
+  - switches.0.switch.target.id=<node1>
+  - switches.0.switch.target.is_ready=true
+  - switches.0.time=TIME
+  - switches.1.is_complete=true
+  - switches.1.outcome=kept
+  - switches.1.sources=["db"]
+  - switches.1.stamp=TIME
+  - switches.1.switch.after=
+  - switches.1.switch.cause.backup=dump
+  - switches.1.switch.cause.host=node1
+  - switches.1.switch.cause.purpose=restore
+  - switches.1.switch.cause.replaced=
+  - switches.1.switch.cause.snapshot=HEX
+  - switches.1.switch.cause.was_running=true
+  - switches.1.switch.is_partial=false
+  - switches.1.switch.is_shared=false
+  - switches.1.switch.layer.command_digest=
+  - switches.1.switch.layer.kind=
+  - switches.1.switch.layer.service_id=
+  - switches.1.switch.layer.time=0
+  - switches.1.switch.moves=true
+  - switches.1.switch.name=db
+  - switches.1.switch.pins=true
+  - switches.1.switch.service=db
+  - switches.1.switch.source.host=node2
+  - switches.1.switch.source.id=<node2>
+  - switches.1.switch.source.is_ready=true
+  - switches.1.switch.sources=["db"]
+  - switches.1.switch.stops=true
+  - switches.1.switch.target.host=node1
+  - switches.1.switch.target.id=<node1>
+  - switches.1.switch.target.is_ready=true
+  - switches.1.time=TIME
+  node1 /var/lib/meshwork-swarm/backups/db.lock: [mode=600]
+  node1 /var/lib/meshwork-swarm/backups/dump/status.json: [last_proof=TIME, last_success=TIME, restored=TIME, snapshot=HEX]
+  node1 Engine containers HEX: [STOP]
+  node1 Engine nodes node1: [UPDATE, Labels.io.meshwork.swarm.pinned.db=true]
+  node1 Engine nodes node2: [UPDATE, '- Labels.io.meshwork.swarm.pinned.db=true']
+  node1 Engine services db:
+  - UPDATE
+  - 'Labels.io.meshwork.swarm.stopped={"cause": {"backup": "dump", "host": "node1", "purpose": "restore", "replaced": "", "snapshot": "HEX", "was_running": true}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=0
+  - TaskTemplate.ContainerSpec.Isolation=default
+  - TaskTemplate.ForceUpdate=0
+  - TaskTemplate.Runtime=container
+  - UPDATE
+  - '- Labels.io.meshwork.swarm.stopped={"cause": {"backup": "dump", "host": "node1", "purpose": "restore", "replaced": "", "snapshot": "HEX", "was_running": true}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=1
+  - TaskTemplate.Placement.Constraints=["node.hostname == node1"]
+  node1 Engine services meshwork-restore-dump-b6ca08:
+  - CREATE
+  - EndpointSpec.Mode=dnsrr
+  - Labels.io.meshwork.swarm.restores=meshwork-restore-dump-b6ca08
+  - Labels.meshwork.swarm.disposable=/data
+  - Mode.Replicated.Replicas=1
+  - Name=meshwork-restore-dump-b6ca08
+  - TaskTemplate.ContainerSpec.Healthcheck.Retries=1000000
+  - TaskTemplate.ContainerSpec.Hosts=["127.0.0.1 db", "127.0.0.1 tasks.db"]
+  - TaskTemplate.ContainerSpec.Image=db:1
+  - TaskTemplate.ContainerSpec.Isolation=default
+  - TaskTemplate.ContainerSpec.Labels.io.meshwork.swarm.restores=meshwork-restore-dump-b6ca08
+  - TaskTemplate.ContainerSpec.Mounts.0.Target=/data
+  - TaskTemplate.ContainerSpec.Mounts.0.Type=volume
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Name=local
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Options.device=/var/lib/docker/volumes/db/_data.meshwork-new/ready
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Options.o=bind
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.DriverConfig.Options.type=none
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.Labels.io.meshwork.swarm.restores=meshwork-restore-dump-b6ca08
+  - TaskTemplate.ContainerSpec.Mounts.0.VolumeOptions.NoCopy=false
+  - TaskTemplate.LogDriver.Name=local
+  - TaskTemplate.Placement.Constraints=["node.id == <node1>"]
+  - TaskTemplate.RestartPolicy.Condition=none
+  - REMOVE
+  node1 Engine volumes db: [CREATE, Name=db]
+  node2 /var/lib/docker/volumes/db/_data/rows: [written after the backup]
+  run: [exit code 0, node1 changed, node2 changed]
+move_volume:
+  node1 /var/lib/docker/volumes/db/_data/rows: [mode=644, db has started on node2, db has started on node1]
+  node1 /var/lib/meshwork-swarm/backups/db.history.json:
+  - mode=600
+  - format_version=1
+  - switches.0.is_complete=true
+  - switches.0.outcome=kept
+  - switches.0.sources=["db"]
+  - switches.0.stamp=TIME
+  - switches.0.switch.after=
+  - switches.0.switch.cause.backup=
+  - switches.0.switch.cause.host=node1
+  - switches.0.switch.cause.purpose=move
+  - switches.0.switch.cause.replaced=
+  - switches.0.switch.cause.snapshot=
+  - switches.0.switch.cause.was_running=false
+  - switches.0.switch.is_partial=false
+  - switches.0.switch.is_shared=false
+  - switches.0.switch.layer.command_digest=
+  - switches.0.switch.layer.kind=
+  - switches.0.switch.layer.service_id=
+  - switches.0.switch.layer.time=0
+  - switches.0.switch.moves=true
+  - switches.0.switch.name=db
+  - switches.0.switch.pins=true
+  - switches.0.switch.service=db
+  - switches.0.switch.source.host=node2
+  - switches.0.switch.source.id=<node2>
+  - switches.0.switch.source.is_ready=true
+  - switches.0.switch.sources=["db"]
+  - switches.0.switch.stops=true
+  - switches.0.switch.target.host=node1
+  - switches.0.switch.target.id=<node1>
+  - switches.0.switch.target.is_ready=true
+  - switches.0.time=TIME
+  node1 /var/lib/meshwork-swarm/backups/db.lock: [mode=600]
+  node1 Engine nodes node1: [UPDATE, Labels.io.meshwork.swarm.pinned.db=true]
+  node1 Engine nodes node2: [UPDATE, '- Labels.io.meshwork.swarm.pinned.db=true']
+  node1 Engine services db:
+  - UPDATE
+  - 'Labels.io.meshwork.swarm.stopped={"cause": {"backup": "", "host": "node1", "purpose": "move", "replaced": "", "snapshot": "", "was_running": false}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=0
+  - TaskTemplate.ContainerSpec.Isolation=default
+  - TaskTemplate.ForceUpdate=0
+  - TaskTemplate.Runtime=container
+  - UPDATE
+  - '- Labels.io.meshwork.swarm.stopped={"cause": {"backup": "", "host": "node1", "purpose": "move", "replaced": "", "snapshot": "", "was_running": false}, "format_version": 1, "replicas": 1}'
+  - Mode.Replicated.Replicas=1
+  - TaskTemplate.Placement.Constraints=["node.hostname == node1"]
+  node1 Engine volumes db: [CREATE, Name=db]
+  run: [exit code 0, node1 changed]
+backup-and-restore:
+  archive:
+  - manifest.json
+  - swarm
+  - swarm/docker-state.json
+  - swarm/raft
+  - swarm/raft/log
+  - format_version=1
+  - cluster_id=ID
+  - node_id=<node1>
+  - hostname=node1
+  - node_addr=10.97.0.11
+  - engine_version=26.1.5
+  - autolock=false
+  - created=TIME
+  - nodes.0.id=<node1>
+  - nodes.0.hostname=node1
+  - nodes.0.role=manager
+  - nodes.0.address=10.97.0.11
+  - nodes.1.id=<node2>
+  - nodes.1.hostname=node2
+  - nodes.1.role=worker
+  - nodes.1.address=10.97.0.12
+  - availability=active
+  node1 /var/log/units: [stop docker.socket, stop docker.service, start docker.service, stop docker.socket, stop docker.service, start docker.service]
+  node1 Engine nodes node1: [UPDATE, Availability=drain, UPDATE, Availability=active, UPDATE]
+  node1 Engine swarm: [LEAVE, query.force=True]
+  run: [exit code 0, node1 changed]
+status:
+  output:
+  - node1 leader ready active 20.10.24+dfsg1
+  - node2 worker ready active 20.10.24+dfsg1
+  - db 1/1 never db:1
+  - web 2/2 never web:1
+  - dump just now never
+  - files just now never
+  run: [exit code 0]
+doctor:
+  report doctor.prom:
+  - meshwork_swarm_doctor_last_run_timestamp_seconds
+  - meshwork_swarm_doctor_hosts 2
+  - meshwork_swarm_doctor_findings 0
+  - meshwork_swarm_doctor_not_checked
+  - meshwork_swarm_quorum 1
+  - meshwork_swarm_managers 1
+  - meshwork_swarm_managers_reachable 1
+  - meshwork_swarm_network_addresses{network="ingress"} 254
+  - meshwork_swarm_network_free_addresses{network="ingress"} 248
+  - meshwork_swarm_root_certificate_expiry_timestamp_seconds
+  - meshwork_swarm_backup_last_success_timestamp_seconds{backup="dump",host="node2"}
+  - meshwork_swarm_backup_last_success_timestamp_seconds{backup="files",host="node2"}
+  - meshwork_swarm_backup_age_seconds{backup="dump",host="node2"}
+  - meshwork_swarm_backup_age_seconds{backup="files",host="node2"}
+  - meshwork_swarm_backup_failed{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_failed{backup="files",host="node2"} 0
+  - meshwork_swarm_backup_overdue{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_overdue{backup="files",host="node2"} 0
+  - meshwork_swarm_backup_last_proof_timestamp_seconds{backup="dump",host="node2"}
+  - meshwork_swarm_backup_last_proof_timestamp_seconds{backup="files",host="node2"}
+  - meshwork_swarm_backup_drill_failed{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_drill_failed{backup="files",host="node2"} 0
+  - meshwork_swarm_backup_repository_damaged{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_repository_damaged{backup="files",host="node2"} 0
+  run: [exit code 0]
+verify:
+  report verify.json:
+  - format_version=1
+  - 'networks: network=ingress, driver=overlay, subnet=10.0.0.0/24, encrypted=false, mtu=1450, vni=4096'
+  - 'nodes: node=node1, role=leader, address=10.97.0.11, state=ready, tasks=1'
+  - 'nodes: node=node2, role=worker, address=10.97.0.12, state=ready, tasks=2'
+  - 'results: test=closed_ports, subject=from outside, from=node1, to=, ok=true, skipped=true, node=node1'
+  - 'results: test=encryption, subject=ingress, from=node1, to=node2, ok=true, skipped=false, proof=wire, node=node1'
+  - 'results: test=encryption, subject=ingress, from=node2, to=node1, ok=true, skipped=false, proof=wire, node=node2'
+  - 'results: test=nodes, subject=node1, from=node1, to=node1, ok=true, skipped=false, proof=nodes, node=node1'
+  - 'results: test=nodes, subject=node2, from=node1, to=node2, ok=true, skipped=false, proof=nodes, node=node1'
+  - 'results: test=ping, subject=ingress, from=ingress sandbox on node1, to=node2, ok=true, skipped=false, proof=path, node=node1'
+  - 'results: test=ping, subject=ingress, from=ingress sandbox on node2, to=node1, ok=true, skipped=false, proof=path, node=node2'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node1, to=node1, ok=true, skipped=false, proof=mesh, node=node1'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node1, to=node2, ok=true, skipped=false, proof=mesh, node=node1'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node2, to=node1, ok=true, skipped=false, proof=mesh, node=node2'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node2, to=node2, ok=true, skipped=false, proof=mesh, node=node2'
+  - 'results: test=tasks, subject=db, from=node1, to=, ok=true, skipped=false, proof=tasks, node=node1'
+  - 'results: test=tasks, subject=web, from=node1, to=, ok=true, skipped=false, proof=tasks, node=node1'
+  - 'services: service=db, tasks=1 of 1, mode=replicated, networks=, ports='
+  - 'services: service=web, tasks=2 of 2, mode=replicated, networks=, ports=8080->80/tcp ingress'
+  - 'tests: test=encryption, subject=ingress, passed=2 of 2'
+  - 'tests: test=nodes, subject=all, passed=2 of 2'
+  - 'tests: test=ping, subject=ingress, passed=2 of 2'
+  - 'tests: test=routing_mesh, subject=web:8080/tcp, passed=4 of 4'
+  - 'tests: test=tasks, subject=all, passed=2 of 2'
+  run: [exit code 0, node1 changed]
+faults:
+  node1 /proc/sys/net/ipv4/ip_forward: ['- 1', '0']
+  node2 rules: [nft chain in, nft udp 4789 drop]
+  run: [exit code 0, node1 changed, node2 changed]
+doctor-faults:
+  report doctor.json: &id112
+  - 'finding: format_version=1, id=F01, host=node2, subject=4789/udp, outside_docker=false'
+  - 'finding: format_version=1, id=F28, host=node1, subject=net.ipv4.ip_forward, repair.commands.0=["sysctl", "-w", "net.ipv4.ip_forward=1"], repair.undo.0=["sysctl", "-w", "net.ipv4.ip_forward=0"], outside_docker=false'
+  report doctor.prom: &id113
+  - meshwork_swarm_doctor_last_run_timestamp_seconds
+  - meshwork_swarm_doctor_hosts 2
+  - meshwork_swarm_doctor_findings 2
+  - meshwork_swarm_doctor_finding{id="F01",host="node2",subject="4789/udp"} 1
+  - meshwork_swarm_doctor_finding{id="F28",host="node1",subject="net.ipv4.ip_forward"} 1
+  - meshwork_swarm_doctor_not_checked
+  - meshwork_swarm_quorum 1
+  - meshwork_swarm_managers 1
+  - meshwork_swarm_managers_reachable 1
+  - meshwork_swarm_network_addresses{network="ingress"} 254
+  - meshwork_swarm_network_free_addresses{network="ingress"} 248
+  - meshwork_swarm_root_certificate_expiry_timestamp_seconds
+  - meshwork_swarm_backup_last_success_timestamp_seconds{backup="dump",host="node2"}
+  - meshwork_swarm_backup_last_success_timestamp_seconds{backup="files",host="node2"}
+  - meshwork_swarm_backup_failed{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_failed{backup="files",host="node2"} 0
+  - meshwork_swarm_backup_overdue{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_overdue{backup="files",host="node2"} 0
+  - meshwork_swarm_backup_last_proof_timestamp_seconds{backup="dump",host="node2"}
+  - meshwork_swarm_backup_last_proof_timestamp_seconds{backup="files",host="node2"}
+  - meshwork_swarm_backup_drill_failed{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_drill_failed{backup="files",host="node2"} 0
+  - meshwork_swarm_backup_repository_damaged{backup="dump",host="node2"} 0
+  - meshwork_swarm_backup_repository_damaged{backup="files",host="node2"} 0
+  run: [exit code 2, node1 failed]
+verify-faults:
+  report doctor.json: *id112
+  report doctor.prom: *id113
+  report verify.json:
+  - format_version=1
+  - 'networks: network=ingress, driver=overlay, subnet=10.0.0.0/24, encrypted=false, mtu=1450, vni=4096'
+  - 'nodes: node=node1, role=leader, address=10.97.0.11, state=ready, tasks=1'
+  - 'nodes: node=node2, role=worker, address=10.97.0.12, state=ready, tasks=2'
+  - 'results: test=closed_ports, subject=from outside, from=node1, to=, ok=true, skipped=true, node=node1'
+  - 'results: test=encryption, subject=ingress, from=node1, to=node2, ok=true, skipped=false, proof=wire, node=node1'
+  - 'results: test=encryption, subject=ingress, from=node2, to=node1, ok=true, skipped=false, proof=wire, node=node2'
+  - 'results: test=nodes, subject=node1, from=node1, to=node1, ok=true, skipped=false, proof=nodes, node=node1'
+  - 'results: test=nodes, subject=node2, from=node1, to=node2, ok=true, skipped=false, proof=nodes, node=node1'
+  - 'results: test=ping, subject=ingress, from=ingress sandbox on node1, to=node2, ok=false, skipped=false, proof=path, node=node1'
+  - 'results: test=ping, subject=ingress, from=ingress sandbox on node2, to=node1, ok=false, skipped=false, proof=path, node=node2'
+  - 'results: test=routing_mesh, subject=ingress sandbox, from=node1, to=node1, ok=false, skipped=false, proof=mesh, node=node1'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node1, to=node1, ok=true, skipped=false, proof=mesh, node=node1'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node1, to=node2, ok=true, skipped=false, proof=mesh, node=node1'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node2, to=node1, ok=true, skipped=false, proof=mesh, node=node2'
+  - 'results: test=routing_mesh, subject=web:8080/tcp, from=node2, to=node2, ok=true, skipped=false, proof=mesh, node=node2'
+  - 'results: test=tasks, subject=db, from=node1, to=, ok=true, skipped=false, proof=tasks, node=node1'
+  - 'results: test=tasks, subject=web, from=node1, to=, ok=true, skipped=false, proof=tasks, node=node1'
+  - 'services: service=db, tasks=1 of 1, mode=replicated, networks=, ports='
+  - 'services: service=web, tasks=2 of 2, mode=replicated, networks=, ports=8080->80/tcp ingress'
+  - 'tests: test=encryption, subject=ingress, passed=2 of 2'
+  - 'tests: test=nodes, subject=all, passed=2 of 2'
+  - 'tests: test=ping, subject=ingress, passed=0 of 2'
+  - 'tests: test=routing_mesh, subject=ingress sandbox, passed=0 of 1'
+  - 'tests: test=routing_mesh, subject=web:8080/tcp, passed=4 of 4'
+  - 'tests: test=tasks, subject=all, passed=2 of 2'
+  run: [exit code 2, node1 changed, node1 failed]
+maintenance-in-turn:
+  node1 /var/log/packages: [mode=644, '"name": ["chrony"]']
+  node1 Engine nodes node1: [UPDATE, Availability=drain, UPDATE, Availability=active]
+  node1 Engine nodes node2: [UPDATE, Availability=drain, UPDATE, Availability=active, UPDATE, Availability=pause]
+  node2 /var/lib/docker/volumes/db/_data/rows: [db has started on node2, db has started on node2]
+  node2 /var/log/packages: [mode=644, '"name": ["nfs-common"]']
+  run: [exit code 0, node1 changed, node2 changed]
+maintenance-at-once:
+  node1 /var/log/packages: [mode=644, '"name": ["chrony"]']
+  node1 Engine nodes node1: [UPDATE, Availability=drain, UPDATE, Availability=active, UPDATE, Availability=drain]
+  node1 Engine nodes node2: [UPDATE, Availability=drain, UPDATE, Availability=active, UPDATE, Availability=drain]
+  node1 facts: *id044
+  node2 /var/lib/docker/volumes/db/_data/rows: [db has started on node2, db has started on node2]
+  node2 /var/log/packages: [mode=644, '"name": ["nfs-common"]']
+  node2 facts: *id044
+  run: [exit code 0, node1 changed, node2 changed]

@@ -153,6 +153,28 @@ entry-points-converged: same
 entry-points-check: same
 entry-points-limit: same
 entry-points-new: same
+entry-points-by-host:
+  node1 /etc/meshwork-swarm/firewall/rules.v4: same
+  node1 /etc/meshwork-swarm/firewall/rules.v6: same
+  node1 /var/log/units: same
+  node1 Engine configs meshwork.swarm.release.HEX.1: same
+  node1 Engine configs meshwork.swarm.release.HEX.2: same
+  node1 Engine containers agent: same
+  node1 Engine images: same
+  node1 Engine networks back: same
+  node1 Engine networks first: same
+  node1 Engine networks legacy: same
+  node1 Engine networks unused: same
+  node1 Engine services shop_api: same
+  node1 Engine services web: same
+  node1 facts: same
+  node1 rules: same
+  node2 Engine containers agent: same
+  node2 Engine images: same
+  node2 Engine networks legacy: same
+  node2 Engine networks second: same
+  node2 facts: same
+  run: same
 modules-new: same
 modules-converged: same
 modules-exclusive: same
@@ -167,3 +189,29 @@ molecule-teams: same
 molecule-encrypted: same
 molecule-data-path: same
 molecule-ha: same
+workload-site: same
+backup_volume: same
+list_snapshots: same
+drill: same
+restore_volume: same
+undo_restore: same
+restore_volume-dump: same
+move_volume: same
+backup-and-restore: same
+status: same
+doctor: same
+verify: same
+faults: same
+doctor-faults:
+  report doctor.json: &id001
+  - 'finding: format_version=1, id=F01, host=node2, subject=4789/udp, outside_docker=false, commands.0.hosts=["node2"], commands.0.line=nft delete rule inet other in handle 2'
+  - 'finding: format_version=1, id=F28, host=node1, subject=net.ipv4.ip_forward, repair.commands.0=["sysctl", "-w", "net.ipv4.ip_forward=1"], repair.undo.0=["sysctl", "-w", "net.ipv4.ip_forward=0"], outside_docker=false, commands.0.hosts=["node1"], commands.0.line=sysctl -w net.ipv4.ip_forward=1'
+  report doctor.prom: same
+  run: same
+verify-faults:
+  report doctor.json: *id001
+  report doctor.prom: same
+  report verify.json: same
+  run: same
+maintenance-in-turn: same
+maintenance-at-once: same
