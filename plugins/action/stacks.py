@@ -21,7 +21,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import Template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.messages import without_positions
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
@@ -81,7 +80,7 @@ class ActionModule(ActionBase):
         problems += limit_problems(self, task_vars or {}, services)
         result = _planned_result(plans, [*map(str, request.warnings)])
         if problems:
-            return {"failed": True, "changed": False, "msg": "\n".join(map(without_positions, problems)), "warnings": result["warnings"]}
+            return {"failed": True, "changed": False, "msg": "\n".join(problems), "warnings": result["warnings"]}
         if not is_ours(task_vars or {}):
             warn_once(module_warnings(plans.values()))
         if self._task.check_mode or not any(plan["steps"] or plan["pending"] for plan in plans.values()):
@@ -104,10 +103,7 @@ class ActionModule(ActionBase):
         result = apply_stacks(request, plans, not context.only_changed, run_module, run_all)
         self._remove_tmp_path(self._connection._shell.tmpdir)
         shown = ("changed", "steps", "diff", "failed", "unreachable", "msg", "_release")
-        # Ansible has turned the warnings of modules into objects
-        warnings = [without_positions(warning) if isinstance(warning, str) else warning for warning in result["warnings"]]
-        kept = {name: result[name] for name in shown if name in result}
-        return {**kept, "warnings": warnings}
+        return {name: result[name] for name in (*shown, "warnings") if name in result}
 
     def _validated(self, tmp: str | None, task_vars: dict[str, Any] | None) -> dict[str, Any]:
         """Return the options with their defaults, and the context, which Ansible does not validate."""
@@ -129,7 +125,7 @@ class ActionModule(ActionBase):
 def _planned_result(plans: Mapping[str, Mapping[str, Any]], warnings: Sequence[str]) -> dict[str, Any]:
     """Return the result in check mode, or if there is nothing to do."""
     steps = _of_all(plans, "steps")
-    found = [*warnings, *map(without_positions, _of_all(plans, "warnings"))]
+    found = [*warnings, *_of_all(plans, "warnings")]
     diffs = []
     if steps:
         table = Plan(None, None, tuple(map(_read_step, steps))).table()

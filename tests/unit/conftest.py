@@ -12,6 +12,7 @@ from collections.abc import Iterator
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import sensitive
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import Naming
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import local_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import mounted_namespaces
 from fakes.module import Runner
@@ -60,9 +61,10 @@ def ansible(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ansible]:
 
 
 @pytest.fixture(autouse=True)
-def forget_secrets() -> None:
+def forget_context() -> None:
     """Begin as a task does, which has a process of its own."""
     sensitive.KNOWN.clear()
+    Naming.by_name = False
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:

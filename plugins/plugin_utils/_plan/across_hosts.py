@@ -36,7 +36,6 @@ from .._roles.networks_role.tasks import judge_local_networks, uses_local_networ
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
 from .._roles.preflight_role.tasks import REGISTERED, collect_preflight_messages
 from .._roles.volumes_role.tasks import loose_databases
-from .._runtime.messages import without_positions
 from .combined import SitePlan, plan_site
 from .host_results import host_results
 from .phases import PHASES, selected
@@ -221,8 +220,8 @@ def plan_listed_nodes(requested: Sequence[Json], listed: Sequence[Json], merge_l
         members = [read_node(_document(node)) for node in listed]
         plan = plan_nodes(wanted, (*members, *joining))
     except SwarmError as error:
-        return {**planned([]), "problems": without_positions(str(error)).splitlines()}
-    problems = [without_positions(str(problem)) for problem in plan.problems]
+        return {**planned([]), "problems": str(error).splitlines()}
+    problems = [str(problem) for problem in plan.problems]
     shown = {"steps": [step.shown() for step in plan.steps], "problems": problems, "warnings": [*map(str, plan.warnings)]}
     return {**planned([]), **shown}
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 
-_ENTRY = re.compile(r"\b(attachment|backup|config|container|network|node|secret|service|stack|volume)s\[\d+\] \(([^)]+)\)")
 _LIST = re.compile(r"(?<![\w.])((?:attachments|peers|published|sysctls)(?=\[)|ingress_network(?=:|\.\w))")
 VARIABLES = {
     "attachments": "attachments_list",
@@ -21,18 +20,13 @@ VARIABLES = {
 """The variable of a role for each option whose entries have no name, and for the module that has one object."""
 
 
-def without_positions(message: str) -> str:
-    """Return a message with the name of each object in place of its position in a list that the user does not have."""
-    return _ENTRY.sub(r"\1 \2", message)
-
-
 def with_variables(message: str, source: Callable[[str], str]) -> str:
-    """Return a message with names in place of positions, and for other lists with the variable that `source` says the user has set."""
+    """Return a message with the variable that `source` says the user has set, in place of the option of the module."""
 
     def variable_of(found: re.Match[str]) -> str:
         return source(VARIABLES[found[1]]) or found[1]
 
-    return _LIST.sub(variable_of, without_positions(message))
+    return _LIST.sub(variable_of, message)
 
 
 def without_causes(message: str, summaries: Mapping[str, str]) -> str:

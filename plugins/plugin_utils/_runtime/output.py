@@ -25,15 +25,12 @@ from .ansible_internals import (
     extra_variables,
     handles_failure,
     require_safeguards,
-    revise_warnings,
     short_error,
     task_warnings,
-    warning_text,
     without_origin,
 )
 from .known_secrets import censored_message, with_known_secrets
-from .messages import without_positions
-from .node_names import with_node_names
+from .node_names import with_names
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
@@ -47,6 +44,8 @@ SILENT_PORTS = "_silent_ports"
 """The lines about published ports that do not answer. The result of a task has them under this name, too."""
 DEFAULT_CALLBACK = ("default", "ansible.builtin.default")
 ActionRun = Callable[..., Json]
+BUILD_LISTS = ("stacks", "host_plan", "site_plan")
+"""These build the lists of other modules, so their user does not have the positions either."""
 
 
 def readable(run_action: ActionRun) -> ActionRun:
@@ -55,17 +54,15 @@ def readable(run_action: ActionRun) -> ActionRun:
     @functools.wraps(run_action)
     def run(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
         is_for_user = not is_ours(task_vars or {})
+        has_lists = is_for_user and action._task.action.rpartition(".")[2] not in BUILD_LISTS
         with with_known_secrets(action, task_vars or {}, is_for_user):
-            if action._task.no_log:
-                return _with_censored_error(run_action(action, tmp, task_vars))
-            with nullcontext() if is_for_user else with_node_names(action):
+            with nullcontext() if has_lists else with_names(action, of_nodes=not (is_for_user or action._task.no_log)):
                 result = _with_censored_error(run_action(action, tmp, task_vars))
+            if action._task.no_log:
+                return result
             _report_silent_ports(result.pop(SILENT_PORTS, ()), task_vars or {})
         if is_for_user:
             return result
-        if result.get("warnings"):
-            result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
-        revise_warnings(without_positions)
         for warning in task_warnings(result):
             warn(warning)
         if not result.get("failed"):
@@ -106,19 +103,9 @@ def _with_censored_error(result: Json) -> Json:
     return result
 
 
-def _with_names(warning: Any) -> Any:
-    """Return the warning of a module with the names of its objects. Any other warning stays as Ansible has stored it."""
-    text = warning_text(warning)
-    named = without_positions(text)
-    return warning if named == text else named
-
-
 def _printed_once(task: Any, result: Json, variables: Json) -> Json:
     """Return a failure whose message Ansible prints either in its line [ERROR] or in the result."""
     message = result.get("msg")
-    if isinstance(message, str):
-        message = without_positions(message)
-        result = {**result, "msg": message}
     in_result = _callback_shows(message)
     if not in_result and not isinstance(message, str):
         return result

@@ -45,6 +45,7 @@ from .._roles.services_role.ports import listeners_option
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.loaded_inventory import inventory_of_task
 from .._runtime.messages import with_variables
+from .._runtime.node_names import entries_by_name
 from .contradictions import check_absent_objects, check_addresses, check_drivers, check_interfaces, check_names_of_stacks
 from .entries import Entry, entries_of, find_problems, names_placeholder, with_place
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
@@ -99,7 +100,8 @@ def validate(site: Site, host: str, templar: Any) -> Report:
     if report.problems:
         return report
     try:
-        _check_site(assumed_run(site, templar, report), site, report)
+        with entries_by_name():
+            _check_site(assumed_run(site, templar, report), site, report)
     except SwarmError as error:
         report.problems += str(error).splitlines()
     return report

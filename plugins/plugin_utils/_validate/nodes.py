@@ -19,7 +19,6 @@ from .._inventory.source import located
 from .._inventory.templates import UNKNOWN
 from .._model.run import Run
 from .._roles.services_role.ports import listeners_option
-from .._runtime.messages import without_positions
 from .entries import Entry, with_place
 from .existing import changes_existing
 from .planners import module_messages
@@ -45,7 +44,7 @@ def check_on_nodes(run: Run, services: Sequence[Entry], networks: Sequence[Entry
     found = module_messages("services", options, Services(nodes=nodes, spaces=_spaces(networks, len(nodes))))
 
     def placed(messages: Sequence[str], reported: Sequence[str]) -> list[str]:
-        return [without_positions(with_place(entries, "services", text)) for text in messages if text not in reported]
+        return [with_place(entries, "services", text) for text in messages if text not in reported]
 
     report.warn(placed(found.warnings, known.warnings))
     # a warning without nodes depends on what only they know, such as their plugins

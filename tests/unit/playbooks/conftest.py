@@ -50,7 +50,8 @@ with open({log!r} + ".runs", "a") as log:
 
 def run(name, options):
     with open({log!r}, "a") as log:
-        given = {{key: value for key, value in options.items() if not key.startswith(("_ansible", "_run", "_progress", "_inventory"))}}
+        private = ("_ansible", "_run", "_progress", "_inventory", "_by_name")
+        given = {{key: value for key, value in options.items() if not key.startswith(private)}}
         log.write(json.dumps([{host!r}, name, given, bool(options.get("_ansible_check_mode"))]) + "\\n")
     answer = answers.get(name, {{}})
     if name == "cluster_info" and "_ports" in options.get("gather", ()) and "failed" not in answer:

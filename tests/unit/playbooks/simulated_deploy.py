@@ -38,7 +38,7 @@ def _plan(options, run):
 def _run_modules(options, run):
     outcomes = []
     for module in options["modules"]:
-        own = {**module["options"], "_inventory": options.get("_inventory")}
+        own = {**module["options"], "_inventory": options.get("_inventory"), "_by_name": options.get("_by_name")}
         outcome = run(module["name"], own)
         outcomes.append(outcome)
         is_unverified = module["name"] == "_answers" and not outcome.get("check_results", {}).get("verified")

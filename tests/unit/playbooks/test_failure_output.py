@@ -17,7 +17,7 @@ WEB = {"swarm_services": [{"name": "web", "image": "nginx"}]}
 TIMEOUT = "service web: 0 of 1 tasks running, task 1 starting on m1"
 FAILURE = {
     "failed": True,
-    "msg": f"Timed out after 80 s: {TIMEOUT}.\nservices[0] (web): a second line.",
+    "msg": f"Timed out after 80 s: {TIMEOUT}.\nservice web: a second line.",
     "failures": {"web": ["Service web has failed.", "  Cause:   task 1 starting on m1"]},
     "_summaries": {TIMEOUT: "service web: 0 of 1 tasks running"},
     "_unread_health": [{"service": "web", "node_id": "id-w1", "container": "c1"}],
@@ -30,7 +30,7 @@ def failing_release(monkeypatch):
     """The module services fails. The simulated hosts log the private options, too."""
     answers = conftest.answers
     monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "services": FAILURE})
-    monkeypatch.setattr(conftest, "PYTHON", conftest.PYTHON.replace('"_run", "_progress", "_inventory"', '"_progress"'))
+    monkeypatch.setattr(conftest, "PYTHON", conftest.PYTHON.replace('"_run", "_progress", "_inventory", "_by_name"', '"_progress"'))
 
 
 @pytest.mark.parametrize("result_format", ["json", "yaml"])
@@ -41,11 +41,11 @@ def test_a_failed_release_is_printed_once(play, failing_release, monkeypatch, re
     assert done.output.count("task 1 starting on m1") == 1, done.output
     assert done.output.count("Timed out after 80 s: service web: 0 of 1 tasks running.") == 1, done.output
     assert "_unchecked" not in done.output
-    assert "services[0]" not in done.output
     requests = [call.options["request"] for call in done.calls if call.module == "_answers"]
     assert [request["only_services"] for request in requests if request["before"]] == [["db"]]
     options = done.of("services")["m1"]
     assert options["_run"]["timeout_name"] == "swarm_wait_timeout"
+    assert options["_by_name"] is True
     assert options["_inventory"] == {"m1": ["id-m1", hostname("m1"), "10.97.0.11"]}
 
 
@@ -82,13 +82,12 @@ def test_the_plan_for_a_new_server_says_what_it_cannot_test_and_that_dns_leads_e
     assert "which is no host of the swarm. Correct its DNS record" in done.text
 
 
-def test_a_warning_of_the_plan_and_of_the_module_has_the_name_of_the_service(play, monkeypatch):
+def test_the_warnings_of_the_plan_and_of_the_module_are_printed_once(play, monkeypatch):
     answers = conftest.answers
-    warned = {"changed": True, "warnings": ["services[0] (web): it has start-first, but no health check."]}
+    warned = {"changed": True, "warnings": ["service web: it has start-first, but no health check."]}
     monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "services": warned})
-    plans = {"m1": {"services": {**conftest.CHANGED, "warnings": ["services[0] (web): its tasks wait for a node."]}}}
+    plans = {"m1": {"services": {**conftest.CHANGED, "warnings": ["service web: its tasks wait for a node."]}}}
     done = play("service", {"m1": Node("manager")}, service="web", plans=plans, services_wait_timeout=9, **WEB)
     assert done.text.count("service web: its tasks wait for a node.") == 1, done.output
     assert done.text.count("service web: it has start-first") == 1, done.output
-    assert "services[0]" not in done.output
     assert done.of("services")["m1"]["_timeout_name"] == "services_wait_timeout"

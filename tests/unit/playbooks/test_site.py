@@ -92,7 +92,7 @@ def test_five_mistakes_in_five_areas_are_reported_by_one_run_that_changes_nothin
     problems = {
         **NOTHING,
         "w1": {"firewall": {"problems": ["firewall: SSH would be blocked. Add the client to the peers."]}},
-        "m1": {"configs": {"problems": ["configs[0] (web): the config has no content. Set `content`."], "_places": [web]}},
+        "m1": {"configs": {"problems": ["config web: the config has no content. Set `content`."], "_places": [web]}},
     }
     done = play("site", SITE, "-e", "@shop.yml", plans=problems)
     expected = [

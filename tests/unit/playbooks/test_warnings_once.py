@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from .conftest import CHANGED, Node
 
-WARNINGS = {"networks": ["networks[0] (back): its subnet is nearly full."], "firewall": ["published[0]: it allows each client."]}
+WARNINGS = {"networks": ["network back: its subnet is nearly full."], "firewall": ["published[0]: it allows each client."]}
 
 
 def test_each_warning_is_printed_and_counted_once(play):

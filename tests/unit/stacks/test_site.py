@@ -61,5 +61,5 @@ def test_problems_and_warnings_of_files_are_in_the_plan(tmp_path: Path) -> None:
     found = request(tmp_path, {"image": "web:1", "privileged": True, "container_name": "web"})
     assert [problem.partition(" does")[0] for problem in found.problems] == ["stack shop: services.web: Docker Swarm"]
     assert found.warnings == ["stack shop: Docker Swarm ignores these options: container_name (web)."]
-    plans = {"stack_services": {"problems": ["services[0] (shop_web): no image."], "warnings": []}}
+    plans = {"stack_services": {"problems": ["service shop_web: no image."], "warnings": []}}
     assert explained(run_of({"m1": {}}), found, plans)["stack_services"]["problems"] == ["service shop_web: no image."]

@@ -14,7 +14,7 @@ from ansible.module_utils import basic
 
 from . import sensitive
 from .context import OPTION, Context, split
-from .errors import SwarmError
+from .errors import Naming, SwarmError
 from .private import hide
 from .read_inventory import set_hosts
 from .renames import renamed_options, with_old_results
@@ -41,6 +41,7 @@ class AnsibleModule(basic.AnsibleModule):
         self._context = self.params.pop(OPTION, {})
         context = Context.of(self._context)
         set_hosts(context.inventory)
+        Naming.by_name = context.by_name
         sensitive.KNOWN.update(context.sensitive)
         self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]
         self.params, warnings = renamed_options(self._plugin, self.params)

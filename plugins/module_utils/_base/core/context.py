@@ -25,6 +25,7 @@ class Context:
 
     run: Values = field(default_factory=dict)  # the holder of the locks
     inventory: Values = field(default_factory=dict)  # the hosts, for the names of nodes
+    by_name: bool = False  # the user does not have the positions of the entries
     sensitive: Sequence[str] = ()  # the secrets in the options
     site: Values = field(default_factory=dict)  # what other phases create or use
     bridges: Values | None = None  # what a new bridge must not cover

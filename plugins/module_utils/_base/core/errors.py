@@ -15,11 +15,21 @@ from .wording import as_yaml
 
 
 def sentence(text: str, capital: bool = True) -> str:
-    """Add a final period, and a capital letter unless the first word is an option's name."""
+    """Add a final period, and a capital letter unless the text begins with an option's name or a place."""
     first = text.split(" ", 1)[0]
-    if capital and first.isalpha():
+    if capital and first.isalpha() and not place_of(text):
         text = text[0].upper() + text[1:]
     return text if text.endswith((".", "!", "?")) else f"{text}."
+
+
+OBJECTS = ("attachments", "backups", "configs", "containers", "networks", "nodes", "secrets", "services", "stacks", "volumes")
+"""The lists whose entries can go by their names."""
+
+
+class Naming:
+    """How this process words an entry: "services[0] (web)", or `by_name` "service web" for a user who has not written that list."""
+
+    by_name = False
 
 
 @dataclass(frozen=True)
@@ -30,6 +40,7 @@ class EntryPlace:
     index: int
     name: str = ""
     path: str = ""
+    is_by_name: bool = False
 
     @property
     def keys(self) -> list[str]:
@@ -37,6 +48,8 @@ class EntryPlace:
         return self.path.partition("[")[0].split(".")[1:]
 
     def __str__(self) -> str:
+        if self.is_by_name:
+            return f"{self.option.removesuffix('s')} {self.name}{self.path}"
         name = f" ({self.name})" if self.name else ""
         return f"{self.option}[{self.index}]{name}{self.path}"
 
@@ -67,7 +80,7 @@ def placed(place: EntryPlace | None, text: str) -> str:
 
 def entry_at(option: str, index: int, name: str = "") -> str:
     """Return the `where` of an entry: "networks[3] (backend)"."""
-    place = EntryPlace(option, index, name)
+    place = EntryPlace(option, index, name, is_by_name=Naming.by_name and option in OBJECTS and bool(name))
     return placed(place, str(place))
 
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from ..._base.core.errors import InvalidOption, at
+from ..._base.core.errors import InvalidOption, at, place_of, placed
 from ..._base.core.item import Item, parse_items
 from ..._base.core.table import Kind, Row, Table, read
 from ..._base.core.values import NAMES, address
@@ -110,6 +110,5 @@ def _check_addresses(requested: Iterable[RequestedAttachment]) -> None:
         if ipv4_address and item.state == "present":
             owner = owners.setdefault((network, ipv4_address), item.where)
             if owner != item.where:
-                raise InvalidOption(
-                    at(item.where, "ipv4_address"), "a different address for each container", ipv4_address, f"{owner} has the same one"
-                )
+                fix = placed(place_of(owner), f"{owner} has the same one")
+                raise InvalidOption(at(item.where, "ipv4_address"), "a different address for each container", ipv4_address, fix)

@@ -202,7 +202,9 @@ def parent_problems(network: Item, interfaces: frozenset[str] | None) -> list[Pr
 
 def overlap_problems(missing: Sequence[Item], remaining: Sequence[Item]) -> list[Problem]:
     """Return the overlaps of new networks with each other and with the remaining ones. Config-only networks use no addresses themselves."""
-    subnets: dict[str, tuple[str, ...]] = {item.where: subnets_of(item) for item in missing if not item.values.get("config_only")}
-    new = set(subnets)
+    # `where` is no key: a network of the other scope can have the same name
+    new = {f"new {item.name}": item.where for item in missing}
+    subnets = {f"new {item.name}": subnets_of(item) for item in missing if not item.values.get("config_only")}
     subnets.update({f"network {item.name}": subnets_of(item) for item in remaining if not item.values["config_only"]})
-    return [overlap_problem(owner, own, f"{used} of {other}") for owner, own, other, used in overlaps(subnets) if owner in new]
+    found = overlaps(subnets)
+    return [overlap_problem(new[owner], own, f"{used} of {new.get(other, other)}") for owner, own, other, used in found if owner in new]

@@ -85,7 +85,8 @@ class Changes:
             if not self._trials and not self.displaced:
                 raise
             cause = str(named_error(step, error) if isinstance(error, EngineError) else error)
-            raise SwarmError(" ".join([sentence(cause), *self._roll_back(step.name)])) from None
+            cause = sentence(cause, capital=not isinstance(error, InvalidEntry))
+            raise SwarmError(" ".join([cause, *self._roll_back(step.name)])) from None
 
     @property
     def waiting(self) -> dict[str, str]:

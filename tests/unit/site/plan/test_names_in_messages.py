@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import at, entry_at
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options, stacks_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.node_names import entries_by_name
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
@@ -17,14 +19,26 @@ SLOW = {"name": "web", "image": "web:1", "update_config": {"monitor": "10m"}}
 
 
 @pytest.mark.parametrize(
+    ("option", "name", "expected"),
+    [
+        ("services", "web", "service web.labels"),
+        ("networks", "one (old)", "network one (old).labels"),
+        ("containers", "db", "container db.labels"),
+        ("volumes", "/srv/db", "volume /srv/db.labels"),
+        ("backups", "db", "backup db.labels"),
+        ("attachments", "db on front", "attachment db on front.labels"),
+        ("services", "", "services[3].labels"),
+        ("registries", "example.org", "registries[3] (example.org).labels"),
+    ],
+)
+def test_an_object_goes_by_its_name(option, name, expected):
+    with entries_by_name():
+        assert at(entry_at(option, 3, name), "labels") == expected
+
+
+@pytest.mark.parametrize(
     ("message", "variables", "expected"),
     [
-        ("services[3] (web): no.", {}, "service web: no."),
-        ("networks[0] (one): it overlaps networks[1] (two).", {}, "network one: it overlaps network two."),
-        ("containers[0] (db).networks[1]: no.", {}, "container db.networks[1]: no."),
-        ("volumes[0] (/srv/db): no.", {}, "volume /srv/db: no."),
-        ("backups[1] (db).schedule: no.", {}, "backup db.schedule: no."),
-        ("attachments[0] (db on front): no.", {"swarm_attachments": []}, "attachment db on front: no."),
         ("published[0].sources[1]: no.", {"swarm_published": []}, "swarm_published[0].sources[1]: no."),
         ("published[0].port: no.", {"swarm_published": [], "firewall_published": []}, "firewall_published[0].port: no."),
         ("peers[0]: no.", {"firewall_peers": ["x"]}, "firewall_peers[0]: no."),

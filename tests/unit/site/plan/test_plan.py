@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import planned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import plan_listed_nodes, whole_plan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.node_names import entries_by_name
 from fakes.site import report, run_of
 
 NOTHING = planned([])
@@ -163,7 +164,8 @@ NODES = [
 def test_nodes_are_planned_from_the_list_of_a_manager_outside_of_the_run(
     requested: dict[str, Any], steps: list[str], problems: list[str]
 ) -> None:
-    plan = plan_listed_nodes([{"name": "w1", **requested}], NODES)
+    with entries_by_name():
+        plan = plan_listed_nodes([{"name": "w1", **requested}], NODES)
     assert ([step["description"] for step in plan["steps"]], plan["problems"]) == (steps, problems)
 
 
