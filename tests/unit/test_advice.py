@@ -17,6 +17,7 @@ import pytest
 from ansible.module_utils.common.yaml import yaml_load
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.ignored_limits import Scope
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import PLAYBOOKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import GUESSES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line import describe_command
 
 CHECKOUT = Path(__file__).resolve().parents[2]
@@ -56,8 +57,8 @@ HAS_HAPPENED = (
     "or set the variable in the run",
 )
 """These messages, or their reasons, say why the next run meets another state."""
-NO_MESSAGES = ("guesses.py", "haproxy.py")
-"""Their strings are lists of wrong names, and a configuration."""
+NO_MESSAGES = ("haproxy.py",)
+"""Its strings are a configuration."""
 
 
 class Message(NamedTuple):
@@ -115,9 +116,8 @@ def _loaded(file: Path) -> Any:
 def messages() -> list[Message]:
     found = [(file, _of_python(file.read_text(encoding="utf-8"))) for file in CHECKOUT.glob("plugins/**/*.py")]
     found += [(file, _of_tasks(_loaded(file))) for file in (*CHECKOUT.glob("roles/*/tasks/*.yml"), *CHECKOUT.glob("playbooks/**/*.yml"))]
-    return [
-        Message(file.relative_to(CHECKOUT), text) for file, texts in found for text in texts if " " in text and file.name not in NO_MESSAGES
-    ]
+    sentences = [(file, text) for file, texts in found for text in texts if " " in text and text not in GUESSES.values()]
+    return [Message(file.relative_to(CHECKOUT), text) for file, text in sentences if file.name not in NO_MESSAGES]
 
 
 def _roles_in(text: str) -> set[str]:

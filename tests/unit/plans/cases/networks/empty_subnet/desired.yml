@@ -1,0 +1,5 @@
+---
+networks:
+  - name: back
+    subnets:
+      - subnet: ''

@@ -1,0 +1,4 @@
+---
+/info: manager
+/networks: [ingress, bridge, host, none]
+/services: []
