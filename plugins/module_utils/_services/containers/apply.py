@@ -27,7 +27,7 @@ from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.mounts import without_defaults
 from .apply_change import Changes
 from .model import CONTAINER, check_sysctls, parse_containers
-from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, unready
+from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, plan_port_tests, unready
 from .read import ContainerReader
 from .read_silent_ports import find_silent_ports
 
@@ -57,14 +57,14 @@ class ContainersWork(Reconciliation[Containers]):
         return replace(found, items=items, networks=Attachments({}, *self._networks.read()))
 
     def plan(self, found: Containers) -> Plan[Containers]:
+        if self._context.unjudged:
+            return plan_port_tests(self.requested, found, self._changed)
         plan = plan_containers(self.requested, found)
         for step in plan.steps:
             # a container of an older Engine keeps its sysctls until it is recreated
             if step.action in ("create", "replace"):
                 check_sysctls(step.call.entry, self.engine.api)
-        names = sorted(set(self._context.unjudged).difference(self._changed, [step.name for step in plan.steps]))
-        tests = [Step("wait", f"container {name}", f"test the ports of container {name}", Wait("they answer"), name=name) for name in names]
-        return replace(plan, steps=(*plan.steps, *tests))
+        return plan
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""
@@ -83,7 +83,7 @@ class ContainersWork(Reconciliation[Containers]):
 
     def pending(self, found: Containers) -> Sequence[str]:
         running = [found.items[entry.name] for entry in self.requested.items if entry.state == "present" and entry.name in found.items]
-        return [*filter(None, map(unready, running))]
+        return [] if self._context.unjudged else [*filter(None, map(unready, running))]
 
     def show(self, state: Containers) -> Mapping[str, Any]:
         return {name: {**show(CONTAINER, item.values), "running": is_running(item)} for name, item in state.items.items()}

@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.errors import about
 from ..._base.core.item import Item, owned
-from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Json, Values, differences, dig
 from ..._networks.attachments.aside import REPLACED, aside, entry_name
 from ..._networks.attachments.model import Container
@@ -121,6 +121,19 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     warnings += [text for item in after.values() for text in _dead_ports(item, found)]
     all_steps = (*pulls, *_in_order(steps, after), *boot)
     return Plan(found, replace(found, items=after), all_steps, tuple(problems), tuple(warnings))
+
+
+def plan_port_tests(requested: RequestedContainers, found: Containers, tested: Collection[str]) -> Plan[Containers]:
+    """Plan the later test of the containers that this run has changed. It only keeps them, or restores their previous ones.
+
+    It compares no option: a template can have another value by now, and a replacement would cut the first start of a program.
+    """
+    entries = tuple(replace(entry, values={}) for entry in requested.items if entry.name in found.items and entry.name not in tested)
+    planned = plan_containers(replace(requested, items=entries), found).steps
+    trials = {step.name: step for step in planned if isinstance(step.call, Change) and step.call.previous}
+    names = [entry.name for entry in entries]
+    tests = [Step("wait", f"container {name}", f"test the ports of container {name}", Wait("they answer"), name=name) for name in names]
+    return Plan(found, found, tuple(trials.get(test.name, test) for test in tests))
 
 
 def _remove_leftovers(family: Sequence[Item], old: Item | None, steps: Sequence[Step]) -> list[Step]:
