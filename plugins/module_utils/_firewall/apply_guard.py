@@ -194,11 +194,11 @@ def main() -> None:
     _logged(INFO, encryption.mark())
     block()
     # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
-    saved = StoredRules(host).saved
-    encryption.remember(saved)
+    stored = StoredRules(host)
+    encryption.remember(stored.saved)
     for of_family in bridges:
         with suppress(SwarmError, OSError):
-            of_family.observe(saved)
+            of_family.observe(stored)
     _report_ready()
     while not signal.sigtimedwait([signal.SIGTERM], schedule.tick):
         encryption.networks.learn()

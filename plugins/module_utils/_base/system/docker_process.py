@@ -36,9 +36,18 @@ def docker_pid(host: Host) -> str:
 
 def writes_rules(host: Host, process: str, family: int = 4) -> bool:
     """Return whether the settings of a Docker let it write firewall rules for an address family."""
-    option = "iptables" if family == 4 else "ip6tables"
+    return _is_on(host, process, "iptables" if family == 4 else "ip6tables", default=True)
+
+
+def wants_policy(host: Host, process: str) -> bool:
+    """Return whether the settings of a Docker let it set the policy of FORWARD to DROP."""
+    return _is_on(host, process, "ip-forward", default=True) and not _is_on(host, process, "ip-forward-no-drop", default=False)
+
+
+def _is_on(host: Host, process: str, option: str, default: bool) -> bool:
     settings = f"{host.read(f'/proc/{process}/cmdline')} {host.read(DAEMON_FILE)}"
-    return not re.search(rf'--{option}=(?i:f|0)|"{option}"\s*:\s*false', settings)
+    found = re.search(rf'--{option}(?![\w-])=?(\w?)|"{option}"\s*:\s*([tf])', settings)
+    return (found[1] or found[2] or "t") not in "fF0" if found else default
 
 
 def read_unrepaired(host: Host) -> dict[str, list[str]]:

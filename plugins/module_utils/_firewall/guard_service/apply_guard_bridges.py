@@ -9,18 +9,19 @@ from __future__ import annotations
 import json
 import re
 import socket
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from ..._base.core.commands import Command, RemoveFile, WriteFile
 from ..._base.core.docker_names import DOCKER_TABLE
 from ..._base.core.errors import SwarmError
 from ..._base.kernel import nf_tables
-from ..._base.system.docker_process import docker_pid, writes_rules
+from ..._base.system.docker_process import docker_pid, wants_policy, writes_rules
 from ..._base.system.host import Host
 from ..backends.apply_iptables import NAME
 from ..backends.apply_iptables_boot import restore_command
 from ..rules.guard import SEEN_BRIDGES
+from ..ruleset.docker_rules import PREFIX
 from ..ruleset.iptables import split_table
 from ..ruleset.model import NFT
 from .apply_guard_overlay_table import IS_ACTIVE
@@ -44,15 +45,18 @@ class Bridges:
             seen = json.loads(host.read(SEEN_BRIDGES[family]) or "")
             self._process, self._indexes, self._rules = seen["process"], seen["indexes"], BridgeRules(**seen["rules"])
 
-    def observe(self, saved: Mapping[int, str]) -> list[str]:
+    def observe(self, stored: StoredRules) -> list[str]:
         """Return the bridges that have lost their rules. Without any, note the current rules. Raises SwarmError and OSError."""
-        host, current, process = self._host, self._read(saved[self._family]), docker_pid(self._host)
+        host, current, process = self._host, self._read(stored.saved[self._family]), docker_pid(self._host)
+        # a rule that iptables cannot list hides its whole table, which is no flush
+        if (self._family, "filter") in stored.unread and self._has_chains_of_docker():
+            return []
         indexes = {name: index for index, name in socket.if_nameindex()}
         existing = [name for name in self._rules.closing if name in indexes and indexes[name] == self._indexes.get(name)]
         lost = [name for name in existing if not set(self._rules.closing[name]) <= set(current.closing.get(name, ()))]
         # another Docker can have other networks, another backend, or none
         is_replaced = process != self._process and (current.closing or not writes_rules(host, process, self._family))
-        if is_replaced and needs_policy(self._rules, current):
+        if is_replaced and needs_policy(self._rules, current) and wants_policy(host, process):
             host.output(restore_command(self._family, "*filter\n:FORWARD DROP [0:0]\nCOMMIT\n"))
             current = current._replace(drops=True)
         if is_replaced or not any(map(_ENDS_WITH_NETWORK.fullmatch, lost)):
@@ -71,7 +75,7 @@ class Bridges:
 
     def keep(self, stored: StoredRules) -> Iterator[str]:
         """Load the copy, or remove it once Docker has its rules again. Raises SwarmError and OSError."""
-        lost = self.observe(stored.saved)
+        lost = self.observe(stored)
         if self._apply(stored, lost):
             closed = f"closed {', '.join(lost)} while the rules of Docker are missing"
             yield f"{closed if lost else 'left the bridges to the rules of Docker'} ({NAME[self._family]})"
@@ -84,6 +88,9 @@ class Bridges:
 
     def _table(self, name: str) -> nf_tables.Table:
         return nf_tables.Table(nf_tables.IP_FAMILIES[FAMILIES[self._family]], name, ())
+
+    def _has_chains_of_docker(self) -> bool:
+        return any(chain.startswith(PREFIX) for chain in nf_tables.read_rules(self._table("filter")))
 
     def _read(self, saved: str) -> BridgeRules:
         if nf_tables.read_rules(self._table(DOCKER_TABLE)) and self._host.has("nft"):

@@ -10,7 +10,7 @@ import os
 import socket
 import subprocess
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -18,6 +18,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished, RemoveFile, WriteFile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import PID_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.docker_process import DAEMON_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_guard
@@ -322,3 +323,42 @@ def test_a_flush_and_a_restart_of_docker_do_not_change_what_the_host_routes(
 def test_a_policy_accept_of_the_user_stays(guarded: Guarded) -> None:
     flush(guarded, "iptables -F; iptables -P FORWARD ACCEPT")
     assert guarded.reaches(ROUTED) and guarded.blocks(UNPUBLISHED)
+
+
+NATIVE = "ct state established,related accept"
+"""With this rule of nftables, iptables-save cannot list the table."""
+
+
+@pytest.mark.usefixtures("machine")
+def test_a_table_that_iptables_cannot_list_is_no_flush(guarded: Guarded) -> None:
+    guarded.check()
+    shell(f"nft insert rule ip filter DOCKER-USER iifname eth0 oifname tap0 accept; nft insert rule ip filter DOCKER-USER {NATIVE}")
+    with suppress(SwarmError):
+        guarded.check()
+    assert guarded.reaches(ROUTED)
+
+
+def test_a_flush_that_leaves_such_a_table_is_one(guarded: Guarded) -> None:
+    guarded.check()
+    shell(f"{FLUSH}; nft 'table ip filter {{ chain FORWARD {{ type filter hook forward priority 0; {NATIVE}; }}; }}'")
+    with suppress(SwarmError):
+        guarded.check()
+    assert guarded.blocks(UNPUBLISHED)
+
+
+@pytest.mark.usefixtures("machine")
+@pytest.mark.parametrize(
+    "files",
+    [
+        {DAEMON_FILE: '{"ip-forward-no-drop": true}'},
+        {DAEMON_FILE: '{"ip-forward": false}'},
+        {"/proc/8/cmdline": "dockerd\0--ip-forward-no-drop\0"},
+    ],
+)
+def test_the_policy_does_not_return_against_the_settings_of_the_new_docker(guarded: Guarded, files: dict[str, str], tmp_path: Path) -> None:
+    shell(f"iptables-save -t filter | sed 's/^:FORWARD DROP/:FORWARD ACCEPT/' >{tmp_path}/docker")
+    flush(guarded)
+    guarded.files.update({**files, PID_FILE: "8"})
+    shell(f"iptables-restore <{tmp_path}/docker")
+    guarded.check()
+    assert guarded.reaches(ROUTED)
