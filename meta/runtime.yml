@@ -9,6 +9,7 @@ action_groups:
     - _drain_impact
     - _engine_documents
     - _exec
+    - _gossip
     - _ingress_bypass
     - _job_timers
     - _lock

@@ -14,6 +14,8 @@ description:
   - Runs on a manager after its restart, for the roles P(meshwork.swarm.maintenance#role) and P(meshwork.swarm.recover#role).
 author:
   - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine
 """
 
 EXAMPLES = r"""
@@ -29,16 +31,16 @@ addresses:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec, connect
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import SOCKET, argument_spec, connect
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.read_gossip import nodes_to_call
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={}, supports_check_mode=True)
+    module = AnsibleModule(argument_spec=argument_spec(), supports_check_mode=True)
     # the module repair can make only the default Engine call other nodes
-    defaults = {name: option["default"] for name, option in argument_spec().items()}
-    run_reading(module, lambda _module: {"addresses": nodes_to_call(connect(defaults))})
+    is_default = module.params["docker_host"] == SOCKET
+    run_reading(module, lambda _module: {"addresses": nodes_to_call(connect(module.params)) if is_default else []})
 
 
 if __name__ == "__main__":

@@ -232,6 +232,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_answers",
         "_engine_documents",
         "_exec",
+        "_gossip",
         "_config_users",
         "_job_timers",
         "_lock",
