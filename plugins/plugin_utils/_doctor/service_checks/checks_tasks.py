@@ -20,7 +20,9 @@ from ..host_checks.checks_engines import has_full_disk
 from ..network_checks.checks_modes import blocks_own_port
 from .checks_errors import KILLED, MOVED, TERMINATED, Cause, find_cause, free, lacking, placement
 
-OF_DOCKER = re.compile(r"container networking|sandbox join|\b(?:on|create) endpoint|endpoint with name|ttrpc|containerd\.sock")
+OF_DOCKER = re.compile(r"Address already in use|sandbox join|\b(?:on|create) endpoint|endpoint with name|ttrpc|containerd\.sock")
+OF_CARD = re.compile(r"macvlan|ipvlan|parent interface")
+"""No restart of Docker gives a node the card of a network."""
 STARTING_SECONDS = 90.0
 """How long a task can start, which includes the download of its image."""
 FAILURES, RECENT_SECONDS = 2, 600.0
@@ -74,7 +76,8 @@ def check_tasks(cluster: Cluster) -> Iterator[Case]:
 def _of_node(cluster: Cluster, service: Document, task: Document, case: Case) -> Case:
     """A task that fails on one node can need what this node lacks, unless Docker does not take it, connect it, or reach containerd."""
     runs_elsewhere = any(other["node"] != task["node"] for other in cluster.running(service["name"]))
-    is_of_docker = bool(OF_DOCKER.search(task["error"]) if task["error"] else task["state"] == "assigned")
+    error = task["error"]
+    is_of_docker = bool(OF_DOCKER.search(error) and not OF_CARD.search(error)) if error else task["state"] == "assigned"
     candidates = (case.finding.host,) if runs_elsewhere or is_of_docker else ()
     return replace(case, blames_node=runs_elsewhere and is_of_docker, candidates=candidates)
 

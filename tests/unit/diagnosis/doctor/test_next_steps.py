@@ -286,6 +286,18 @@ def break_task(hosts, error="", state="preparing", on=("node2",)):
 
 
 @pytest.mark.parametrize(
+    "error",
+    [
+        "failed to create the macvlan port: device or resource busy",
+        "failed to create endpoint web on network lan: the requested parent interface eth1 was not found on the Docker host",
+    ],
+)
+def test_a_wrong_parent_interface_restarts_nothing(hosts, error):
+    break_task(hosts, f"starting container failed: failed to set up container networking: {error}", "preparing")
+    assert advised(hosts) and not state(hosts)["restarts"]
+
+
+@pytest.mark.parametrize(
     ("error", "phase"),
     [
         ("", "assigned"),
