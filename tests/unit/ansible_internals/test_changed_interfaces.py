@@ -62,7 +62,9 @@ def new_run(monkeypatch, tmp_path):
 
 def run_task(result, task=None, **variables):
     """Return what Ansible gets from an action plugin whose work has this result."""
-    action = SimpleNamespace(_task=task or Task(), _execute_module=None)
+    task = task or Task()
+    task.action = task.action or "meshwork.swarm.networks"
+    action = SimpleNamespace(_task=task, _execute_module=None)
     return output.readable(lambda *_arguments: dict(result))(action, None, variables)
 
 
