@@ -28,8 +28,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Makes files of the results of `_engine_documents`."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
     _VALID_ARGS = frozenset(("path",))
 

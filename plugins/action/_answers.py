@@ -95,9 +95,6 @@ CONNECTION_OPTIONS = ("docker_host", "timeout")
 class ActionModule(ActionBase):
     """Runs one `step`: on the manager, as a remote check (`errand`) on another node, or to `collect` the remote checks."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the baselines, and the remote checks that are left. Fail if something is worse than in the baseline."""

@@ -22,9 +22,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Fetches the archives after the step `pack`, and sends them before `unpack`."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the result of the module. A delegated task fails without a connection, so that the run can still start the service."""

@@ -27,8 +27,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_invent
 class ActionModule(ActionBase):
     """Calls the function with the name `what`."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
     _VALID_ARGS = frozenset(("what",))
 

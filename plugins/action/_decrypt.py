@@ -21,7 +21,6 @@ class ActionModule(ActionBase):
     """Decrypts the file in memory, sends it, and moves it into place."""
 
     _supports_check_mode = False
-    _supports_async = False
     _VALID_ARGS = frozenset(("src", "dest"))
 
     @readable

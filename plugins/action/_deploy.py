@@ -32,8 +32,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Selects the entries, reads the manager and plans. With `read`, it only reads. With `objects`, it plans for site."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _VALID_ARGS = frozenset(("read", "objects"))
 
     @readable

@@ -15,8 +15,6 @@ from ansible.plugins.action import ActionBase
 class ActionModule(ActionBase):
     """Runs `_edge_host` or `_edge_reload`."""
 
-    _supports_check_mode = True
-
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the result of the module. Raises the errors of the connection."""
         super().run(tmp, task_vars)

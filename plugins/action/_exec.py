@@ -30,9 +30,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Without the option `container`, it only reads."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the tasks of the host, or the result of the command."""

@@ -31,9 +31,6 @@ def end_reservation(run_id: str, path: str = FILE) -> str:
 class ActionModule(ActionBase):
     """Does not fail if the host is lost: the work is done, and its locks expire."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Release the locks."""

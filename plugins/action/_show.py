@@ -22,8 +22,6 @@ class ActionModule(ActionBase):
     Unlike ansible.builtin.fail, it prints an error once, and without the source of the task.
     """
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
     _VALID_ARGS = frozenset(("msg", "error", "result", "omitted", "next", "outcome"))
 

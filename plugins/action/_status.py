@@ -32,9 +32,6 @@ RESULTS = (STATUS_AS_ROOT, STATUS_AS_USER)
 class ActionModule(ActionBase):
     """Runs one `step`: `read`, `choose` or `show`."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the result of the step."""

@@ -20,8 +20,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report im
 class ActionModule(ActionBase):
     """Prints the result of the validation."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
 
     @readable

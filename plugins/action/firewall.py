@@ -31,7 +31,6 @@ OWN_PROCESS = {"mitogen_task_isolation": "fork"}
 class ActionModule(ActionBase):
     """Runs the module, and runs it again over a new connection if the change needs a confirmation."""
 
-    _supports_check_mode = True
     _supports_async = True
 
     @with_phase

@@ -16,9 +16,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning imp
 class ActionModule(ActionBase):
     """Takes the options from the table of phases, and runs the module."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the plans of this host, and on the manager those of the swarm."""

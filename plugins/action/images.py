@@ -51,9 +51,6 @@ def _pack(source: tarfile.TarFile, part: IO[bytes], layers: Collection[str], fre
 class ActionModule(ActionBase):
     """Copies the archive to the host, and runs the module."""
 
-    _supports_check_mode = True
-    _supports_async = False
-
     @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the result of the module."""

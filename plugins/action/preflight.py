@@ -19,8 +19,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Reads the results of `preflight_host` from the variables of the hosts."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
     _VALID_ARGS = frozenset(("peers", "networks", "encrypted", "default_addr_pool", "data_path_port", "ignore"))
 

@@ -18,7 +18,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Runs the module of the task, as ansible.builtin.normal does."""
 
-    _supports_check_mode = True
     _supports_async = True
 
     @with_facts

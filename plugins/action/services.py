@@ -36,7 +36,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 class ActionModule(ActionBase):
     """Runs the module until it has finished."""
 
-    _supports_check_mode = True
     _supports_async = True
 
     @with_phase

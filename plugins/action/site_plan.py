@@ -39,8 +39,6 @@ RECORD = {"role": "live_manager", "tasks": "applied"}
 class ActionModule(ActionBase):
     """Combines the results of `host_plan`."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
     _VALID_ARGS = frozenset(("path", "_applied"))
 

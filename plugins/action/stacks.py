@@ -51,8 +51,6 @@ def options() -> dict[str, Any]:
 class ActionModule(ActionBase):
     """Loads the files, plans, and runs the modules."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _VALID_ARGS = frozenset(options())
 
     @with_phase

@@ -28,8 +28,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
 class ActionModule(ActionBase):
     """Reads the results of the module `evidence` from the variables of the hosts."""
 
-    _supports_check_mode = True
-    _supports_async = False
     _requires_connection = False
     _VALID_ARGS = frozenset(("from", "to", "probe", "path", "fail"))
 
