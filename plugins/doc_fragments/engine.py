@@ -119,6 +119,13 @@ options:
       - The availability of the node when it joins. To change it later, use M(meshwork.swarm.nodes).
     type: str
     choices: [active, pause, drain]
+  restart_docker:
+    description:
+      - Restart Docker on a host that is in no swarm, but still has networks or tasks of an earlier one. With V(false), the module reports
+        them instead.
+    type: bool
+    default: true
+    version_added: 1.2.0
 """
 
     HOST_ADDRESSES = r"""

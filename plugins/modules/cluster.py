@@ -38,13 +38,6 @@ options:
     elements: str
     choices: [worker_token, manager_token, unlock_key, ca]
     default: []
-  restart_docker:
-    description:
-      - Restart Docker on a host that is in no swarm, but still has networks or tasks of an earlier one. With V(false), the module reports
-        them instead.
-    type: bool
-    default: true
-    version_added: 1.2.0
   force_new_cluster:
     description:
       - Create a new cluster from the swarm state of this host, with this host as the only manager (C(docker swarm init

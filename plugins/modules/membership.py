@@ -61,13 +61,6 @@ options:
     type: list
     elements: str
     default: []
-  restart_docker:
-    description:
-      - Restart Docker on a host that is in no swarm, but still has networks or tasks of an earlier one. With V(false), the module reports
-        them instead.
-    type: bool
-    default: true
-    version_added: 1.2.0
   force:
     description:
       - Let a manager leave although it was not demoted first. It stays in the list of managers, and counts for the majority, until it is
