@@ -26,7 +26,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic imp
     apply_storage,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_build import Builder
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import SERVICE_LABEL, Ended
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import Ended
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.model import Settings
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.records import read_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import (
@@ -36,6 +36,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_an
     apply_switch,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import OPEN
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import SERVICE_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import STOPPED_LABEL
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run

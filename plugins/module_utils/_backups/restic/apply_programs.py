@@ -17,12 +17,12 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import IO, Any, Callable, TypeVar
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import CommandFailed
 from ..._base.core.waiting import look_until
 from ..._base.timers.read_calendar import next_elapse
 from .model import Busy, Failed, TimedOut
 
-SERVICE_LABEL = "com.docker.swarm.service.name"
 POLL_SECONDS = 2.0
 ERROR_BYTES = 1 << 20
 FIRST_ERROR_BYTES = 1 << 13

@@ -19,8 +19,9 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from .apply_files import WORK_FOLDER, mount_points
-from .apply_programs import SERVICE_LABEL, Container, Programs
+from .apply_programs import Container, Programs
 from .model import DAY, Failed
 from .mounts import TEMPORARY_LABEL, volume_of, within
 

@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import NotReady
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step
@@ -28,7 +29,6 @@ from ..._operations.maintenance.workload import Service, read_services
 from ..._services.local_data.database_mounts import database_mounts
 from ..._services.spec.local_data import AWAITS_LABEL, Storage
 from ..restic import apply_files as files
-from ..restic.apply_programs import SERVICE_LABEL
 from ..schedules.apply import reported
 from .apply_history import forget_switches
 from .apply_switch import set_aside

@@ -28,6 +28,7 @@ INGRESS_SANDBOX = "ingress_sbox"
 NEW_VXLAN = "vx-"
 """How the name of a VXLAN interface begins until dockerd moves it to its namespace."""
 VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list"
+SERVICE_LABEL = "com.docker.swarm.service.name"
 
 REJOIN_COPY = "swarm.before-rejoin"
 """Our folder in the data folder, with the state that the last join with `readdress_rejoin` has discarded."""

@@ -17,6 +17,7 @@ from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
@@ -31,7 +32,6 @@ from .activity import Activity, Image, Usage
 from .cluster import DEFAULT_ROUTE
 from .read_attempts import MAX_SHOWN, AnswerWatch, count_unroutable, read_exhausted, read_unanswered
 from .read_cgroups import CgroupWatch, cgroup_members, find_cgroup
-from .read_engine import SERVICE
 from .read_host import text_of
 from .read_mounts import Mount, read_mounts
 from .read_processes import read_file_limits, read_lock_holders, read_sleeps, read_users, still_blocked
@@ -112,13 +112,13 @@ class Watch:
     def _note(self, container: Document, error: Exception) -> None:
         """Keep the error, unless the task has ended."""
         if os.path.exists(f"/proc/{container['State']['Pid']}/ns/net"):
-            self._unread[f"tasks of {container['Config']['Labels'].get(SERVICE)}"] = str(error)
+            self._unread[f"tasks of {container['Config']['Labels'].get(SERVICE_LABEL)}"] = str(error)
 
 
 class _TaskWatch:
     def __init__(self, container: Document, image: Image, questions: Questions, holders: Mapping[int, int], opened: ExitStack) -> None:
         self.container = container
-        self.service = container["Config"]["Labels"].get(SERVICE, "")
+        self.service = container["Config"]["Labels"].get(SERVICE_LABEL, "")
         self._image = image
         self._pid = container["State"]["Pid"]
         self.cgroup = find_cgroup(self._pid, container["Id"])

@@ -13,7 +13,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from ..._base.core.docker_names import balancer_name, endpoint_vtep, is_balancer, network_vnis
+from ..._base.core.docker_names import SERVICE_LABEL, balancer_name, endpoint_vtep, is_balancer, network_vnis
 from ..._base.core.item import STACK_LABEL
 from ..._base.core.table import Document
 from ..._base.engine.balancers import find_balancers
@@ -29,7 +29,6 @@ from .read_tasks import TASK, covered_mounts, full_mounts
 from .resolvers import listed_nameservers
 
 Shown = dict[str, Any]
-SERVICE = "com.docker.swarm.service.name"
 MASQUERADE_OPTION = "com.docker.network.bridge.enable_ip_masquerade"
 CGROUPS = ("/sys/fs/cgroup/system.slice/docker-{}.scope", "/sys/fs/cgroup/docker/{}")
 """The control group of a container with the cgroup drivers systemd and cgroupfs."""
@@ -167,7 +166,7 @@ def _running_container(engine: Any, container: Document, folder: str, systems: F
         "id": str(container["Id"])[:12],
         "name": name,
         "task": str(labels.get(TASK) or ""),
-        "service": str(labels.get(SERVICE) or ""),
+        "service": str(labels.get(SERVICE_LABEL) or ""),
         "created": float(container.get("Created") or 0),
         "state": state,
         "host_network": str((container.get("HostConfig") or {}).get("NetworkMode") or "") == "host",

@@ -13,6 +13,7 @@ from contextlib import closing
 from dataclasses import asdict
 from typing import Any
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import SwarmError
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
@@ -26,8 +27,6 @@ from ..._services.spec.image_names import image_of
 from ..._services.spec.model import is_job
 from ..._services.spec.tasks import created, of_template
 from .read_backups import read_backups
-
-SERVICE_LABEL = "com.docker.swarm.service.name"
 
 
 def options() -> Json:

@@ -10,6 +10,7 @@ import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import owned
 from ..._base.core.table import Document, Json
@@ -18,7 +19,6 @@ from ..._base.kernel.namespaces import Namespace
 from ..._base.kernel.ports import listening
 from ..._networks.definitions.read_overlays import container_name
 
-SERVICE_LABEL = "com.docker.swarm.service.name"
 GATEWAY = "docker_gwbridge"
 MODE_OPTION = "com.docker.network.bridge.gateway_mode_ipv4"
 INSPECTED = 50

@@ -15,13 +15,13 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import IO, Any, cast
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import SwarmError
 from ..._base.core.table import Json
 from ..._base.engine.client import SOCKET
 from ..._base.engine.plain import UNIX, PlainEngine, unix_socket
 
 OUTPUT_LIMIT = 64 * 1024
-SERVICE_LABEL = "com.docker.swarm.service.name"
 
 
 def options() -> Json:

@@ -11,6 +11,7 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.errors import EngineError
 from ..._base.core.table import Document, Json
 from ..._base.engine.client import Engine
@@ -18,13 +19,12 @@ from .database_mounts import Files
 from .layouts import layout_of
 from .risks import LooseDatabase
 
-_SERVICE = "com.docker.swarm.service.name"
 _ANONYMOUS = re.compile("[0-9a-f]{64}")
 
 
 def read_loose_database(engine: Engine, listed: Document) -> LooseDatabase | None:
     """Examine an entry of GET /containers/json. Only a task with an anonymous volume or a known image costs calls."""
-    service = (listed.get("Labels") or {}).get(_SERVICE)
+    service = (listed.get("Labels") or {}).get(SERVICE_LABEL)
     mounts = [_as_in_spec(mount) for mount in listed.get("Mounts") or ()]
     has_anonymous = any(mount["Type"] == "volume" and not mount["Source"] for mount in mounts)
     by_name = layout_of(str(listed.get("Image") or ""), {}, ())

@@ -16,6 +16,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from ..._base.core.docker_names import SERVICE_LABEL
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import read, show
 from ..._base.engine.client import Engine
@@ -25,7 +26,6 @@ from ..spec.placement import has_platform, meets
 from .model import OF_USER, User, parse_users, read_volume, service_user
 from .plan import Folder, Holder, RequestedVolumes, Volumes
 
-SERVICE_LABEL = "com.docker.swarm.service.name"
 OF_ENGINE = (
     "/var/run/docker",
     "/run/docker",

@@ -13,8 +13,9 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_state
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import SERVICE_LABEL, Programs
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import Programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import apply_manager_steps, apply_service
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import SERVICE_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.restores import restore_labels
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data_checks.checks_restores import check_restores
 from fakes.data_swarm import DataSwarm, container, contents
