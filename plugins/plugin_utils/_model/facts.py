@@ -63,21 +63,21 @@ def stack_files(own: Variables) -> list[str]:
 
     This works before the variables are parsed.
     """
-    entries = _evaluated(own, own.raw.get(own.source("stacks_list")))
+    entries = evaluated(own, own.raw.get(own.source("stacks_list")))
     entries = [*entries] if isinstance(entries, list) else []
     if "stack" in own.raw:
         entries += [{"files": own.raw.get("file")}, own.raw.get("stack_options")]
     files: list[str] = []
     for entry in entries:
-        options = _evaluated(own, entry)
-        given = _evaluated(own, options.get("files")) if isinstance(options, Mapping) else None
+        options = evaluated(own, entry)
+        given = evaluated(own, options.get("files")) if isinstance(options, Mapping) else None
         paths = given.split(",") if isinstance(given, str) else given
         if isinstance(paths, Sequence):
-            files += [str(_evaluated(own, path)) for path in paths]
+            files += [str(evaluated(own, path)) for path in paths]
     return files
 
 
-def _evaluated(own: Variables, value: Any) -> Any:
+def evaluated(own: Variables, value: Any) -> Any:
     """Return the result of a template, and any other value as it is. The plan reports a template that fails."""
     if isinstance(value, str):
         with suppress(AnsibleError):

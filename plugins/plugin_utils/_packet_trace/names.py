@@ -6,12 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from ipaddress import ip_address
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
 from .._doctor.network_checks.checks_overlay import short_name
 
@@ -187,9 +188,5 @@ def _has_address(cluster: Cluster, address: str) -> bool:
 
 
 def _unknown(cluster: Cluster, word: str) -> str:
-    return f"{word} is no running container, service or host. Use one of {_listed(service_names(cluster))}, one of their tasks, a host"
-
-
-def _listed(names: Iterable[str]) -> str:
-    ordered = sorted(names)
-    return ", ".join(ordered[:SHOWN]) + (f" and {len(ordered) - SHOWN} more" if len(ordered) > SHOWN else "")
+    services = list_names(sorted(service_names(cluster)), SHOWN)
+    return f"{word} is no running container, service or host. Use one of {services}, one of their tasks, a host"

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from ...module_utils._base.core.overlay_links import vxlan_of
 from ...module_utils._base.core.table import Document
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ...module_utils._diagnosis.evidence.namespaces import bridge_of, bridges_of
 from .._doctor.findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TUNNEL
@@ -22,8 +23,7 @@ SHOWN = 4
 
 def listed(values: Iterable[object]) -> str:
     """Return the first values, and the number of the others."""
-    words = [str(value) for value in values]
-    return ", ".join(words[:SHOWN]) + (f" and {len(words) - SHOWN} more" if len(words) > SHOWN else "")
+    return list_names([str(value) for value in values], SHOWN)
 
 
 def balance(host: HostState, name: str, service: Document, to: str, mark: int | None) -> Steps[list[str]]:

@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
 
 from ...module_utils._base.core.table import Document
 from .._model.run import Run
 from .._results.diagnosis import DOCTOR_DIAGNOSIS, DOCTOR_EVIDENCE, VERIFY_REPORT
+from .._runtime.results import plain
 
 GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"
 """The states of what the page shows. Each is a class of its style sheet."""
@@ -43,13 +43,6 @@ class Sources:
     def hosts(self) -> dict[str, str]:
         """Return the name in the inventory of each node, by its ID."""
         return {shown["membership"]["node_id"]: host for host, shown in self.evidence.items() if shown.get("membership")}
-
-
-def plain(value: Any) -> Any:
-    """Return the value in Python's own types. Ansible wraps each value of its lists and mappings whenever it is read, which is slow."""
-    if isinstance(value, Mapping):
-        return {name: plain(item) for name, item in value.items()}
-    return [plain(item) for item in value] if isinstance(value, (list, tuple)) else value
 
 
 def read_sources(run: Run, now: float) -> Sources:

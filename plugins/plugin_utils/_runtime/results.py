@@ -23,3 +23,13 @@ def merge_results(first: Mapping[str, Any], then: Mapping[str, Any]) -> dict[str
         # a run that has not applied its steps yet plans again, with the same warnings
         added["warnings"] = list(dict.fromkeys(added["warnings"]))
     return {**first, **then, **added, "changed": bool(first.get("changed") or then.get("changed"))}
+
+
+def plain(value: Any) -> Any:
+    """Return the value in Python's own lists and mappings.
+
+    Those of Ansible wrap each value whenever it is read, which is slow. A validator would also copy their plugin loaders.
+    """
+    if isinstance(value, Mapping):
+        return {name: plain(item) for name, item in value.items()}
+    return [plain(item) for item in value] if isinstance(value, (list, tuple)) else value

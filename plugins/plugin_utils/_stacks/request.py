@@ -28,6 +28,7 @@ from .._compose.options import stack_options, with_stack_options
 from .._compose.plan import PREFIX, module_runs, old_objects, plan_entries
 from .._compose.read_sources import StackFiles, Template, find_files
 from .._inventory.source import WORDS, Sources
+from .._runtime.results import plain
 from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept
 from .waves import as_one_release, periodic_jobs_last, waits_last, with_replaced_secret
@@ -138,18 +139,11 @@ def apply_stacks(
 
 def _validated(entry: Mapping[str, Any]) -> dict[str, Any]:
     """Return the options of a stack with their types. An inventory can have a string in place of a list."""
-    validated = ArgumentSpecValidator(stack_options()).validate(_plain(entry))
+    validated = ArgumentSpecValidator(stack_options()).validate(plain(entry))
     if validated.error_messages:
         raise SwarmError("\n".join(f"stack {entry.get('name', '')}: {message}" for message in validated.error_messages))
     found: dict[str, Any] = validated.validated_parameters
     return found
-
-
-def _plain(value: Any) -> Any:
-    """Return the value in Python's own lists and mappings. Those of Ansible refer to its plugin loaders, which the validator would copy."""
-    if isinstance(value, Mapping):
-        return {name: _plain(inner) for name, inner in value.items()}
-    return [_plain(inner) for inner in value] if isinstance(value, (list, tuple)) else value
 
 
 def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: Tally, sources: StackFiles) -> Stack:

@@ -8,12 +8,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from typing import Any
 
-from ansible.errors import AnsibleError
-
 from .._inventory.source import where
+from .._model.facts import evaluated
 from .._model.variables import Variables
 
 
@@ -35,11 +33,7 @@ def has_place(message: str) -> bool:
 
 def typed_value(own: Variables, name: str) -> Any:
     """Return a variable with the origins of its parts, also if a template joins several lists."""
-    raw = own.raw.get(own.source(name))
-    if isinstance(raw, str):
-        with suppress(AnsibleError):
-            return own.template(raw)
-    return raw
+    return evaluated(own, own.raw.get(own.source(name)))
 
 
 def variable_place(own: Variables, names: Sequence[str], message: str) -> str:

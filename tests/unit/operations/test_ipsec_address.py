@@ -69,7 +69,7 @@ def folder(tmp_path, monkeypatch):
     monkeypatch.setattr(read.host_network, "source_address", lambda _address: OLD)
     monkeypatch.setattr(read.netlink, "ipsec_policies", list)
     monkeypatch.setattr(apply_state_files, "control", lambda *_arguments: None)
-    monkeypatch.setattr(apply_state_files, "reset_start_limit", lambda _timeout: None)
+    monkeypatch.setattr(apply_state_files, "start_docker", lambda _timeout: None)
     return state
 
 

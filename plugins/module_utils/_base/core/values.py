@@ -356,6 +356,11 @@ def overlap(one: str, other: str) -> bool:
     return first.version == second.version and first.overlaps(second)
 
 
+def without_prefix(address: Any) -> str:
+    """Return an address without its prefix length."""
+    return str(address).partition("/")[0]
+
+
 def host_part(address: str) -> str:
     """Return the address or interface name without its port: "10.0.0.1:2377" is "10.0.0.1", "[fd00::1]:2377" is "fd00::1"."""
     if address.startswith("["):

@@ -17,7 +17,7 @@ from ..._base.core.commands import WriteFile
 from ..._base.core.docker_names import REJOIN_COPY, STATE_FILE
 from ..._base.core.errors import CommandFailed, SwarmError, sentence
 from ..._base.system.host import Host
-from ..._hosts.daemon.apply_service import START, STOP, control, reset_start_limit
+from ..._hosts.daemon.apply_service import STOP, control, start_docker
 from ..._hosts.daemon.read_service import read_service
 from .ipsec_address import IpsecAddress, with_advertised_address
 from .read import read_state_file, read_wrong_ipsec_address
@@ -56,12 +56,6 @@ def store_ipsec_address(folder: str) -> IpsecAddress | None:
     if found:
         Host().write(WriteFile(f"{folder}/{STATE_FILE}", json.dumps(with_advertised_address(joined, found))), 0o600)
     return found
-
-
-def start_docker(timeout: float) -> None:
-    """Start a Docker that has failed. Raises SwarmError."""
-    reset_start_limit(timeout)
-    control(START, timeout)
 
 
 def copy_state(folder: str) -> None:

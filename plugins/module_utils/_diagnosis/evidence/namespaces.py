@@ -25,7 +25,7 @@ def overlay_of(network: Document, namespaces: Namespaces) -> str:
         vnis = vnis_of(state["links"])
         if vnis.intersection(network["vnis"]):
             return name
-        if not vnis and _links_with(state, network["gateways"]):
+        if not vnis and links_with(state, network["gateways"]):
             damaged = name
     return damaged
 
@@ -48,7 +48,7 @@ def is_overlay_hidden(network: Document, namespaces: Namespaces) -> bool:
     """
     if overlay_of(network, namespaces):
         return False
-    links = [link for state in namespaces.values() for link in _links_with(state, network["endpoints"])]
+    links = [link for state in namespaces.values() for link in links_with(state, network["endpoints"])]
     sees_networks = any(state["kind"] != CONTAINER for state in namespaces.values())
     return not sees_networks or any(link["carrier"] for link in links)
 
@@ -81,5 +81,5 @@ def bridge_of(links: Links, port: str) -> str:
     return bridges.get(links.get(port, {}).get("master", 0)) or min(bridges.values(), default="")
 
 
-def _links_with(state: Document, addresses: Collection[str]) -> list[Document]:
+def links_with(state: Document, addresses: Collection[str]) -> list[Document]:
     return [link for link in state["links"].values() if any(own.partition("/")[0] in addresses for own in link["addresses"])]

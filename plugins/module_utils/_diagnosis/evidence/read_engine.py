@@ -16,6 +16,7 @@ from typing import Any
 from ..._base.core.docker_names import SERVICE_LABEL, balancer_name, endpoint_vtep, is_balancer, network_vnis
 from ..._base.core.item import STACK_LABEL
 from ..._base.core.table import Document
+from ..._base.core.values import without_prefix
 from ..._base.engine.balancers import find_balancers
 from ..._base.engine.client import Engine
 from ..._networks.connectivity.read_programs import read_program_ports
@@ -139,11 +140,6 @@ def _service_on_network(service: Document) -> Shown:
         "ports": [str(port) for port in service.get("Ports") or ()],
         "tasks": vteps,
     }
-
-
-def without_prefix(address: Any) -> str:
-    """Return an address without its prefix length."""
-    return str(address).partition("/")[0]
 
 
 def read_containers(engine: Any, systems: FileSystems) -> list[Shown]:

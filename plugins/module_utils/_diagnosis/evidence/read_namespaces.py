@@ -29,7 +29,7 @@ from ..._firewall.ruleset.packet import INCOMING, OUTGOING, Packet
 from ..._firewall.ruleset.walk import translate, walk
 from ..._hosts.settings.read import read_parameter
 from ..._networks.connectivity.read_programs import program_ports
-from .namespaces import BALANCER, CONTAINER, NETWORK, balancer_of
+from .namespaces import BALANCER, CONTAINER, NETWORK, balancer_of, links_with
 
 Shown = dict[str, Any]
 BALANCER_PARAMETERS = ("ip_forward", "vs/conntrack", "vs/conn_reuse_mode", "vs/expire_nodest_conn", "vs/expire_quiescent_template")
@@ -72,7 +72,7 @@ def _read_namespace(host: Host, name: str, kind: str, overlay_addresses: Collect
             state["forwarding"] = netlink.forwarding()
         elif kind == BALANCER:
             state.update(_balancer(host, iptables, nftables))
-        elif not _has_address(state, overlay_addresses):
+        elif not links_with(state, overlay_addresses):
             return None
         else:
             state.update(
@@ -97,10 +97,6 @@ def read_shaped(links: Mapping[str, Any]) -> dict[str, str]:
     queues = netlink.queues()
     found = {name: [kind for kind in SHAPING if kind in queues.get(link["index"], ())] for name, link in links.items()}
     return {name: kinds[0] for name, kinds in found.items() if kinds}
-
-
-def _has_address(state: Mapping[str, Any], addresses: Collection[str]) -> bool:
-    return any(own.partition("/")[0] in addresses for link in state["links"].values() for own in link["addresses"])
 
 
 def _balancer(host: Host, iptables: bool, nftables: bool) -> Shown:

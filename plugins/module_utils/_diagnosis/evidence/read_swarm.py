@@ -16,6 +16,7 @@ from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
+from ..._base.core.values import without_prefix
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import platform
 from ..._cluster.nodes.read import list_nodes, show_node
@@ -35,7 +36,7 @@ from ..._services.spec.names import aliases_of
 from ..._services.spec.placement import meets
 from ..._services.spec.tasks import tasks_by_service
 from .cluster import CURRENT, ENDED
-from .read_engine import Shown, owner_labels, without_prefix
+from .read_engine import Shown, owner_labels
 from .references import hosts_entries, references
 from .restores import restore_labels
 

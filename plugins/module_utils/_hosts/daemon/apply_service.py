@@ -24,6 +24,7 @@ def control(command: Command, timeout: float) -> None:
     host.output(command)
 
 
-def reset_start_limit(timeout: float) -> None:
-    """Let Docker start again. systemd refuses a fourth start within a minute."""
+def start_docker(timeout: float) -> None:
+    """Start Docker, also after a failure. systemd would refuse a fourth start within a minute. Raises SwarmError."""
     Host(timeout).run(Command(("systemctl", "reset-failed", "docker.service", "docker.socket")))
+    control(START, timeout)

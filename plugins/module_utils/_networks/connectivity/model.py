@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ..._base.core.errors import SwarmError
+from ..._base.core.values import without_prefix
 from ..._cluster.nodes.model import WINDOWS
 from .untested_ports import LABEL, untested_reasons
 
@@ -184,13 +185,8 @@ def _list(given: Mapping[str, Any], name: str) -> Sequence[Any]:
     return given.get(name) or ()
 
 
-def _without_prefix(address: Any) -> str:
-    """Return an address without its prefix length."""
-    return str(address).partition("/")[0]
-
-
 def _node(node: Mapping[str, Any]) -> ProbedNode:
-    address = _without_prefix(node.get("address") or "")
+    address = without_prefix(node.get("address") or "")
     return ProbedNode(node["id"], node["hostname"], address, _text(node, "state"), _text(node, "role"), node.get("os") == WINDOWS)
 
 
@@ -208,7 +204,7 @@ def _network(network: Mapping[str, Any]) -> Network:
 def _service(service: Mapping[str, Any]) -> Service:
     attached: list[Mapping[str, Any]] = list(_list(service, "networks"))
     aliases = frozenset((network["name"], alias) for network in attached for alias in _list(network, "aliases"))
-    vips = tuple((vip["network"], _without_prefix(vip["address"])) for vip in _list(service, "vips") if vip.get("address"))
+    vips = tuple((vip["network"], without_prefix(vip["address"])) for vip in _list(service, "vips") if vip.get("address"))
     return Service(
         name=service["name"],
         mode=_text(service, "mode") or "replicated",
@@ -247,7 +243,7 @@ def _task(task: Mapping[str, Any]) -> Task:
         slot=int(task.get("slot") or 0),
         container_id=_text(task, "container_id"),
         addresses=tuple(
-            (network["name"], _without_prefix(network["address"])) for network in _list(task, "networks") if network.get("address")
+            (network["name"], without_prefix(network["address"])) for network in _list(task, "networks") if network.get("address")
         ),
     )
 

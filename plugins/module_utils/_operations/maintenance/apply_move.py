@@ -16,12 +16,12 @@ from ..._base.core.table import Document
 from ..._base.core.waiting import despite_elections, look_until
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import name_tasks
+from ..._services.spec.tasks import is_running
 from ..._services.spec.writes import write_service
 from .move import (
     LABEL,
     Move,
     added_replicas,
-    is_running,
     keeps_running_tasks,
     marking_spec,
     moves_by_scaling,

@@ -26,6 +26,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.plan import Step
 from ..._base.core.table import Document
+from ..._services.spec.tasks import is_running
 
 LABEL = "io.meshwork.swarm.move"
 SECOND = 10**9
@@ -195,11 +196,6 @@ def shared_slots(tasks: Iterable[Document]) -> list[list[Document]]:
         if task["DesiredState"] in ("ready", "running"):
             slots.setdefault(int(task.get("Slot") or 0), []).append(task)
     return [slot for slot in slots.values() if len(slot) > 1]
-
-
-def is_running(task: Document) -> bool:
-    """Return whether a task runs, is healthy, and should run."""
-    return bool(task["DesiredState"] == task["Status"]["State"] == "running")
 
 
 def keeps_running_tasks(tasks: Iterable[Document]) -> bool:

@@ -18,9 +18,9 @@ from ..._cluster.nodes.model import takes_tasks
 from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.local_data import LocalData, Storage, local_data
 from ..._services.spec.placement import matching_nodes
-from ..._services.spec.tasks import tasks_by_service
+from ..._services.spec.tasks import is_running, tasks_by_service
 from .hold import read_hold, released_spec
-from .move import is_running, original_spec
+from .move import original_spec
 
 RESOURCES = ("NanoCPUs", "MemoryBytes")
 BUSY_UPDATES = ("updating", "paused", "rollback_started", "rollback_paused")

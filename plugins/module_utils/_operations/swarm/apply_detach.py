@@ -15,7 +15,7 @@ from ..._base.core.errors import CommandFailed, SwarmError, sentence
 from ..._cluster.archives.apply import StateFolder
 from ..._cluster.archives.apply_key import check_unlock_key, read_key, remove_lock, write_key
 from ..._cluster.membership.read import DETACHED
-from ..._hosts.daemon.apply_service import START, STOP, control, reset_start_limit
+from ..._hosts.daemon.apply_service import STOP, control, start_docker
 from .recovery import Detach
 
 
@@ -43,7 +43,7 @@ def restart_outside_the_swarm(detach: Detach, unlock_key: str, timeout: float) -
             changes.plain_key = read_key(detach.folder)
         StateFolder(detach.folder).detach()
         changes.is_renamed = is_member
-        _start(timeout)
+        start_docker(timeout)
     except SwarmError as error:
         raise SwarmError(f"{sentence(str(error), capital=False)} {revert(changes, timeout)}") from None
     return changes
@@ -56,7 +56,7 @@ def revert(changes: Detached, timeout: float) -> str:
         try:
             _restore_files(changes)
         finally:
-            _start(timeout)
+            start_docker(timeout)
     except SwarmError as error:
         return f"The return to the previous state has failed, too: {sentence(str(error), capital=False)}"
     return "Docker runs with its previous state again."
@@ -74,8 +74,3 @@ def _restore_files(changes: Detached) -> None:
     # if Docker has written the file since, only its version can decrypt the Raft log
     if changes.plain_key and read_key(changes.folder) == changes.plain_key:
         write_key(changes.folder, changes.locked_key)
-
-
-def _start(timeout: float) -> None:
-    reset_start_limit(timeout)
-    control(START, timeout)

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.move import is_running
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import is_running
 from fakes.data_swarm import DataSwarm, contents
 from fakes.sweep import Served
 

@@ -153,7 +153,7 @@ def test_a_key_that_is_not_encrypted_needs_no_library(folder: Path, monkeypatch:
 @pytest.mark.parametrize("by_docker", ["", "a newer key"])
 def test_a_reverted_recovery_locks_an_unchanged_key_again(folder: Path, monkeypatch: pytest.MonkeyPatch, by_docker: str) -> None:
     monkeypatch.setattr(apply_detach, "control", lambda command, timeout: None)
-    monkeypatch.setattr(apply_detach, "reset_start_limit", lambda timeout: None)
+    monkeypatch.setattr(apply_detach, "start_docker", lambda timeout: None)
     changes = apply_detach.restart_outside_the_swarm(Detach(str(folder), unlock=True), UNLOCK, 1)
     assert not apply_key.locked(str(folder))
     if by_docker:

@@ -44,7 +44,7 @@ def recover(run_module, monkeypatch, tmp_path):
         monkeypatch.setattr(apply, "own_membership", lambda _engine: replace(member, state="inactive") if calls else member)
         monkeypatch.setattr(apply, "state_folder", lambda _engine: str(tmp_path))
         monkeypatch.setattr(apply_detach, "control", lambda command, _timeout: calls.append(command))
-        monkeypatch.setattr(apply_detach, "reset_start_limit", lambda _timeout: None)
+        monkeypatch.setattr(apply_detach, "start_docker", lambda _timeout: calls.append(START))
         engine = FakeEngine()
         monkeypatch.setattr(engine, "do", refuse)
         return run_module("cluster", engine, {"force_new_cluster": True}), calls
