@@ -71,8 +71,14 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.move_volume_
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS, UNCHECKED, UNREAD_HEALTH, readable, take
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
+    SILENT_PORTS,
+    UNCHECKED,
+    UNREAD_HEALTH,
+    readable,
+    take,
+    warn_once,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import (
     begin_operation,
     describe_run,

@@ -14,8 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import Decision
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import find_skipping, inventory_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate

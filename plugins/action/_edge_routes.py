@@ -16,8 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.hosts import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FOLLOWING, readable, remember, take
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FOLLOWING, readable, remember, take, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 

@@ -6,13 +6,18 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import LastLines, Outcome
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.objects_alone import is_alone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import site_outcome
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import leave_out, readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 
@@ -53,3 +58,23 @@ def _lines(value: Any) -> list[str]:
     if isinstance(value, str):
         return value.splitlines()
     return [str(line) for line in value or ()]
+
+
+def outcome_of(last: LastLines, run: Run) -> Outcome:
+    """Return the outcome of a playbook. Ansible also reaches its last task if only some hosts have failed."""
+    gone = [host for host in run.targeted if host not in run.active]
+    planned = run.result(SITE_PLAN)["_planned"] if last is site_outcome else ()
+    if run.selection or (last is site_outcome and is_alone(run)):
+        # these runs leave out the hosts that they do not need
+        gone = [host for host in gone if host in planned]
+    failed = [host for host in gone if host in planned or "membership" in run.info_of(host)]
+    unread = [host for host in gone if host not in failed]
+    if failed:
+        outcome = Outcome([f"Not complete: the run has failed on {', '.join(failed)}."], (), ["Correct the error above, and run again."])
+    elif run.check_mode and not last.only_reads:
+        outcome = Outcome(["Nothing was changed, because of --check."], (), ["To apply the plan, run again without --check."])
+    else:
+        outcome = last(run)
+    if unread:
+        return replace(outcome, omitted=[*outcome.omitted, f"{', '.join(unread)}, which Ansible could not read."])
+    return outcome

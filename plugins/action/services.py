@@ -16,9 +16,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import RECEIPT
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import (

@@ -21,8 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import Template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.repeated_warnings import warn_once
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import COMMON, ModuleRun, apply_stacks, load_stacks

@@ -9,7 +9,7 @@ import base64
 from pathlib import Path
 
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_releases import read_releases
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import read_releases
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.running import running_entries
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of

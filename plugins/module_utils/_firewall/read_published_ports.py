@@ -33,10 +33,10 @@ from .guard_service.read_overlays import read_ends, read_lost_tunnels, read_over
 from .read_stale_targets import Misdirected, read_misdirected
 from .rules import guard
 from .rules.model import Desired
-from .rules.user_chain import user_rules
 from .ruleset import docker_rules
+from .ruleset.docker_rules import USER_CHAIN, port_chains
 from .ruleset.iptables import from_iptables
-from .ruleset.model import Ruleset
+from .ruleset.model import Chain, Ruleset
 from .ruleset.nftables import from_nft
 from .ruleset.nftables_parse import read_ruleset
 
@@ -358,3 +358,23 @@ def loss_message(lost: Sequence[str]) -> str:
         f"The firewall has the new rules, but the change removed rules of Docker: {', '.join(lost)}. "
         "Run `systemctl restart docker` on this host, or the role meshwork.swarm.firewall with firewall_restart_docker: true."
     )
+
+
+def user_rules(saved: str) -> str:
+    """Return DOCKER-USER with the chains that it calls, and Docker's rules that forward ports, in the format of iptables-save.
+
+    Returns "" if none of these rules denies a packet.
+    """
+    ruleset = from_iptables(saved)
+    starts = ruleset.find("filter", USER_CHAIN)
+    if not starts or not ruleset.can_deny(starts[0]):
+        return ""
+    forwarding = [*ruleset.find("nat", "PREROUTING"), *port_chains(ruleset)]
+    return _saved("nat", forwarding) + _saved("filter", ruleset.reachable(starts[0]))
+
+
+def _saved(table: str, chains: Sequence[Chain]) -> str:
+    lines = [f"*{table}"]
+    lines += [f":{chain.name} {chain.policy if chain.hook else '-'} [0:0]" for chain in chains]
+    lines += [rule.text for chain in chains for rule in chain.rules]
+    return "".join(f"{line}\n" for line in lines)

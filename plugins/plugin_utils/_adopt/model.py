@@ -17,7 +17,7 @@ from ...module_utils._base.core.table import Json, Table, Values, differences, p
 from ...module_utils._cluster.membership.model import Membership, read_membership
 from ...module_utils._networks.definitions.read import NOT_FOUND
 from ...module_utils._operations.swarm.read_documents import JOINED_WITH
-from ...module_utils._services.containers.read_defaults import DEFAULTS
+from ...module_utils._services.containers.read import DEFAULTS
 
 PROJECT_LABEL = "com.docker.compose.project"
 NO_ENTRY = "It has no entry, and stays as it is."

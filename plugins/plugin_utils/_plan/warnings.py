@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .._inventory.facts import templates_in
+from .._model.facts import stack_files
 from .._model.run import Run
 from .._model.without_effect import variables_without_effect
 from .._results.objects import STACKS_HOSTS
@@ -18,7 +20,6 @@ from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.jobs import former_job_warnings, omitted_timers
 from .._roles.stacks_role.one_manager import deploy_warnings
-from .._roles.stacks_role.stack_templates import template_warnings
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .host_results import host_results
 from .scope import scope_warnings
@@ -59,3 +60,18 @@ def site_warnings(run: Run) -> Iterator[str]:
 def no_manager_warning(manager: str) -> str:
     """Return the warning for a run whose `--limit` has left out all managers."""
     return f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit."
+
+
+def template_warnings(run: Run) -> Iterator[str]:
+    """Return a warning for each stack that would change if another manager deployed it."""
+    manager = run.live_manager
+    others = [name for name in run.site.groups.managers if name != manager and "membership" in run.info_of(name)]
+    if not (manager and others and run.selects("stacks") and templates_in(stack_files(run.site[manager]))):
+        return
+    for stack in run.site[manager].stacks:
+        differing = [name for name in others if stack not in run.site[name].stacks]
+        if differing:
+            yield (
+                f"stack {stack.name}: its templates have another result on {', '.join(differing)} than on {manager}. "
+                f"While {manager} is down, a run would deploy that result. Set the variables of the templates once for all managers."
+            )

@@ -228,3 +228,18 @@ def recall(kind: str) -> list[str]:
         return []
     lines = path.read_text(encoding="utf-8").splitlines()
     return [json.loads(line) for line in lines]
+
+
+def is_printed(warning: str) -> bool:
+    """Return whether this playbook has shown a warning, alone or in its plan.
+
+    Ansible prints each of its warnings once, but does not know those in the table of a plan.
+    """
+    return censored_message(warning) in (*recall(WARNINGS), *recall(WITHOUT_HOSTS))
+
+
+def warn_once(warnings: Iterable[str]) -> None:
+    """Add the warnings that are new to the current task, without their secrets."""
+    for warning in warnings:
+        if not is_printed(warning):
+            Display().warning(censored_message(warning))

@@ -28,7 +28,7 @@ from .._roles.checks_role.early_checks import baseline_option, keep_baseline
 from .._roles.live_manager_role.tasks import compare_reports, read_membership
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
-from .._runtime.repeated_warnings import warn_once
+from .._runtime.output import warn_once
 from .._runtime.role_calls import playbooks_of_user
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .module_runs import DEPLOY

@@ -32,8 +32,7 @@ from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
-from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
-from .._runtime.repeated_warnings import is_printed, warn_once
+from .._runtime.output import UNCHECKED, ActionRun, is_ours, is_printed, readable, remember, warn_once
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .declared import find_declared, keep_unread_entries, record_entries

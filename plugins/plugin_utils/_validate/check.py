@@ -26,6 +26,7 @@ from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
 from .._members.local_networks import UNREAD, overlapping_ranges, parse_host
 from .._members.shared_addresses import SharedAddresses
+from .._members.states import one_machine
 from .._model.groups import no_hosts
 from .._model.run import Hosts, Run
 from .._model.site import OF_MANAGER, Site
@@ -35,7 +36,6 @@ from .._plan.on_each_host import LISTS
 from .._plan.phases import PHASES, Phase
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW
 from .._roles.checks_role.answers import plan_warnings
-from .._roles.cluster_role.same_machine import same_machines
 from .._roles.firewall_role.limits import misplaced_limits, missed_limits
 from .._roles.live_manager_role.tasks import compare_reports
 from .._roles.networks_role.addresses import host_addresses
@@ -85,6 +85,8 @@ MAIN_VARIABLES = {
     "job_timers": ("swarm_job_notifications",),
     "stacks": ("stacks_list",),
 }
+ROUTE = ("ansible_port", "ansible_ssh_port", "ansible_user", "ansible_ssh_common_args", "ansible_ssh_extra_args", "ansible_ssh_args")
+"""With these variables, one address can lead to several machines."""
 
 
 def validate(site: Site, host: str, templar: Any) -> Report:
@@ -320,3 +322,14 @@ def _compared(run: Run, report: Report) -> Mapping[str, Any]:
         results["networks_skip_encryption_check"] = True
     hosts = replace(hosts, address_problems=(), join_problems=(), peers=hosts.peers or [ANY_PEER])
     return {**results, LIVE_MANAGER_HOSTS.name: {"hosts": asdict(hosts)}}
+
+
+def same_machines(run: Run) -> list[str]:
+    """Return a problem for the hosts that Ansible reaches in the same way, and that have the same address in the swarm."""
+    machines: dict[tuple[str, ...], list[str]] = {}
+    for name in run.active:
+        own = run.site[name]
+        address = own.text("ansible_host") or name
+        route = [own.text(variable) for variable in ROUTE]
+        machines.setdefault((address, run.configured_address(name), *route), []).append(name)
+    return [str(one_machine(names, address)) for (address, *_route), names in machines.items() if len(names) > 1]

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.read_defaults import DEFAULTS
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.read import DEFAULTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import adopt
 from fakes.recorded_swarm import RecordedEngine
 

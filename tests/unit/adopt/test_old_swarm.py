@@ -9,13 +9,13 @@ import copy
 from dataclasses import replace
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.action._show import outcome_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses import read_foreign
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import Storage, local_data
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import adopt
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.recorded_swarm import RecordedEngine
 from fakes.site import run_of
 

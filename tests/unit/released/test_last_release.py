@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_releases import read_releases
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import read_releases
 from fakes.week import App
 
 LABEL = "io.meshwork.swarm.last-release"

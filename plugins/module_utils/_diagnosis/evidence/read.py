@@ -38,11 +38,10 @@ from ..._operations.swarm.read import read_cluster
 from .cluster import DEFAULT_ROUTE, HostState, addresses_of
 from .namespaces import CONTAINER, overlay_of
 from .read_activity import Watch
-from .read_apparmor import read_stacked
 from .read_attempts import read_udp_flows
 from .read_backups import read_backups
 from .read_disks import DATA_ROOT, read_disks
-from .read_engine import Answers, read_containers, read_engine, read_networks
+from .read_engine import Answers, read_containers, read_engine, read_networks, read_stacked
 from .read_firewall import HostRules, Swarm, judge_firewall, published_ports, read_host_rules, read_installed
 from .read_flows import read_flows
 from .read_host import read_journal, read_kernel, read_rejoin, read_rules, read_settings, read_units, reverse_path_drops, uptime

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict
+from glob import glob
 from pathlib import Path
 from typing import Any
 
@@ -19,12 +20,13 @@ from ..._base.core.table import Document
 from ..._base.core.values import without_prefix
 from ..._base.engine.balancers import find_balancers
 from ..._base.engine.client import Engine
+from ..._hosts.daemon.updates import STACKED_LABEL
 from ..._networks.connectivity.read_programs import read_program_ports
 from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.read_overlays import read_endpoints
 from ..._services.local_data.read_containers import read_loose_database
-from .read_host import STOPPED, process_state
+from .read_host import STOPPED, process_state, text_of
 from .read_mounts import FileSystems
 from .read_tasks import TASK, covered_mounts, full_mounts
 from .resolvers import listed_nameservers
@@ -33,6 +35,7 @@ Shown = dict[str, Any]
 MASQUERADE_OPTION = "com.docker.network.bridge.enable_ip_masquerade"
 CGROUPS = ("/sys/fs/cgroup/system.slice/docker-{}.scope", "/sys/fs/cgroup/docker/{}")
 """The control group of a container with the cgroup drivers systemd and cgroupfs."""
+APPARMOR_LABEL = "/proc/{}/attr/apparmor/current"
 
 
 class Answers:
@@ -216,3 +219,18 @@ def _nameservers(path: str) -> list[str] | None:
 def _is_public(port: Document) -> bool:
     """Return whether a port is published on all IPv4 addresses. One on 127.0.0.1 is not reachable from other hosts."""
     return bool(port.get("PublicPort")) and str(port.get("IP") or "0.0.0.0") == "0.0.0.0"
+
+
+def read_stacked(containers: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Return the IDs of the containers in which AppArmor enforces STACKED_LABEL."""
+    return [container["id"] for container in containers if any(map(_is_stacked, _processes(container["id"])))]
+
+
+def _processes(short_id: str) -> list[str]:
+    files = [file for folder in CGROUPS for file in glob(f"{folder.format(short_id + '*')}/cgroup.procs")]
+    return [process for file in files for process in text_of(file).split()]
+
+
+def _is_stacked(process: str) -> bool:
+    label, _space, mode = text_of(APPARMOR_LABEL.format(process)).partition(" ")
+    return label == STACKED_LABEL and "complain" not in mode

@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
+from ..._backups.restic.mounts import TEMPORARY_LABEL
 from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError
 from ..._base.core.item import Item
@@ -30,7 +31,7 @@ from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
 from ..._services.spec.completion import completed_tasks
 from ..._services.spec.dead_ports import dead_ports, without_bound
-from ..._services.spec.local_data import ABANDON_LABEL, HOLD_LABEL, label_entries, local_data
+from ..._services.spec.local_data import ABANDON_LABEL, AWAITS_LABEL, HOLD_LABEL, STOPPED_LABEL, label_entries, local_data
 from ..._services.spec.model import named_networks
 from ..._services.spec.names import aliases_of
 from ..._services.spec.placement import meets
@@ -38,7 +39,6 @@ from ..._services.spec.tasks import tasks_by_service
 from .cluster import CURRENT, ENDED
 from .read_engine import Shown, owner_labels
 from .references import hosts_entries, references
-from .restores import restore_labels
 
 RECENT_SECONDS = 3600.0
 """How old the error of a task can be."""
@@ -234,3 +234,9 @@ def _task(task: Document, service: Document, clock: float) -> Shown:
             if attachment.get("Addresses")
         },
     }
+
+
+def restore_labels(spec: Document) -> dict[str, str]:
+    """Pick the labels with which a service is stopped, waits for its data, or is temporary."""
+    labels = spec.get("Labels") or {}
+    return {name: str(labels[name]) for name in (STOPPED_LABEL, AWAITS_LABEL, TEMPORARY_LABEL) if name in labels}

@@ -9,23 +9,24 @@ Each step begins with the packet that the one before has produced.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 from ..._firewall.ruleset.chain_walk import Way
 from ..._firewall.ruleset.changes import NoTrack
 from ..._firewall.ruleset.docker_rules import is_default_denial, port_chains
-from ..._firewall.ruleset.exemption import exemption
 from ..._firewall.ruleset.matches import all_hold
 from ..._firewall.ruleset.model import DENIED as DENYING
-from ..._firewall.ruleset.model import DESTINATION_NAT, Place, Ruleset
+from ..._firewall.ruleset.model import DESTINATION_NAT, NFT, Chain, Place, Ruleset
 from ..._firewall.ruleset.packet import Packet
-from ..._firewall.ruleset.walk import walk
+from ..._firewall.ruleset.walk import translate, walk
 from .lists import Entry, entry_of
 from .model import DENIED, DETOUR, EGRESS, LIMITED, LOST, MISDIRECTED, NOT_FORWARDED, REVERSE_PATH, UNROUTABLE, UNTRANSLATED, Flow
 from .owners import is_ours
 from .routes import MAIN, Choice, Routing
+
+LEAVING = ("ACCEPT", "RETURN", "GOTO")
 
 
 class Stop(NamedTuple):
@@ -309,3 +310,28 @@ def _untracking(ruleset: Ruleset, packet: Packet) -> Iterator[Place]:
             for position, rule in enumerate(chain.rules, 1):
                 if any(isinstance(change, NoTrack) for change in rule.changes) and all_hold(rule.matches, packet, ruleset.sets):
                     yield Place(chain, position, rule)
+
+
+def exemption(ruleset: Ruleset, packet: Packet, hook: str) -> Place | None:
+    """Return the rule that lets a packet leave the table nat of iptables before the rule that would translate it."""
+    bases = [base for base in ruleset.at(hook, packet.family) if base.nat and base.program != NFT]
+    chains = [chain for base in bases for chain in ruleset.reachable(base)]
+    exits = [
+        Place(chain, position, rule)
+        for chain in chains
+        for position, rule in enumerate(chain.rules, 1)
+        if rule.target in LEAVING and all_hold(rule.matches, packet, ruleset.sets)
+    ]
+    if not exits:
+        return None
+    # try each rule alone, then all together
+    for removed in (*([place] for place in exits), exits):
+        others = replace(ruleset, chains=tuple(_without(chain, set(removed)) for chain in chains))
+        if translate(others, packet, hook).plain.translated_by:
+            return removed[0]
+    return None
+
+
+def _without(chain: Chain, removed: Collection[Place]) -> Chain:
+    rules = [rule for position, rule in enumerate(chain.rules, 1) if Place(chain, position, rule) not in removed]
+    return replace(chain, parse=rules.copy)

@@ -8,14 +8,17 @@ from __future__ import annotations
 
 import errno
 import socket
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+from ..._base.core.context import DiagnosisContext
 from ..._base.core.table import Json
+from ..._base.kernel import netlink
 from ..._base.system.host import Host
-from .peers import ESP
-from .read_esp_rules import denies_esp
+from ..._cluster.membership.ports import DATA_PATH_PORT
+from ..evidence.read_firewall import Swarm, read_firewall
+from .peers import ESP, read_peers
 
 CONNECT_SECONDS = 5.0
 """The kernel sends at least three SYN packets in this time."""
@@ -65,3 +68,20 @@ def options() -> Json:
     """Return the argument spec."""
     path = {name: {"type": "str", "required": True} for name in ("peer", "port")}
     return {"address": {"type": "str", "required": True}, "paths": {"type": "list", "elements": "dict", "required": True, "options": path}}
+
+
+def drops_esp(params: Mapping[str, Any], host: Host) -> bool:
+    """Ask for the `_untested` addresses of the module preflight_host, whose nodes send no test packet."""
+    own = next(peer for peer in read_peers(params["peers"]) if peer.name == params["own"])
+    return denies_esp(own.address, DiagnosisContext.of(params).untested, host)
+
+
+def denies_esp(own_address: str, others: Sequence[str], host: Host) -> bool:
+    """Return whether a rule certainly denies ESP between this host and one of the `others`."""
+    interface = ""
+    for name, link in netlink.links().items():
+        if any(address.partition("/")[0] == own_address for address in link["addresses"]):
+            interface = name
+    swarm = Swarm(own_address, interface, others, DATA_PATH_PORT, manager=False)
+    found = read_firewall(host, swarm, host.has("iptables-save"), netlink.nftables_chains())
+    return any(denied["port"] == "esp" and not (denied["partial"] or denied["uncertain"]) for denied in found["denied"])

@@ -50,7 +50,7 @@ def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
         while select.select([receiver], [], [], 0)[0]:
             accepted.add(receiver.recvfrom(LENGTH)[1][0])
     if DiagnosisContext.of(params).untested:
-        from .read_esp_rules import drops_esp
+        from .send_connections import drops_esp
 
         found["_drops_esp"] = drops_esp(params, Host())
     return {**found, "accepted": sorted(accepted)}

@@ -2,18 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Refuses the options of a network that contradict each other."""
+"""Refuses the options of a network that contradict each other, and the names that no network or service can have."""
 
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections.abc import Sequence
 
 from ..._base.core.errors import InvalidEntry, InvalidOption, at
 from ..._base.core.item import Item, check_labels
 from .model import NODE_LOCAL, container_mtu, requested_driver, subnets_of, underlay_mtu
-from .names import check_swarm_name
 from .traits import PREDEFINED_TRAITS
+
+LONGEST_NAME = 63
+_NAME = re.compile(r"[a-zA-Z0-9](?:[a-zA-Z0-9_-]*[a-zA-Z0-9])?")
+"""swarmkit controlapi/common.go: isValidDNSName"""
 
 
 def check_network(item: Item) -> None:
@@ -130,3 +134,10 @@ def _check_subnets(item: Item) -> None:
         raise InvalidEntry(where, "there is no IPv4 subnet, so Docker would add one from its own pool. Add an IPv4 subnet.")
     if requested_driver(item) == "bridge" and not item.values.get("config_only") and versions.count(4) > 1:
         raise InvalidEntry(where, "a bridge network can have only one IPv4 subnet. Remove the others.")
+
+
+def check_swarm_name(item: Item) -> None:
+    """Raise InvalidOption if the swarm refuses the name."""
+    if not _NAME.fullmatch(item.name) or len(item.name) > LONGEST_NAME:
+        expected = f"up to {LONGEST_NAME} letters and digits, with - and _ between them"
+        raise InvalidOption(at(item.where, "name"), expected, item.name)

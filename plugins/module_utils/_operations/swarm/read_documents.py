@@ -26,7 +26,7 @@ from ..._networks.definitions.read import inspect_object
 from ..._networks.definitions.read_config_only import with_stored_subnets
 from ..._networks.definitions.read_containers import without_automatic_addresses
 from ..._networks.definitions.read_overlays import network_names
-from ..._services.containers.read_defaults import DEFAULTS, read_defaults
+from ..._services.containers.read import DEFAULTS, read_defaults
 
 JOINED_WITH, NETWORK_SPECS = "joined with", "network specs"
 """Keys beside the paths of the API: the options of the join, and the networks by ID as they were requested."""

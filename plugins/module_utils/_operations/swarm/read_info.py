@@ -86,7 +86,7 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
     if listeners:
         cluster["_listeners"] = with_containers(listeners, engine)
     if RELEASES in gather and cluster["membership"]["live_manager"]:
-        from .read_releases import read_releases
+        from .read_objects import read_releases
 
         cluster[RELEASES] = read_releases(engine, details="services" in gather)
     if ClusterContext.of(params).sources and engine.on_this_host:

@@ -12,18 +12,22 @@ from typing import Any, Callable
 
 from ..._base.core.item import STACK_LABEL
 from ..._base.core.stack import stack_of
-from ..._base.core.table import dig, show
+from ..._base.core.table import Document, Json, dig, show
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import down_nodes, list_tasks, without_lost_tasks
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import NETWORK, read_network
 from ..._networks.definitions.read_containers import show_attachments
 from ..._networks.definitions.read_overlays import attachments, network_names
+from ..._services.local_data.database_mounts import Files
+from ..._services.rollout.read_documents import ServiceDocuments
+from ..._services.rollout.read_history import Records
 from ..._services.secrets.model import CONFIG, SECRET, Family, generations, newest_objects, read_content, show_content
-from ..._services.spec.completion import can_complete, completed_tasks
-from ..._services.spec.model import SERVICE, named_networks, read_service
+from ..._services.spec.completion import can_complete, completed_tasks, is_periodic
+from ..._services.spec.model import SERVICE, has_completed, is_job, named_networks, read_service
 from ..._services.spec.ports import read_ports, show_ports
 from ..._services.spec.references import with_names
+from ..._services.spec.schedule import schedule_of
 from .model import SWARM, read_swarm
 
 Shown = dict[str, Any]
@@ -165,3 +169,35 @@ READERS: Mapping[str, Callable[[Engine], Any]] = {
     "attachments": show_attachments,
 }
 """Reads one part of the swarm from a live manager."""
+
+
+def read_releases(engine: Engine, details: bool) -> Json:
+    """Return the `kept` variables by stack, those with which each of the `jobs` completed, and with `details` the `services`.
+
+    The playbooks restart and rollback, and the option `keep_env`, must know this before their plan.
+    """
+    records = Records(engine, ServiceDocuments(engine))
+    services = records.services.values()
+    kept = {}
+    jobs = {}
+    for service in filter(stack_of, services):
+        name = service["Spec"]["Name"]
+        history = records.of_service(name)
+        kept[stack_of(service)] = history.kept_values
+        # an update does not start a job with a schedule
+        if is_job(service) and not schedule_of(service) and has_completed(read_service(service)):
+            jobs[name] = history.state(name).values
+    return {"kept": kept, "jobs": jobs, "services": [_release(service) for service in services] if details else []}
+
+
+def _release(service: Document) -> Json:
+    spec = service["Spec"]
+    files = Files(spec)
+    return {
+        "name": spec["Name"],
+        "stack": stack_of(service),
+        "is_job": is_job(service) or is_periodic(spec),
+        "is_database": bool(files.databases or files.runs_server),
+        "is_stopped": dig(spec, ("Mode", "Replicated", "Replicas")) == 0,
+        "labels": read_service(service).values["labels"],
+    }

@@ -11,9 +11,12 @@ import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item, owned
+from ..._base.core.table import Json
 from ..._base.engine.client import Engine
 from ..._base.system.host import Host
+from ..._hosts.daemon.config_file import DEFAULT_FILE, read_settings
 from ..._networks.attachments.aside import entry_name
 from ..._networks.definitions.read import inspect_object
 from ..._networks.definitions.read_containers import without_automatic_addresses
@@ -25,6 +28,9 @@ from .ports import Binding
 from .spec import read_container
 
 SOCKETS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
+DEFAULTS = "daemon defaults"
+"""The key of the result among the documents of a host."""
+DEFAULT_KEYS = ("log-opts", "default-ulimits", "default-shm-size", "default-runtime", "default-network-opts")
 
 
 class ContainerReader:
@@ -102,3 +108,12 @@ def _unit() -> str | None:
     if not host.exists("/run/systemd/system"):
         return None
     return (host.exists(boot.LINK) and host.read(boot.PATH)) or ""
+
+
+def read_defaults() -> Json:
+    """Read what daemon.json adds to each new container and network. The API does not show it. Empty if the file cannot be read."""
+    try:
+        settings = read_settings(Host().read(DEFAULT_FILE), DEFAULT_FILE) or {}
+    except SwarmError:
+        return {}
+    return {key: settings[key] for key in DEFAULT_KEYS if settings.get(key)}

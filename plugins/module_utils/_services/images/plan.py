@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.plan import Call, Plan, Problem, Step
-from ..registries.architectures import architecture_of, runs_on
+from ..registries.pulls import architecture_of, runs_on
 from ..spec.image_names import ID_LENGTH, familiar, registry_of, repository
 
 DEPLOYED = re.compile(f":.*-([0-9a-f]{{{ID_LENGTH}}})$")

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether the nodes can pull the image of a service, judged by the answer of its registry."""
+"""Whether the nodes can pull and run the image of a service, judged by the answer of its registry."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from ..._base.core.plan import Problem
 from ..._base.core.table import Document, Json, dig
 from ..._base.core.wording import list_names
 from ..spec.image_names import HUB, familiar, image_of, registry_of
-from .architectures import architecture_of, runs_on
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
 """The image of a service with the digest that its tag had when the tasks were last replaced."""
@@ -27,6 +26,9 @@ WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
 _LIMITED = re.compile("toomanyrequests|too many requests|HTTP 429", re.IGNORECASE)
 _MISSING = re.compile("manifest unknown|name unknown|unknown: .*not found", re.IGNORECASE)
+MACHINES = {"amd64": "x86_64", "arm64": "aarch64", "386": "i386", "loong64": "loongarch64"}
+"""The architectures of images for which the kernel and QEMU have other names."""
+ALSO_RUNS = {"x86_64": ("i386",), "aarch64": ("arm",), "armv7l": ("arm",), "armv6l": ("arm",), "i686": ("i386",)}
 
 
 class Reply(Enum):
@@ -233,3 +235,18 @@ def moved_tag_warning(image: str, services: list[str]) -> str:
         f"The tag {image} has moved to another build, which this run does not deploy to {', '.join(services)}. "
         "Set `swarm_images: {digests: true}`, so that all tasks run the newest build of the tag."
     )
+
+
+def runs_on(architecture: str | None, machines: Sequence[str]) -> bool:
+    """Return whether a host can run an image of this architecture. True if one of the two is unknown.
+
+    `machines` has the architecture of the host as in `uname -m`, and then those that it emulates.
+    """
+    if not architecture or not machines:
+        return True
+    return architecture in machines or MACHINES.get(architecture, architecture) in (*machines, *ALSO_RUNS.get(machines[0], ()))
+
+
+def architecture_of(machine: str) -> str:
+    """Return the name that images have for the architecture of a host."""
+    return next((name for name, known in MACHINES.items() if known == machine), "arm" if machine.startswith("arm") else machine)

@@ -12,11 +12,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import OutOfSequence
+from ..._base.core.errors import EngineError, OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Call, Plan, Step
 from ..._base.core.table import argument_spec, check_api, dig
 from ..._base.engine import client
+from ..._base.engine.client import Engine
+from ..._base.engine.plain import Question
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._cluster.nodes.read import list_nodes
 from ..rollout.apply_canceled import SentUpdates
@@ -24,8 +26,19 @@ from ..rollout.old_objects import ContentRemoval
 from ..rollout.read import ServiceList
 from ..rollout.service_progress import Progress, unfinished
 from ..secrets.digest import SALT_BYTES
-from ..secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content, show_content
-from ..secrets.read import has_content, needs_comparison
+from ..secrets.model import (
+    DIGEST_LABEL,
+    SECRET,
+    Family,
+    check_content,
+    content_of,
+    content_options,
+    generation,
+    generations,
+    labels_of,
+    read_content,
+    show_content,
+)
 from ..secrets.use import IN_PROGRESS, previous_users, with_successors
 from ..spec.local_data import local_data
 from ..spec.model import is_job
@@ -34,6 +47,8 @@ from ..spec.writes import write_service
 from ..volumes.read_pins import with_database_pins
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
+
+OTHER_CONTENT = "only updates to Labels are allowed"
 
 
 def contents_options(family: Family) -> dict[str, Any]:
@@ -186,3 +201,26 @@ class ContentsWork(ManagerWork[Contents]):
         current = generations(found.items)
         requested = [item.name for item in self.requested.items if item.name in current]
         return {self.family.plural: [{"name": name, **self._shown(current[name])} for name in requested]}
+
+
+def needs_comparison(secret: Item) -> bool:
+    """Return whether only the Engine can compare the content, as after `docker secret create`. With a driver, the secret has none."""
+    return not labels_of(secret).get(DIGEST_LABEL) and not secret.values.get("driver.name")
+
+
+def has_content(engine: Engine, secret: Item, content: bytes) -> bool:
+    """Return whether a secret has this content. Changes nothing. Raises EngineError.
+
+    An update must repeat the content, and the swarm checks that before the version (swarmkit controlapi: UpdateSecret). No object has
+    the version 0, so the swarm refuses this update in any case, and its reason is the answer.
+    """
+    body = {**secret.document["Spec"], "Data": base64.b64encode(content).decode()}
+    try:
+        engine.do(Question("POST", f"{SECRET.path}/{secret.id}/update", {"version": 0}, body))
+    except OutOfSequence:
+        pass
+    except EngineError as error:
+        if OTHER_CONTENT not in error.message:
+            raise
+        return False
+    return True

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from ..._base.core.errors import InvalidEntry, InvalidOption, OptionErrors, at
 from ..._base.core.item import Item, check_labels
-from ..._networks.definitions.names import check_swarm_name
+from ..._networks.definitions.check import check_swarm_name
 from ..http_checks.model import label_problem
 from .model import JOBS
 from .ports import Port, ranges

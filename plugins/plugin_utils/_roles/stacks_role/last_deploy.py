@@ -18,7 +18,7 @@ from ..._runtime.ansible_internals import extra_variables
 from ..._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 
 RELEASES = "_releases"
-"""The key in the report of a live manager. See module_utils/_operations/swarm/read_releases.py."""
+"""The key in the report of a live manager. See `read_releases` in module_utils/_operations/swarm/read_objects.py."""
 
 
 class WithLastDeploy(Variables):

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_programs import Programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move import apply_manager_steps, apply_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import SERVICE_LABEL
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.restores import restore_labels
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_swarm import restore_labels
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data_checks.checks_restores import check_restores
 from fakes.data_swarm import DataSwarm, container, contents
 from fakes.sweep import Served

@@ -17,9 +17,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.r
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.scheduling import Candidates
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import why_not_now
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import plan_listed_nodes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.same_machine import same_machines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import demoted_nodes, judge_member_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import plan_removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.check import same_machines
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 

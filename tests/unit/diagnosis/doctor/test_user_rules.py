@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.user_chain import user_rules
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import user_rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from fakes.site import report, run_of
 

@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.netfilter import RulesWatch
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.read_esp_rules import drops_esp
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.send_connections import drops_esp
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import OWN_WORDS
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import apply_iptables_boot
 

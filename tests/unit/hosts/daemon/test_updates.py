@@ -14,7 +14,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import PID_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import CommandFailed
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_apparmor
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_engine
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_updates import read_updates
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.updates import Updates
@@ -147,9 +147,9 @@ def test_doctor_reads_the_labels_of_all_processes_of_a_container(tmp_path, monke
         (tmp_path / f"docker-{name}0123.scope").mkdir()
         (tmp_path / f"docker-{name}0123.scope/cgroup.procs").write_text(f"99\n{pid}\n")
         (tmp_path / str(pid)).write_text(f"{label}\n")
-    monkeypatch.setattr(read_apparmor, "CGROUPS", (f"{tmp_path}/docker-{{}}.scope",))
-    monkeypatch.setattr(read_apparmor, "LABEL", f"{tmp_path}/{{}}")
-    assert read_apparmor.read_stacked([{"id": name} for name in (*labels, "dd")]) == ["aa"]
+    monkeypatch.setattr(read_engine, "CGROUPS", (f"{tmp_path}/docker-{{}}.scope",))
+    monkeypatch.setattr(read_engine, "APPARMOR_LABEL", f"{tmp_path}/{{}}")
+    assert read_engine.read_stacked([{"id": name} for name in (*labels, "dd")]) == ["aa"]
 
 
 def test_doctor_names_the_stacked_label_only_with_an_engine_that_lacks_its_rules():

@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.facts import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import PARSED_ROLES, READ_BY_TASKS, variables_by_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import scope
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.stack_templates import template_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.warnings import template_warnings
 from fakes.site import report, run_of, site
 
 CHECKOUT = Path(__file__).resolve().parents[4]

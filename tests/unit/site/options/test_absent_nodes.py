@@ -9,11 +9,11 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.action._show import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.outcomes import outcome_of
 from fakes.site import report, run_of
 
 from .test_limits import DEPLOY, DOWN, HAS, INVENTORY, LIMIT, OLD, OPEN, ROLE, plans_of_a_move
