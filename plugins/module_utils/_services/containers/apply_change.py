@@ -302,6 +302,9 @@ class Changes:
             try:
                 self._post(identity, action)
             except EngineError as error:
+                # its program has ended during the restart, which the wait then reports with the exit code
+                if action == "restart" and "is not running" in error.message:
+                    return True
                 if not is_temporary(error):
                     raise
                 errors.append(error)

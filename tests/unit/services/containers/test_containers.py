@@ -165,6 +165,18 @@ def test_a_start_is_repeated_until_the_network_is_ready(host: Host) -> None:
     assert [call.path.rpartition("/")[2] for call in host.engine.done[-4:]] == ["start", "start", "start", "restart"]
 
 
+def test_a_program_that_ends_during_the_restart_is_reported_with_its_exit_code(host: Host) -> None:
+    failures = {"start": EngineError("POST", 500, containers.TIMED_OUT), "restart": EngineError("POST", 500, "container 1 is not running")}
+
+    def fail_once(call: Call) -> None:
+        if failure := failures.pop(call.path.rpartition("/")[2], None):
+            raise failure
+
+    host.engine.interfere = fail_once
+    assert host.attempt({**WEB, "args": ["false"]})["msg"].startswith("Container web has exited with code 1.")
+    assert not failures
+
+
 def test_an_address_that_the_swarm_has_lost_is_registered_again(host: Host) -> None:
     host.apply({**WEB, "networks": ["front"]})
     host.engine.managed().attachments.clear()
