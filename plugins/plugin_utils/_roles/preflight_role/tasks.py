@@ -68,7 +68,7 @@ def collect_preflight_messages(run: Run) -> Json:
 def _changes_firewall(own: Variables) -> bool:
     """Return whether the run writes rules on a host. If ours are in place already, what they cannot open stays closed."""
     plan = own.result(SITE_HOST_PLAN).get("plans", {}).get("firewall")
-    return own.value("firewall_state") != "absent" and (plan is None or bool(plan["steps"]))
+    return own.value("firewall_state") != "absent" and (plan is None or any(step["action"] != "guard" for step in plan["steps"]))
 
 
 def _preflight(run: Run) -> Json:

@@ -373,6 +373,7 @@ def test_containers_get_the_commands_for_their_outer_host(facts: Facts) -> None:
     assert "`modprobe --all vxlan` on the outer host" in problems["KernelVXLAN"][0].fix
 
 
-@pytest.mark.parametrize(("plans", "opens"), [({}, True), ({"firewall": {"steps": [{}]}}, True), ({"firewall": {"steps": []}}, False)])
-def test_a_run_without_a_step_for_the_firewall_opens_nothing(plans, opens):
+@pytest.mark.parametrize(("actions", "opens"), [(None, True), (["guard", "apply"], True), (["guard"], False), ([], False)])
+def test_a_run_without_a_step_for_the_rules_opens_nothing(actions, opens):
+    plans = {} if actions is None else {"firewall": {"steps": [{"action": action} for action in actions]}}
     assert _changes_firewall(run_of({"node1": {"site_host_plan": {"plans": plans}}}).site["node1"]) == opens
