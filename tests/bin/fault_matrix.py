@@ -120,7 +120,7 @@ def attempt(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
         began = time.monotonic()
         problems.append("not injected" if swarm.shell(fault.inject, "-e") else "")
         time.sleep(SETTLE)
-        findings, mended = search(swarm, fault, mend, began)
+        findings, mended = ([], "-") if any(problems) else search(swarm, fault, mend, began)
         named, false = judge(fault, findings)
         # the advice of a false finding can take many minutes, and the fault has failed anyway
         if mend and named in ("first", "named") and not false:

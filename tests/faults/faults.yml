@@ -336,7 +336,8 @@ F36-stale-vxlan-interface:
 
 F38-live-restore:
   inject: on node3 'echo "{\"live-restore\":true}" >/etc/docker/daemon.json; systemctl reload docker'
-  undo: on node3 "rm -f /etc/docker/daemon.json; systemctl reload docker || systemctl restart docker"
+  # a reload keeps a setting that the file no longer has
+  undo: on node3 "rm -f /etc/docker/daemon.json; systemctl restart docker"
 
 # --- membership of the swarm ---
 
