@@ -22,7 +22,7 @@ from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespac
 from ..._base.kernel.namespaces import has_namespace
 from ..._base.kernel.ports import listening
 from ..._base.system.distribution import lacks_apparmor_parser
-from ..._base.system.docker_process import OF_MEND, read_unrepaired
+from ..._base.system.docker_process import read_unrepaired
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
 from ..._cluster.membership.read_files import read_cluster_files
@@ -92,7 +92,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["updates"] = asdict(read_updates(host))
     evidence["stacked_labels"] = read_stacked(evidence["containers"])
     evidence["listening"] = [*listening()]
-    evidence["unrepaired"] = read_unrepaired(host).get(OF_MEND, [])
+    evidence["unrepaired"] = [fault for faults in read_unrepaired(host).values() for fault in faults]
     evidence["rejoin"] = read_rejoin(host, evidence)
     evidence["floating"] = read_floating(host)
     rules = read_host_rules(host, host.has("iptables-save"), netlink.nftables_chains())._replace(installed=read_installed(host))

@@ -38,16 +38,20 @@ def targets(evidence: Document, namespaces: Mapping[str, Document], own: str) ->
     networks = evidence["networks"]
     marked = (sandbox_of(networks, namespaces) or {}).get("ports") or {}
     services = [service for network in networks.values() if network["ingress"] for service in network["services"].values()]
+    swarm = evidence["swarm"] or {"nodes": (), "tasks": ()}
+    addresses = {node["id"]: node["address"] for node in swarm["nodes"] if node["os"] != WINDOWS and ":" not in node["address"]}
+    peers = ring(networks, own)
+    # a node outside of the gossip knows no port, and is in no ring
+    ready = [addresses.get(node["id"]) for node in swarm["nodes"] if node["state"] == "ready"]
+    outsiders = [address for address in ready if address and address not in (own, *peers)]
     for service in services:
         for port in dict.fromkeys(description.rpartition(" ")[2] for description in service["ports"]):
             # the Engine of a worker does not show the protocol, but its rules do
             if port.isdigit() and (f"{port}/tcp" in marked or f"{port}/udp" not in marked):
-                for address in (own, *ring(networks, own)[:CLIENTS]):
+                for address in (own, *peers[:CLIENTS], *outsiders[:CLIENTS]):
                     yield from [(address, int(port))] * min(len(service["tasks"]), CONNECTIONS)
     ports = (port for container in evidence["containers"] if container["task"] for port in container["ports"])
     yield from ((own, int(port.partition("/")[0])) for port in ports if port.endswith("/tcp"))
-    swarm = evidence["swarm"] or {"nodes": (), "tasks": ()}
-    addresses = {node["id"]: node["address"] for node in swarm["nodes"] if node["os"] != WINDOWS and ":" not in node["address"]}
     for task in swarm["tasks"]:
         if task["state"] == task["wanted"] == "running" and addresses.get(task["node"]) not in (None, "", own):
             yield from ((addresses[task["node"]], port) for port in task["ports"])

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 
+from ....module_utils._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
 from .differences import OF_ORIGIN, Difference
 from .model import UNKNOWN, Finding
 
@@ -16,6 +17,7 @@ _TERM = re.compile(r"\d+(?:\.\d+){3}|(?<![\w.-])\d{4,5}(?![\w-])|\b[a-z0-9]+(?:_
 _DIVERTS = re.compile(r"\b(?:drop|reject|[sd]nat|masquerade|redirect|notrack|mark|tcpmss|nfqueue|queue|tproxy|set|ipsec)\b", re.I)
 _OF_STOCK_FIREWALL = re.compile(r"\bufw6?-|\bfirewalld\b|ip6tables|_redirects$|log_martians$|accept_source_route$")
 """What differs between hosts with different firewalls, also if all of them work."""
+SWARM_PORTS = (str(MANAGEMENT_PORT), str(GOSSIP_PORT), str(DATA_PATH_PORT))
 QUOTED_END = 60
 """An error ends with its reason. A finding that has so many of its last characters has said it already."""
 _PLAIN_PARTS = ("services", "modules")
@@ -32,7 +34,9 @@ class Relevance:
         self._text = f"{finding.subject} {finding.seen} {finding.cause}".lower()
         self._terms = set(_TERM.findall(self._text))
         self._is_unknown = finding.cause.startswith(UNKNOWN)
-        self._is_solved = bool(finding.steps or finding.repair) and not self._is_unknown
+        self._is_solved = bool(finding.steps or finding.repair) and not self._is_unknown and not finding.may_interrupt
+        # a restart does not help against what keeps Docker from its ports
+        self._terms.update(SWARM_PORTS if finding.may_interrupt else ())
         self._of_runtime = of_runtime
 
     def of_error(self, text: str) -> bool:

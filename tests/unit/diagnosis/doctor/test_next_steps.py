@@ -13,6 +13,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_failures, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.relevance import Relevance
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import mend_state
 from fakes.evidence import balancer, destroy
 
@@ -386,3 +387,11 @@ def test_no_container_is_removed_while_no_probe_fails(hosts):
         [("F72", [], ())],
         {},
     )
+
+
+def test_the_advice_of_a_restart_shows_what_keeps_docker_from_its_ports(hosts):
+    destroy(hosts, "node2", "ingress_sbox")
+    fail_port(hosts, "node2")
+    relevance = Relevance(advised(hosts)[0], of_runtime=False)
+    assert relevance.of_error("Error in agentInit: failed to start TCP listener on port 7946: address already in use")
+    assert not relevance.of_error("Peer entry was not in db")

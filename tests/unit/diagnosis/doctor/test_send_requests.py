@@ -13,9 +13,10 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_requests import request_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_requests import request_ports, targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.results import RESET, ConnectAnswer
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.verdicts import port_result
+from fakes.evidence import recorded
 
 
 def serve(listener: socket.socket, reads: bool, resets: bool) -> None:
@@ -44,3 +45,15 @@ def test_verify_fails_for_a_port_that_resets() -> None:
     result = port_result(probe, "node1", ConnectAnswer(RESET))
     assert not result.ok
     assert "accepted, and then reset" in result.detail
+
+
+@pytest.mark.parametrize(("state", "is_asked"), [("ready", True), ("down", False)])
+def test_the_manager_asks_a_ready_node_that_is_outside_of_the_gossip(state: str, is_asked: bool) -> None:
+    manager = recorded("engine-29.7")["node1"]
+    ingress = manager["networks"]["ingress"]
+    ingress["peers"] = {name: address for name, address in ingress["peers"].items() if address != "10.97.0.13"}
+    for node in manager["swarm"]["nodes"]:
+        node.update(os="linux", state=state if node["address"] == "10.97.0.13" else "ready")
+    for task in manager["swarm"]["tasks"]:
+        task.setdefault("ports", [])
+    assert (("10.97.0.13", 8080) in targets(manager, manager["namespaces"], "10.97.0.11")) == is_asked
