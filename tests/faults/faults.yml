@@ -1054,6 +1054,26 @@ F102-list-of-managers-is-empty:
   inject: on node3 'damage state.json'
   undo: on node3 'repair state.json'
 
+F102-store-of-networks-is-damaged:
+  # moby/moby#42099
+  says: [local-kv.db]
+  inject: |
+    on node3 'systemctl stop docker.socket docker; store=/var/lib/docker/network/files/local-kv.db
+      dd if=/dev/zero of=$store bs=4096 seek=2 count=$(($(stat -c %s $store) / 4096 - 2)) conv=notrunc
+      timeout 20 systemctl start docker || true'
+  undo: |
+    on node3 'systemctl is-active docker || { rm /var/lib/docker/network/files/local-kv.db
+      systemctl reset-failed docker docker.socket; systemctl restart docker; }'
+
+F54-another-program-has-the-gossip-port:
+  # moby/moby#31913
+  says: [a socket of python3]
+  inject: |
+    on node3 'systemctl stop docker.socket docker
+      systemd-run --unit fault-gossip python3 -m http.server 7946; wait_for curl --silent --output /dev/null 127.0.0.1:7946
+      systemctl start docker'
+  undo: on node3 'systemctl stop fault-gossip; systemctl restart docker'
+
 F102-settings-of-the-node-are-empty:
   says: [swarm/docker-state.json, readdress_rejoin=node3]
   inject: on node3 'damage docker-state.json'

@@ -194,6 +194,9 @@ def _expired(membership: Membership, host: str, behind: float, only_manager: boo
     reason = f"the swarm certificate of this host{_node(membership)} had expired when Docker started{until}"
     if certificate and clock is not None and certificate.not_after > clock + behind:
         wrong = f", and the clock of the host showed {_time(clock)}" if certificate.not_after <= clock else ""
+        if not wrong:
+            # Docker has the same error for a certificate that is not valid yet
+            reason = f"when Docker started, the clock was outside of the time of the swarm certificate of this host{_node(membership)}"
         fix = "Correct the clock, then restart Docker on this host. The certificate is still valid"
         return HostProblem(CERTIFICATE_EXPIRED, host, f"{reason}{wrong}", fix)
     # the manager that would renew the certificate no longer trusts it (swarmkit ca/server.go)

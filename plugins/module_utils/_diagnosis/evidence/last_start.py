@@ -20,6 +20,8 @@ NOTICE = 5
 _FAILURE = re.compile(r"error|fail|fatal|panic|unable|cannot|invalid|unknown", re.IGNORECASE)
 _LEFT_OVER = re.compile(r"left-over process|unclean termination|remains running|environment variable evaluates")
 """systemd also says this about units that work."""
+_PANIC = re.compile(r"^(?P<error>panic: .*)(?s:.*?)^github\.com/(?:moby|docker)/(?P<package>[\w/-]+)\.", re.MULTILINE)
+"""A panic names no file. The first package of Docker in its stack says which one is damaged."""
 _WARNING = re.compile(r'level(?:=|":")warn')
 
 
@@ -66,6 +68,9 @@ def _is_forced_end(entry: Entry) -> bool:
 
 def _of_program(start: Sequence[Entry]) -> str:
     lines = [entry["MESSAGE"].strip() for entry in start if "UNIT" not in entry]
+    panic = _PANIC.search("\n".join(lines))
+    if panic:
+        return f"{panic['error']} (in {panic['package']})"
     errors = [error for line in lines if not _WARNING.search(line) and (error := error_in(line))]
     # a program can add the faulty line of a file, or its usage
     telling = [error for error in errors if _FAILURE.search(error)] or errors

@@ -30,13 +30,17 @@ class Remedy(NamedTuple):
     """Whether another start can be enough."""
 
 
+WITHOUT_STORE = (
+    "Put its store of networks aside. The node then lacks its own bridge and macvlan networks: create them and their containers again."
+    " Volumes and the networks of the swarm stay"
+)
 STALE_BRIDGE = Remedy(
     "networks have same bridge name",
     "F102",
-    "A failed start has left a second record of this bridge, which Docker cannot remove. Put its store of networks aside. The node then"
-    " lacks its own bridge and macvlan networks: create them and their containers again. Volumes and the networks of the swarm stay",
+    f"A failed start has left a second record of this bridge, which Docker cannot remove. {WITHOUT_STORE}",
 )
-SWARM_STATE = Remedy("failed to start cluster component", "F102", "Correct what this error names", may_pass=True)
+DAMAGED_STORE = Remedy(r"\(in \S*kvstore", "F102", f"Docker cannot read its networks. {WITHOUT_STORE}")
+SWARM_STATE = Remedy(r"failed to start cluster component|\(in swarmkit", "F102", "Correct what this error names", may_pass=True)
 REMEDIES = (
     Remedy(
         "live-restore .* incompatible with swarm mode", "F38", "Set `live-restore: false` in engine_daemon and in /etc/docker/daemon.json"
@@ -50,6 +54,7 @@ REMEDIES = (
         "The bridges of Docker must be in no other zone of firewalld than docker. If it still does not start, run doctor again",
     ),
     STALE_BRIDGE,
+    DAMAGED_STORE,
     SWARM_STATE,
     Remedy("Start request repeated too quickly", "F102", "systemd limits the number of starts", may_pass=True),
 )
@@ -103,7 +108,7 @@ def start_docker(host: HostState) -> Repair:
 def preparations(host: HostState, known: Remedy) -> list[Arguments]:
     """Return the commands of a remedy that only the administrator may run."""
     store = unit_of(host, "docker").get("network_store")
-    if known is not STALE_BRIDGE or not store:
+    if known not in (STALE_BRIDGE, DAMAGED_STORE) or not store:
         return []
     return [("mv", "--backup=numbered", store, f"{store}.old")]
 

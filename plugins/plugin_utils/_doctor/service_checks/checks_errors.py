@@ -127,7 +127,9 @@ ERRORS: Mapping[str, Cause] = {
         "F110", "Docker finds no program {0} on the node that it can run", "Install the packages of Docker on the node again", True
     ),
     r"unable to find (user|group) ([^\s:]+)": Cause("F110", "the image has no {0} {1}", "Use its number, or add it to the image", True),
-    r"failed to initialize logging driver": Cause("F110", "its log driver does not start", "Correct its options, or start its server"),
+    r"failed to initialize logging driver": Cause(
+        "F110", "its log driver does not start", "Start its server, or correct its options in the service or in daemon.json of the node"
+    ),
     r"unhealthy container": Cause("F110", "its health check fails, so Docker stops the container", f"{LOGS}, and check the health check"),
 }
 """Errors of tasks in the words of swarmkit, moby and runc. The first match counts, and its groups complete the texts."""

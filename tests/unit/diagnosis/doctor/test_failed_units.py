@@ -20,6 +20,12 @@ from .findings import diagnose
 
 CONFLICT = "failed to start daemon: Error initializing network controller: ZONE_CONFLICT: 'docker0' already bound to 'trusted'"
 NOISE = 'time="2027-01-02T10:00:00Z" level=error msg="agent: session failed" error="context canceled"'
+PANIC = (
+    "panic: invalid freelist page",
+    "go.etcd.io/bbolt.Open({0x3623a62252f0, 0x29}, 0x1a4)",
+    "github.com/moby/moby/v2/daemon/libnetwork/internal/kvstore/boltdb.New({0x3623a62252f0, 0x29})",
+    "github.com/moby/moby/v2/daemon.NewDaemon({0x37c1670})",
+)
 EXITED = "Main process exited, code=exited, status=1/FAILURE"
 
 
@@ -42,11 +48,23 @@ def start(name, *lines, result="exit-code", notice=EXITED):
         (start("a", CONFLICT) + start("b"), EXITED),
         (start("a", NOISE, result="oom-kill", notice="Killed by the OOM killer."), "Killed by the OOM killer"),
         (start("a", "panic: page 3 already freed", "goroutine 1 [running]:", "\t/src/panic.go:176 +0x3"), "panic: page 3 already freed"),
+        (start("a", *PANIC), "panic: invalid freelist page (in moby/v2/daemon/libnetwork/internal/kvstore/boltdb)"),
         (start("a", "nftables.conf:3: Error: syntax error", "tcp dprt 22 accept", "^^^^"), "nftables.conf:3: Error: syntax error"),
         (start("a", "cannot use token=hunter2", [255]), "cannot use token=(hidden)"),
         ([], ""),
     ],
-    ids=["after a stop", "after another failure", "during a retry", "silent", "killed", "panic", "quoted line", "secret", "no journal"],
+    ids=[
+        "after a stop",
+        "after another failure",
+        "during a retry",
+        "silent",
+        "killed",
+        "panic",
+        "stack",
+        "quoted line",
+        "secret",
+        "no journal",
+    ],
 )
 def test_the_error_is_that_of_the_last_start(journal, error):
     assert last_error(journal) == error
@@ -144,8 +162,14 @@ def test_only_the_user_unmasks_a_unit():
     assert (found.steps[0].line, found.repair) == ("systemctl unmask docker.service", None)
 
 
-def test_only_the_user_puts_a_damaged_store_of_networks_aside():
-    error = "cannot create network 1a (docker0): conflicts with network 2b (docker0): networks have same bridge name"
+@pytest.mark.parametrize(
+    "error",
+    [
+        "cannot create network 1a (docker0): conflicts with network 2b (docker0): networks have same bridge name",
+        last_error(start("a", *PANIC)),
+    ],
+)
+def test_only_the_user_puts_a_damaged_store_of_networks_aside(error):
     (found,) = diagnose(without_engine("node3", error=error, network_store="/srv/kv.db"))
     assert (found.steps[0].line, found.repair) == ("mv --backup=numbered /srv/kv.db /srv/kv.db.old", None)
     assert "lacks its own bridge and macvlan networks" in found.fix
