@@ -38,7 +38,7 @@ from pathlib import Path
 
 from fault_healing import heal_all
 from fault_record import Record, conclude, in_time, version
-from fault_rounds import NOT_HEALED, Rounds, Step, removals, steps_of
+from fault_rounds import CONTROLLER, NOT_HEALED, Rounds, Step, removals, steps_of
 from fault_swarm import EVIDENCE, PAUSE, RESULTS, Swarm
 from fault_table import CIRCLE, FAULTS, HEALED, HEALTHY, Fault, Finding, Outcome, judge, read_faults, select, totals
 from phases import CHECKOUT
@@ -102,13 +102,15 @@ def next_advice(swarm: Swarm, followed: Sequence[Step]) -> list[Step] | None:
     return None
 
 
-def follow(swarm: Swarm, rounds: Rounds, findings: Sequence[Finding], mended: str) -> str:
+def follow(swarm: Swarm, fault: Fault, rounds: Rounds, findings: Sequence[Finding], mended: str) -> str:
     """How the advice of the findings ends. `mended` is the result of the `mend` that ran with their diagnosis."""
     steps: list[Step] | None = steps_of(findings)
     if mended != "-":
         rounds.number, rounds.followed = 1, steps_of([finding for finding in findings if finding["repair"]])
         # mend ends with a diagnosis of its own
         steps = None if mended == "mended" else next_advice(swarm, rounds.followed)
+    if steps and fault.by_hand:
+        steps.insert(0, Step(CONTROLLER, fault.by_hand))
     return HEALED if steps is None else rounds.follow(steps, lambda: next_advice(swarm, rounds.followed))
 
 
@@ -124,7 +126,7 @@ def attempt(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
         named, false = judge(fault, findings)
         # the advice of a false finding can take many minutes, and the fault has failed anyway
         if mend and named in ("first", "named") and not false:
-            end = follow(swarm, rounds, findings, mended)
+            end = follow(swarm, fault, rounds, findings, mended)
     finally:
         for step in removals(rounds.pasted):
             swarm.shell(str(step))

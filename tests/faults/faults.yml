@@ -6,11 +6,12 @@
 # If a fault is a case of a more general finding, `finding` has that ID. `says` are words in the finding, or in the first lines of its evidence.
 # `also` has the findings of other damage that the commands do. `doctor` must report them, too.
 # A fault with `before_engine` does no harm from this major version of Docker on.
+# `by_hand` has the commands for a fix in words, which come before the printed ones.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 #
 # `--heal` runs those with an `area`: faults on a node that a client notices. One that is `mixed` needs its swarm and the functions of mixed.sh.
-# `trace` has the arguments for this playbook, `by_hand` the commands for a fix in words, and `replaces` the service that gets a new task.
+# `trace` has the arguments for this playbook, and `replaces` the service that gets a new task.
 # `keeps` is a client of the program that causes the fault: it must succeed before and after the fix. The report must not have `never_says`.
 
 # --- events that are no fault: `doctor` must find nothing ---
@@ -415,6 +416,7 @@ F102-docker-hangs:
   undo: on node3 systemctl kill --signal=CONT docker
 
 F102-configuration-not-valid:
+  by_hand: on node3 'echo "{}" >/etc/docker/daemon.json'
   inject: on node3 'echo "{" >/etc/docker/daemon.json; systemctl restart docker || true'
   undo: on node3 'rm -f /etc/docker/daemon.json; systemctl reset-failed docker; systemctl start docker'
 
@@ -958,6 +960,7 @@ F41-certificate-of-the-only-manager-expired:
   undo: on node1 certificate restore
 
 F12-address-late-at-the-start:
+  by_hand: on node3 "ip address replace 10.97.0.13/24 dev eth0; ip route replace default via 10.97.0.1"
   # moby/moby#30190: Docker starts before the tunnel with its address
   says: [10.97.0.13]
   inject: on node3 "systemctl stop docker.socket docker; ip address delete 10.97.0.13/24 dev eth0; systemctl start docker || true"
@@ -1159,6 +1162,7 @@ F110-containerd-at-its-task-limit:
     on node1 docker service rm threadless
 
 F102-database-of-volumes-damaged:
+  by_hand: on node3 rm /var/lib/docker/volumes/metadata.db
   says: [invalid database]
   inject: |
     on node3 'systemctl stop docker.socket docker; cp -n /var/lib/docker/volumes/metadata.db $saved/
