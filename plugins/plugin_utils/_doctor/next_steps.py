@@ -17,12 +17,9 @@ from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from .findings.cases import TASKS, Case
 from .findings.model import UNKNOWN, Finding
 from .findings.repairs import REMOVE, RESTART, RESTART_FIX
-from .findings.restarts import RECENT_SECONDS, new_join, recent_join, steps_by_hand
+from .findings.restarts import RECENT_SECONDS, has_just_started, new_join, recent_join, steps_by_hand
 from .host_checks.failed_units import unit_of
 from .mend import needs_restart, reason
-
-JUST_NOW_SECONDS = 900.0
-"""A fault can have another finding after a restart. For so long, the restart counts for all findings of its node."""
 
 
 def with_next_steps(cluster: Cluster, cases: Sequence[Case], probes: Sequence[Case]) -> list[Case]:
@@ -63,7 +60,8 @@ def _after_attempts(cluster: Cluster, host: HostState, finding: Finding) -> Find
     """Take the restart of Docker out of a finding that the last one has not repaired, and give it the step after that."""
     uptime = unit_of(host, "docker").get("uptime") or 0.0
     noted = host.evidence.get("unrepaired") or ()
-    is_noted = reason(vars(finding)) in noted or (bool(noted) and uptime < JUST_NOW_SECONDS)
+    # a fault can have another finding after a restart
+    is_noted = reason(vars(finding)) in noted or (bool(noted) and has_just_started(host))
     join = recent_join(host)
     if not is_noted and reason(vars(finding)) not in join.get("unrepaired", ()):
         return finding

@@ -20,7 +20,8 @@ BY_MEND = "Restart Docker. The playbook mend drains the node first"
 WITHOUT_LEADER = "The swarm has no leader during the restart"
 RUN_MEND = run_playbook("mend")[0].line
 CAN_WAIT = "No test of the doctor fails on this node, so a restart can wait"
-LOOK_OUTSIDE = "Look for the cause outside of Docker, in the errors and differences that `-v` lists"
+LOOK_FURTHER = "Look for the cause in the host and its images, with the errors and differences that `-v` lists"
+JUST_NOW_SECONDS = 900.0
 RECENT_SECONDS = 86400.0
 """An older attempt can have been for another fault with the same finding."""
 
@@ -49,7 +50,7 @@ def new_join(cluster: Cluster, host: HostState, finding: Finding, tried: str, ot
     """Advise a new join after what was `tried`, but only once. The fix is `otherwise` if the swarm cannot do without the node."""
     join = recent_join(host)
     if join:
-        fix = f"{tried}, and a new join {duration(join['age'])} ago did not help. This still fails: {finding.seen}. {LOOK_OUTSIDE}"
+        fix = f"{tried}, and a new join {duration(join['age'])} ago did not help. This still fails: {finding.seen}. {LOOK_FURTHER}"
         return replace(finding, fix=f"{fix}. Until then, drain the node", commands=())
     if not _rejoin(cluster, host):
         return replace(finding, fix=otherwise, commands=())
@@ -57,13 +58,21 @@ def new_join(cluster: Cluster, host: HostState, finding: Finding, tried: str, ot
     return replace(finding, fix=fix, commands=_rejoin(cluster, host))
 
 
+def has_just_started(host: HostState) -> bool:
+    """Return whether Docker has started so recently that this counts as an attempt for each finding of its node."""
+    uptime = (host.evidence.get("units") or {}).get("docker", {}).get("uptime")
+    return uptime is not None and bool(uptime < JUST_NOW_SECONDS)
+
+
 def steps_by_hand(cluster: Cluster, hosts: Sequence[HostState]) -> str:
-    """Return all steps at once, for nodes that no playbook restarts. Nothing records a restart by hand."""
+    """Return all steps at once, for nodes that no playbook restarts. Only the age of Docker shows a restart by hand."""
     untried = [host for host in hosts if not recent_join(host)]
     if not untried:
-        return f"A new join of {listed([host.name for host in hosts])} did not help. {LOOK_OUTSIDE}"
-    names = ", and then on ".join(host.name for host in untried)
+        return f"A new join of {listed([host.name for host in hosts])} did not help. {LOOK_FURTHER}"
+    names = ", and then on ".join(host.name for host in untried if not has_just_started(host))
     restart = f"If that does not help, restart Docker on {names}: drain the node, run `systemctl restart docker`, and set it active again"
+    if not names:
+        restart = f"Docker has just restarted on {listed([host.name for host in untried])}, and the problem is still there"
     joins = (f". If it still fails, let {host.name} join again: `{step.line}`" for host in untried for step in _rejoin(cluster, host))
     return restart + "".join(joins)
 

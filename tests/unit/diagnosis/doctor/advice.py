@@ -19,6 +19,7 @@ def answering():
     hosts = recorded("engine-29.7")
     for host in hosts.values():
         host["requests"] = [{"address": to, "port": port, "sent": 2, "failed": {}} for to in ADDRESSES.values() for port in (8080, 9100)]
+        host["units"]["docker"]["uptime"] = 7200.0
     return hosts
 
 

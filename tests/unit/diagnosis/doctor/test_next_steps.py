@@ -338,6 +338,9 @@ def test_a_node_that_is_not_the_only_candidate_gets_all_steps_in_words(hosts, in
     (found,) = advised(hosts)
     assert (found.repair, state(hosts)["restarts"]) == (None, {})
     assert found.fix.index("restart Docker on node2") < found.fix.index(REJOIN)
+    hosts["node2"]["units"]["docker"]["uptime"] = 300.0
+    (restarted,) = advised(hosts)
+    assert REJOIN in restarted.fix and "restart Docker" not in restarted.fix
     rejoin(hosts, "node2")
     (last,) = advised(hosts)
     assert "A new join of node2 did not help" in last.fix
