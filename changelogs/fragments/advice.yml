@@ -10,3 +10,6 @@ bugfixes:
   - doctor - no false alarm for a ``docker_gwbridge`` whose interface has another name, or for anything that a connection has passed.
   - doctor - names a node behind NAT, a damaged ``state.json``, a rule that skips the SNAT of the routing mesh, and a program that listens only on IPv6.
   - doctor, site - of two nodes with one address, the problem is that of the node that lacks it.
+  - doctor - no longer advises a restart of healthy nodes if the gossip port of another one is closed on Engine 29.
+  - doctor - asks the published ports of a node that is outside of the gossip, and says in which part Docker has panicked.
+  - validate - an empty subnet of an overlay network gets a message in place of a traceback.
