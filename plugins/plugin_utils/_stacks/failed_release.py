@@ -175,12 +175,13 @@ def _kept(release: Release, group: Collection[str]) -> set[str]:
 
     A database that is stopped in its first start later runs with a part of its data, and without an error. So does one that loses the
     service from which it imports. But a service without data can be the successor of a stopped one, and would do its work a second time.
+    Or it can get the requests of a restored one.
     """
     can_stay = [new for new in release.holdings if new["service"] in group and not _needed_again(new, release, group)]
     with_data = {new["service"] for new in can_stay if new["data"]}
     if not with_data or set(release.stopped).intersection(group):
         return with_data
-    return with_data | {new["service"] for new in can_stay}.difference(release.failed)
+    return with_data | {new["service"] for new in can_stay if not new["can_share_traffic"]}.difference(release.failed)
 
 
 def _rollback_options(release: Release, stack: str, group: Collection[str]) -> Json:

@@ -29,11 +29,15 @@ class ReleaseBaseline(TypedDict):
 
 
 class Holding(TypedDict):
-    """The mounts with `data` of a `service`, and the ports, aliases and mounts that it has `in_use`."""
+    """The mounts with `data` of a `service`, and the ports, aliases and mounts that it has `in_use`.
+
+    A service `can_share_traffic` with others by an alias, or by a label, such as the rule of a proxy.
+    """
 
     service: str
     data: list[str]
     in_use: list[str]
+    can_share_traffic: bool
 
 
 def _holding(spec: Document) -> Holding:
@@ -42,7 +46,10 @@ def _holding(spec: Document) -> Holding:
     # the record leaves the module, and an alias can come from the vault
     aliases = [f"alias {without_secrets(name)}" for name in names]
     data = [str(mount) for mount in written_data(spec)]
-    return {"service": spec["Name"], "data": data, "in_use": ports if _is_stopped(spec) else [*ports, *aliases, *data]}
+    in_use = ports if _is_stopped(spec) else [*ports, *aliases, *data]
+    has_alias = any(not f"_{spec['Name']}".endswith(f"_{name}") for name in names)
+    has_label = any(not name.startswith(("com.docker.", "io.meshwork.")) for name in spec.get("Labels") or ())
+    return {"service": spec["Name"], "data": data, "in_use": in_use, "can_share_traffic": has_alias or has_label}
 
 
 def _is_stopped(spec: Document) -> bool:
