@@ -152,6 +152,7 @@ class AddressMoves(Registered, total=False):
     other_services: list[Json]
     _compared: Json
     _early: list[str]
+    _left: list[str]
     _ipsec: list[str]
     _routes: Json
     _split: bool

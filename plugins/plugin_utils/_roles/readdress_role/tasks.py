@@ -25,6 +25,7 @@ from ..._results.operations import MAINTENANCE_FOUND, READDRESS_PLAN
 from ..cluster_role.ipsec_addresses import REASON, needs_restart, wrong_ipsec_addresses
 from ..cluster_role.tasks import addresses as addresses_of_site
 from ..maintenance_role.turns import detached
+from ..nodes_role.availability import availability
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
 from .moves import Move, Moves, plan_readdress, read_members, show_moves
 from .restarts_in_place import AddressedHost, Node, Restart
@@ -98,13 +99,11 @@ def plan_address_moves(run: Run) -> Json:
         shown["problems"].append(_not_a_node(run, rejoining))
     for planned, move in zip(plan.moves, shown["moves"]):
         _add_task_options(run, planned, move)
-    never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
     renamed = [restart.host for restart in plan.restarts if restart.addresses.advertise_addr]
-    ipsec = plan_ipsec_repairs(run, [*renamed, *(move.host for move in plan.moves if move.leaves)])
-    restarting = [*(restart.host for restart in plan.restarts if restart.impact), *ipsec["restarts"]]
-    shown["problems"] += [f"{host}: {never}" for host in dict.fromkeys(restarting) if run.site[host].engine_restart == "never"]
+    ipsec = plan_ipsec_repairs(run, [*renamed, *(move.host for move in plan.moves if move.leaves)], bool(plan.moves or plan.restarts))
+    shown["problems"] += _forbidden_restarts(run, [restart.host for restart in plan.restarts if restart.impact])
     shown["problems"] += ipsec["problems"]
-    if ipsec["hosts"]:
+    if ipsec["summary"]:
         shown["summary"] = [*(shown["summary"] if plan.moves or plan.restarts else ()), *ipsec["summary"]]
     early = early_hosts(members, [*plan.restarts, *plan.moves])
     for host, other in early.items():
@@ -130,7 +129,7 @@ def plan_address_moves(run: Run) -> Json:
     ]
     # as on a drained node, a container on an overlay network does not start again after a move
     compared = {step["host"]: "drain" for step in shown["restarts"] + shown["moves"]}
-    shown.update(_routes=routes, _split=bool(split), _compared=compared, _ipsec=ipsec["hosts"], _early=list(early))
+    shown.update(_routes=routes, _split=bool(split), _compared=compared, _ipsec=ipsec["hosts"], _left=ipsec["left"], _early=list(early))
     return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}
 
 
@@ -139,9 +138,10 @@ def readdress_outcome(run: Run) -> Outcome:
     """Name the nodes that were moved."""
     plan = run.result(READDRESS_PLAN)
     changed = list(dict.fromkeys([*plan["_compared"], *plan["_ipsec"]]))
+    left = [f"{name}: it still has the wrong address for IPsec. The plan above says why." for name in plan.get("_left", ())]
     if not changed:
-        return Outcome(["No node was moved."])
-    return Outcome([f"These nodes use the addresses of the inventory: {', '.join(changed)}."], (), [VERIFY])
+        return Outcome(["No node was moved.", *left])
+    return Outcome([f"These nodes use the addresses of the inventory: {', '.join(changed)}.", *left], (), [VERIFY])
 
 
 def early_hosts(members: Sequence[AddressedHost], work: Sequence[Restart | Move]) -> Mapping[str, str]:
@@ -159,27 +159,43 @@ def early_hosts(members: Sequence[AddressedHost], work: Sequence[Restart | Move]
     return found
 
 
-def plan_ipsec_repairs(run: Run, moving: Collection[str]) -> Json:
-    """Return the `hosts` to repair, those of them with `restarts`, the `summary` and the `problems`. A `moving` host needs no repair."""
-    hosts, restarts, summary = [], [], []
-    for name, found in wrong_ipsec_addresses(run).items():
-        if name in moving or name not in run.active:
-            continue
-        if needs_restart(run, name):
-            restarts.append(name)
-            summary.append(f"{name}: address for IPsec from {found.now} to {found.advertised} (it is drained, and Docker restarts there)")
-        elif found.is_wrong_later:
-            summary.append(f"{name}: use {found.advertised} for IPsec from the next start of Docker on")
-        else:
-            continue
-        hosts.append(name)
-    problems: list[str] = []
+def _forbidden_restarts(run: Run, hosts: Sequence[str]) -> list[str]:
+    never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
+    return [f"{host}: {never}" for host in hosts if run.site[host].engine_restart == "never"]
+
+
+def _restart_problems(run: Run, host: str) -> list[str]:
+    """Return why Docker may not restart on a host."""
+    problems = _forbidden_restarts(run, [host])
     if run.live_manager:
-        engines = read_hosts([{"host": name, "membership": run.info_of(name)["membership"], "reason": REASON} for name in restarts])
+        engines = read_hosts([{"host": host, "membership": run.info_of(host)["membership"], "reason": REASON}])
         allowed = run.own.value("readdress_allow_interruption")
         nodes = run.info_of(run.live_manager)["nodes"]
         problems += map(str, plan_restarts(engines, nodes, allow_interruption=allowed, role="readdress").problems)
-    return {"hosts": hosts, "restarts": restarts, "summary": summary, "problems": problems}
+    return problems
+
+
+def plan_ipsec_repairs(run: Run, moving: Collection[str], has_moves: bool) -> Json:
+    """Return the `hosts` to repair, those that are `left`, the `summary` and the `problems`. A `moving` host needs no repair.
+
+    A restart that is not allowed stops no move of another host, and a drained node needs no IPsec yet.
+    """
+    hosts, left, summary, problems = [], [], [], []
+    for name, found in wrong_ipsec_addresses(run).items():
+        if name in moving or name not in run.active:
+            continue
+        refusals = _restart_problems(run, name) if needs_restart(run, name) else []
+        if refusals and (has_moves or availability(run, name) == "drain"):
+            left.append(name)
+            summary += [f"{name}: it keeps the wrong address for IPsec in this run.", *refusals]
+        elif needs_restart(run, name):
+            hosts.append(name)
+            problems += refusals
+            summary.append(f"{name}: address for IPsec from {found.now} to {found.advertised} (it is drained, and Docker restarts there)")
+        elif found.is_wrong_later:
+            hosts.append(name)
+            summary.append(f"{name}: use {found.advertised} for IPsec from the next start of Docker on")
+    return {"hosts": hosts, "left": left, "summary": summary, "problems": problems}
 
 
 @decision()
@@ -189,5 +205,6 @@ def list_last_restarts(run: Run) -> Json:
     is_apart = any(membership["data_path_addr"] not in ("", membership["node_addr"]) for membership in memberships)
     encrypted = run.info_of(run.live_manager).get("overlays", {}).get("encrypted", [])
     restarts = dict.fromkeys(run.result(READDRESS_PLAN).get("_early", ()), SHARED_ADDRESS)
-    restarts.update({name: REASON for name in run.active if needs_restart(run, name)})
+    left = run.result(READDRESS_PLAN).get("_left", ())
+    restarts.update({name: REASON for name in run.active if needs_restart(run, name) and name not in left})
     return {"restarts": restarts, "dead": encrypted if is_apart else []}
