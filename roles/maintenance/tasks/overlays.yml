@@ -12,6 +12,7 @@
 - name: Test the overlay networks that answered before
   meshwork.swarm._maintenance_host:
     step: overlays
+    expected: "{{ maintenance_before.expected | default(omit) }}"
     silent: "{{ __maintenance_silent_before | default(maintenance_mounts.silent) }}"
   register: __maintenance_overlays
   when: not maintenance_traffic.problems | default([])

@@ -145,10 +145,10 @@ class HostStep:
 
     def overlays(self) -> Mapping[str, Any]:
         """Wait until other nodes answer on each overlay network of this node, except for those that were `silent` before."""
-        engine = reading_engine(self._params)
+        engine, unasked = reading_engine(self._params), (self._params["expected"] or {}).get("unasked", ())
 
         def look() -> list[str]:
-            return [SILENT.format(name) for name in _silent(engine) if name not in (self._params["silent"] or ())]
+            return [SILENT.format(name) for name in _silent(engine, unasked) if name not in (self._params["silent"] or ())]
 
         return {"problems": look_until(look, lambda found: not found, self._params["seconds"])}
 
@@ -218,10 +218,10 @@ class HostStep:
         return baseline if self._params["node_id"] in ("", baseline.node_id) else None
 
 
-def _silent(engine: Engine) -> list[str]:
+def _silent(engine: Engine, unasked: Sequence[str] = ()) -> list[str]:
     """Return the overlay networks on which no other node answers. What cannot be tested is not among them."""
     try:
-        return silent_networks(engine) if engine.on_this_host else []
+        return silent_networks(engine, unasked=unasked) if engine.on_this_host else []
     except (SwarmError, OSError):  # such as a namespace that Docker has removed in the meantime
         return []
 

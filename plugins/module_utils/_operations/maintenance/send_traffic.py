@@ -36,10 +36,13 @@ SILENT = "no other node answers on the network {}"
 
 def working(engine: Engine, ports: Sequence[int] = ()) -> dict[str, Any]:
     """Return what works on this manager. A port that does not answer on a node in service says nothing about the node that returns."""
+    nodes = list_nodes(engine)
+    peers = [show_node(node)["address"] for node in nodes if ready(node) and platform(node) == "linux"]
     return {
         "ports": answering(engine, ports),
         "ingress": engine.on_this_host and bool(has_ingress_sandbox(engine)),
-        "peers": [show_node(node)["address"] for node in list_nodes(engine) if ready(node) and platform(node) == "linux"],
+        "peers": peers,
+        "unasked": sorted({show_node(node)["address"] for node in nodes}.difference(peers)),
     }
 
 
@@ -95,19 +98,20 @@ def mesh_problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
     return problems + [SILENT.format(name) for name in silent]
 
 
-def silent_networks(engine: Engine, peers: Collection[str] | None = None) -> list[str]:
-    """Return the overlay networks of this node on which no ping to other nodes is answered: to these `peers`, or to all.
+def silent_networks(engine: Engine, peers: Collection[str] | None = None, unasked: Collection[str] = ()) -> list[str]:
+    """Return the overlay networks of this node on which no ping is answered: to these `peers`, or to all nodes but the `unasked`.
 
     If only some fail, the fault is on those nodes.
     """
-    own = {_own_address(engine), *host_network.addresses()}
+    skipped = {_own_address(engine), *host_network.addresses(), *unasked}
     pings: dict[str, list[Ping]] = {}
     listed = engine.get("/networks", OVERLAYS) or ()
     networks = {balancer_name(network["Id"], bool(network.get("Ingress"))): network for network in listed}
     with ExitStack() as opened:
         for usual_name, balancer in find_balancers(networks).items():
             network = networks[usual_name]
-            remote = {address: vtep for address, vtep in read_vteps(engine, network["Id"]).items() if is_address(vtep) and vtep not in own}
+            vteps = read_vteps(engine, network["Id"])
+            remote = {address: vtep for address, vtep in vteps.items() if is_address(vtep) and vtep not in skipped}
             addresses = [address for address, vtep in remote.items() if peers is None or vtep in peers]
             if addresses:
                 namespace = opened.enter_context(closing(docker_namespace(balancer)))

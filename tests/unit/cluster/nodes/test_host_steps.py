@@ -83,7 +83,7 @@ def test_only_a_network_that_has_become_silent_is_a_problem(
     run_module: Runner, engine: FakeEngine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     silent = ["old"]
-    monkeypatch.setattr(apply_host, "_silent", lambda _engine: list(silent))
+    monkeypatch.setattr(apply_host, "_silent", lambda *_, **_options: list(silent))
     before = step(run_module, engine, "save")["silent"]
     assert step(run_module, engine, "overlays", silent=before, seconds=0)["problems"] == []
     silent.append("back")
