@@ -87,12 +87,11 @@ def limits_of_tasks(task: Any, variables: Mapping[str, Any], host: str) -> Json:
 def with_loaded_limits(action: Any, raw: Mapping[str, Any], caller: Variables, loaded: Json) -> Mapping[str, Any]:
     """Return the variables of a host with the limits that tasks have `loaded` for the `caller`. Its own limit of a port wins."""
     source = caller.source(PUBLISHED)
-    # a template of either host can extend the loaded variable under the other name
-    source = source if source in loaded else next(iter(loaded))
     own = parsed_variables(action, raw)
-    if own.problems_of(PUBLISHED):
-        raw = {**loaded, **raw}
-        own = parsed_variables(action, raw)
+    if own.source(PUBLISHED) == PUBLISHED and (source not in loaded or own.problems_of(PUBLISHED)):
+        # its own firewall_published decides what becomes of a loaded swarm_published
+        return {**loaded, **raw}
+    source = source if source in loaded else next(iter(loaded))
     kept = requested_limits(own)
     if own.problems_of(PUBLISHED) or (own.value(PUBLISHED) and not kept):
         return raw
