@@ -8,7 +8,8 @@
   register: __readdress_stored
   changed_when: __readdress_stored.acted | default(false)
   any_errors_fatal: true
-  when: live_manager_info.host._ipsec is defined
+  # site would restart a host with a stored address
+  when: live_manager_info.host._ipsec is defined and inventory_hostname not in readdress_plan._left
 
 - name: List the nodes on which Docker must still restart
   meshwork.swarm._decide:

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role import tasks
 
 from .test_changed_addresses import swarm, work
 
@@ -20,3 +21,15 @@ def test_a_drained_manager_does_not_stop_the_move_of_a_worker(names, variables):
     run.info_of("m1")["nodes"][1]["availability"] = "drain"
     run.info_of("m2")["host"]["_ipsec"] = WRONG
     assert work(run) == ["move w3 via 10.0.0.1:2377"]
+
+
+def test_the_last_test_expects_no_answer_from_a_host_that_is_left():
+    def planned(**variables):
+        run = swarm("m1 w2", {"w2": {"has": ["10.0.0.2", "10.0.0.22"]}}, **ENCRYPTED, **variables)
+        run.info_of("m1")["host"]["_ipsec"] = {**WRONG, "advertised": "10.0.0.1"}
+        run.info_of("m1")["overlays"] = {"encrypted": ["back"]}
+        return run
+
+    plan = tasks.plan_address_moves(planned())
+    assert (plan["problems"], plan["_left"]) == ([], ["m1"])
+    assert tasks.list_last_restarts(planned(readdress_plan=plan)) == {"restarts": {}, "dead": ["back"]}

@@ -207,4 +207,4 @@ def list_last_restarts(run: Run) -> Json:
     restarts = dict.fromkeys(run.result(READDRESS_PLAN).get("_early", ()), SHARED_ADDRESS)
     left = run.result(READDRESS_PLAN).get("_left", ())
     restarts.update({name: REASON for name in run.active if needs_restart(run, name) and name not in left})
-    return {"restarts": restarts, "dead": encrypted if is_apart else []}
+    return {"restarts": restarts, "dead": encrypted if is_apart or left else []}
