@@ -5,7 +5,7 @@ minor_changes:
   - The message for a dead port first advises waiting, and says which fix restarts the program. It offers the label
     ``meshwork.swarm.untested-ports`` for an unused port, and names a program that listens only on IPv6 or UDP.
 bugfixes:
-  - "``on_failure: rollback_all`` leaves a new service with a writable volume running, unless the earlier release needs its port, alias or data.
+  - "``on_failure: rollback_all`` leaves a new service with a writable volume running, unless the earlier release needs its port, alias, route or data.
     It could stop a database in its initialization."
   - A service with one bad task no longer fails the deploys of other services.
   - A container can wait for a later container before it listens, and in ``site`` for a service or a stack.

@@ -129,9 +129,10 @@ def _data_lines(release: Release, reverted: Release, returning: Collection[str])
                 "and can be an incomplete initialization. Check it before the next deploy, since a program does not repeat its first start."
             )
         elif name in returning:
+            shared = "Its aliases or labels can still bring it requests. " if new["can_share_traffic"] else ""
             lines.append(
                 f"Service {name} is new and is left running, because its first start may still write to {data}. "
-                f"If you do not need it: docker service rm {name}"
+                f"{shared}If you do not need it: docker service rm {name}"
             )
     return lines
 

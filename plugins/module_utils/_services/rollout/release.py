@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, fields
 from typing import TypedDict
 
+from ..._base.core.item import STACK_LABEL
 from ..._base.core.plan import Step
 from ..._base.core.sensitive import without_secrets
 from ..._base.core.table import Document, dig
@@ -28,8 +29,12 @@ class ReleaseBaseline(TypedDict):
     before: dict[str, bool]
 
 
+ROUTES = (".rule", "io.meshwork.edge.host")
+"""The ends of the labels with which Traefik and the role edge choose a service."""
+
+
 class Holding(TypedDict):
-    """The mounts with `data` of a `service`, and the ports, aliases and mounts that it has `in_use`.
+    """The mounts with `data` of a `service`, and the ports, aliases, routes and mounts that it has `in_use`.
 
     A service `can_share_traffic` with others by an alias, or by a label, such as the rule of a proxy.
     """
@@ -46,9 +51,11 @@ def _holding(spec: Document) -> Holding:
     # the record leaves the module, and an alias can come from the vault
     aliases = [f"alias {without_secrets(name)}" for name in names]
     data = [str(mount) for mount in written_data(spec)]
-    in_use = ports if _is_stopped(spec) else [*ports, *aliases, *data]
-    has_alias = any(not f"_{spec['Name']}".endswith(f"_{name}") for name in names)
-    has_label = any(not name.startswith(("com.docker.", "io.meshwork.")) for name in spec.get("Labels") or ())
+    labels = spec.get("Labels") or {}
+    routes = [f"route {without_secrets(value)}" for name, value in labels.items() if name.endswith(ROUTES)]
+    in_use = ports if _is_stopped(spec) else [*ports, *aliases, *routes, *data]
+    has_alias = any(spec["Name"] not in (name, f"{labels.get(STACK_LABEL)}_{name}") for name in names)
+    has_label = any(not name.startswith(("com.docker.", "io.meshwork.swarm.")) for name in labels)
     return {"service": spec["Name"], "data": data, "in_use": in_use, "can_share_traffic": has_alias or has_label}
 
 
