@@ -345,10 +345,11 @@ F38-live-restore:
 F01-promoted-with-closed-port:
   # the firewall of a worker has 2377/tcp closed
   inject: on node1 docker node promote node2
+  # a node that is demoted before it has joined the managers still starts as one
   undo: |
-    on node2 open_manager_port
+    on node2 'open_manager_port; systemctl restart docker'
+    on node1 'is_manager() { docker node ls | grep "node2.*Reachable"; }; wait_for is_manager'
     demote node2
-    on node2 systemctl restart docker
 
 F40-two-managers:
   inject: |
@@ -583,13 +584,13 @@ F107-task-with-a-wrong-neighbor:
 
 F107-task-without-dns:
   area: dns
-  inject: on node2 'task iptables-save >$saved/task; task iptables -t nat -F OUTPUT'
-  undo: on node2 '[ ! -s $saved/task ] || task iptables-restore <$saved/task; rm -f $saved/task'
+  inject: on node2 'task iptables-save >$saved/task-$(container); task iptables -t nat -F OUTPUT'
+  undo: on node2 '[ ! -s $saved/task-$(container) ] || task iptables-restore <$saved/task-$(container); rm -f $saved/task-*'
 
 F107-task-without-published-port:
   area: firewall
-  inject: on node2 'task iptables-save >$saved/task; task iptables -t nat -F PREROUTING'
-  undo: on node2 '[ ! -s $saved/task ] || task iptables-restore <$saved/task; rm -f $saved/task'
+  inject: on node2 'task iptables-save >$saved/task-$(container); task iptables -t nat -F PREROUTING'
+  undo: on node2 '[ ! -s $saved/task-$(container) ] || task iptables-restore <$saved/task-$(container); rm -f $saved/task-*'
 
 F107-task-disconnected-from-a-network:
   inject: on node2 'docker network disconnect -f front $(container)'
@@ -720,7 +721,8 @@ F119-host-nameserver-dead:
     on node2 '[ ! -f $saved/resolv.conf ] || { cat $saved/resolv.conf >/etc/resolv.conf; rm $saved/resolv.conf; }'
 
 F111-image-missing:
-  inject: on node1 docker service create --detach --no-resolve-image --name failing example.com/missing:1
+  # a registry that refuses at once: Engine 29 waits minutes for one that does not answer
+  inject: on node1 docker service create --detach --no-resolve-image --name failing 127.0.0.1:5999/missing:1
   undo: on node1 "docker service rm failing"
 
 F112-no-suitable-node:

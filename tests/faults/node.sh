@@ -264,6 +264,6 @@ failures_of_tasks() {
 # replace_task SERVICE: let the swarm replace its task on this node
 replace_task() {
     # saved rules would lead to the old task
-    rm -f "$saved/rules" "$saved/task"
+    rm -f "$saved/rules"
     docker rm -f "$(container "$1")" && wait_for runs "$1"
 }
