@@ -175,7 +175,9 @@ _Dumper.add_representer(str, _lines)
 
 def dump(value: Any) -> str:
     """The value as YAML, in the style of this project."""
-    return yaml.dump(value, Dumper=_Dumper, sort_keys=False, explicit_start=True, width=130, allow_unicode=True)
+    # as in the result of a module, a message with a place is a plain string
+    plain = json.loads(json.dumps(value))
+    return yaml.dump(plain, Dumper=_Dumper, sort_keys=False, explicit_start=True, width=130, allow_unicode=True)
 
 
 def cases() -> list[Any]:
