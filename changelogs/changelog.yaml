@@ -432,6 +432,167 @@ releases:
       - task-files.yml
       - variables-of-tasks.yml
     release_date: '2027-01-04'
+  1.11.0:
+    changes:
+      bugfixes:
+        - A container can wait for a later container before it listens, and in ``site``
+          for a service or a stack.
+        - A release whose ports answered only after some seconds stayed unverified,
+          so a later rollback could return to the release before it.
+        - A restore or a deploy no longer demands the URL of a stack that already
+          failed while one of its services is stopped.
+        - A service with one bad task no longer fails the deploys of other services.
+        - If a bridge of a host overlaps an overlay network, the plan says that no
+          task of this network can run there. The plan and ``doctor`` first advise
+          to remove that bridge.
+        - New bridges, such as ``docker_gwbridge``, get a subnet that no overlay network
+          of the inventory uses.
+        - The plan refuses a port in the routing mesh if the swarm has no ingress
+          network.
+        - The plan refuses local networks with the parent ``lo``, with the subnet
+          of the same config-only network, or with an invalid ``ipvlan_flag``. Docker
+          does not create them.
+        - The plan warns if a new swarm shares its address pool with the Engine, and
+          about a subnet of multicast or loopback addresses.
+        - The warning about ports that never answer considers the parent interface,
+          the config-only network and the priority of a gateway. ``doctor`` does not
+          report a port that a task has bound.
+        - '``on_failure: rollback_all`` leaves a new service with a writable volume
+          running, unless the earlier release needs its port, alias, route or data.
+          It could stop a database in its initialization.'
+        - cluster, networks, site - blocked ESP on a drained node is a warning, and
+          no longer stops a join or a new encrypted network.
+        - doctor - asks the published ports of a node that is outside of the gossip,
+          and says in which part Docker has panicked.
+        - doctor - names a node behind NAT, a damaged ``state.json``, a rule that
+          skips the SNAT of the routing mesh, and a program that listens only on IPv6.
+        - doctor - no false alarm for a ``docker_gwbridge`` whose interface has another
+          name, or for anything that a connection has passed.
+        - doctor - no longer advises a restart of healthy nodes if the gossip port
+          of another one is closed on Engine 29.
+        - doctor, site - of two nodes with one address, the problem is that of the
+          node that lacks it.
+        - engine - with Docker's firewall backend nftables, the first bridge network
+          with IPv6 failed after a clean plan. The role now filters and forwards IPv6
+          for it.
+        - firewall - after a flush, a neighbor with a route to the subnet of a bridge
+          reached unpublished ports. The guard now drops what the missing rules of
+          Docker and its policy of ``FORWARD`` dropped.
+        - firewall - the role failed, and left its change unconfirmed, if Docker recreated
+          the namespace of an encrypted network meanwhile.
+        - firewall role - A manager that filters its output opens port 2377 towards
+          the hosts that ``nodes_role`` promotes.
+        - firewall, stack, restore, verify, gwbridge - find the interface of a ``docker_gwbridge``
+          that was created by hand. On such a node, a deploy set no limits, lost rules
+          of Docker were not noticed, and a restore did not keep clients away.
+        - maintenance - a port that did not answer on the node before no longer keeps
+          it drained, unless ``maintenance_require_traffic`` is set.
+        - maintenance, reboot, upgrade, remove_node - a task in a crash loop, a container
+          that was not healthy yet, and rules that already closed the published ports
+          no longer fail the run. A Docker that is still starting is not restarted.
+        - mend - restarts Docker only on a node on which a test fails, or on which
+          encryption is missing. It no longer advises itself, and neither does ``trace``.
+        - networks - the help no longer claims that services on bridge, macvlan and
+          ipvlan networks need ``dnsrr``, and no longer recommends the deprecated
+          filter ``host_addresses``.
+        - 'networks - with ``networks_exclusive``, ``tasks_from: removed`` deleted
+          each unused network that its own list lacks. It now removes only absent
+          entries, and the networks that an earlier exclusive call has left to it.'
+        - nodes - The refusal of a demotion names the managers that are down, and
+          how to remove them.
+        - readdress - after a move to another network, encrypted networks could stay
+          dead, because Docker kept the old address for IPsec. ``site`` and ``doctor``
+          name such a node, ``readdress`` repairs it, and no join leaves one. A first
+          encrypted network is refused until then.
+        - readdress - the run no longer warns of lost data, or of an even number of
+          managers, while a host joins again.
+        - readdress, remove_node, mend and each restart of Docker - the run fails
+          if a node no longer reaches the others on an overlay network.
+        - recover, reboot, upgrade and each restart of Docker - an only manager that
+          was promoted after the workers had started stayed outside of the gossip,
+          and its containers reached no other node. After 70 seconds it now calls
+          the other nodes, as ``mend`` does, through Docker's diagnostic server on
+          127.0.0.1.
+        - remove_node playbook - Without ``removal_force``, a ready node whose host
+          is not in the run is refused before the drain. The last lines say if a host
+          has not left the swarm.
+        - restore_volume, undo_restore - a service that was down, and is still starting
+          on the new data at the timeout, keeps this data.
+        - site - a plan of 1.9.0 with a step of the role ``engine`` is valid again.
+        - site - the last lines name an only manager that is outside of the gossip
+          after a restart of its Docker, and advise ``mend``.
+        - site - the plan for new hosts refuses what the run would refuse after it
+          has created the swarm. Examples are the subnet or the VNI of the ingress
+          network, a network that is too small for its services, and a secret that
+          does not exist.
+        - site - the plan refuses the join of a host that blocks outgoing ESP or gossip
+          although it has the rules of the role ``firewall``.
+        - stacks - in a task of your own, all messages call a service by its name,
+          and none by its position in an internal list.
+        - validate - a message about an option of a Compose file has its line, also
+          if the name of the option contains a space.
+        - validate - an empty subnet of an overlay network gets a message in place
+          of a traceback.
+        - validate, site - a message about an entry has the line of its option, also
+          if the name of the entry contains a parenthesis.
+      minor_changes:
+        - A release names a task that does not listen among tasks that do. The last
+          lines list ports under ``Ports``, in place of ``No answer``.
+        - The message for a dead port first advises waiting, and says which fix restarts
+          the program. It offers the label ``meshwork.swarm.untested-ports`` for an
+          unused port, and names a program that listens only on IPv6 or UDP.
+        - The playbook ``scale`` names the dead ports of a service that had 0 replicas.
+        - doctor - if traffic fails on one node for an unknown cause, the advice is
+          a restart of Docker by ``mend``, and then a new join. After both, it says
+          what was tried. That includes tasks that only one node cannot connect to
+          their networks. Where a service or the network can be the cause, too, the
+          advice has these steps in words.
+        - doctor - the evidence has the dropping rules whose counters rose during
+          the tests, and the differences with a port of the error come first.
+        - engine - ``engine_allow_equal_ports`` allows ports such as ``80:80`` with
+          Docker's firewall backend nftables. The stop for them respects placement
+          constraints, and is a warning for Engines newer than 29.10.1.
+        - engine - with that backend, the role warns if networks with the option ``dsr``
+          fall back to NAT.
+        - networks, services - the help shows short forms such as ``subnet`` and ``"8080:80"``.
+        - readdress - ``readdress_rejoin`` lets a node join again with its address,
+          role, labels and data, also if Docker does not start on it.
+        - site playbook - Each run names the nodes that are not in the inventory,
+          the limited ports that they serve, and the command that removes them. The
+          list ``unlisted`` of a saved plan has them with the kind ``node``.
+        - trace - shows the findings and hints of ``doctor`` for its port, the SNAT
+          of a load balancer, and clients behind the gateway of a second interface.
+      release_summary: Users of 1.10.0 must check four things. If you ever ran ``readdress``,
+        read the warnings of ``site --check``, since encrypted networks can be dead
+        on a moved node. If you removed a node by force, run ``site``, since its host
+        can still reach the swarm. Also run ``site`` if a play called ``networks``
+        with ``tasks_from=removed``, which could delete networks of the inventory,
+        or loaded limits with ``include_vars``, which could open ports on other nodes.
+        In this release, ``rollback_all`` keeps a new database, and the advice of
+        ``doctor`` has a next step for unknown causes.
+      security_fixes:
+        - firewall role - A node that was removed by force loses its access to the
+          ports of the swarm, and to those that are limited to ``peers``. It kept
+          this access while its Docker ran. An address that can belong to a node outside
+          of the run stays allowed, with a warning.
+        - services, stacks - a limit from ``include_vars`` or ``set_fact`` replaced
+          the own limits of the nodes outside of the play, so a new port could open
+          to any client there. It is now added to them.
+    fragments:
+      - 1.11.0.yml
+      - advice.yml
+      - first-plan.yml
+      - guard-bridges.yml
+      - gwbridge-by-hand.yml
+      - harmless-safeguards.yml
+      - help-of-modules.yml
+      - ipsec-address.yml
+      - isolated-manager.yml
+      - only-manager-gossip.yml
+      - places-of-messages.yml
+      - plays-of-1-9.yml
+      - unlisted-nodes.yml
+    release_date: '2027-01-05'
   1.2.0:
     changes:
       breaking_changes:
