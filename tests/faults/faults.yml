@@ -1073,6 +1073,8 @@ F102-store-of-networks-is-damaged:
 F54-another-program-has-the-gossip-port:
   # moby/moby#31913
   says: [a socket of python3]
+  # without the gossip, the node rejects each task on an overlay network
+  also: [F110]
   inject: |
     on node3 'systemctl stop docker.socket docker
       systemd-run --unit fault-gossip python3 -m http.server 7946; wait_for curl --silent --output /dev/null 127.0.0.1:7946
@@ -1133,8 +1135,10 @@ F110-listens-only-on-ipv6:
 F118-unknown-cause-that-a-restart-removes:
   area: routes
   says: [Other nodes answer]
-  inject: on node3 balancer ingress ip rule add iif eth1 blackhole
-  undo: on node3 balancer ingress ip rule delete iif eth1 blackhole
+  inject: |
+    on node3 balancer ingress ip rule add priority 100 blackhole
+    on node1 'if curl --silent --max-time 3 --output /dev/null 10.97.0.13:8081; then false; fi'
+  undo: on node3 balancer ingress ip rule delete priority 100
 
 F110-no-network-namespaces:
   says: [user.max_net_namespaces is 0]
