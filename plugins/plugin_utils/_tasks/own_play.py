@@ -88,11 +88,17 @@ def with_loaded_limits(action: Any, raw: Mapping[str, Any], caller: Variables, l
     """Return the variables of a host with the limits that tasks have `loaded` for the `caller`. Its own limit of a port wins."""
     source = caller.source(PUBLISHED)
     own = parsed_variables(action, raw)
-    if own.source(PUBLISHED) == PUBLISHED and (source not in loaded or own.problems_of(PUBLISHED)):
-        # its own firewall_published decides what becomes of a loaded swarm_published
-        return {**loaded, **raw}
-    source = source if source in loaded else next(iter(loaded))
     kept = requested_limits(own)
+    # a template that needs swarm_published fails without it
+    alone = parsed_variables(action, {name: value for name, value in raw.items() if name == PUBLISHED or name not in loaded})
+    if own.source(PUBLISHED) == PUBLISHED and (source not in loaded or alone.problems_of(PUBLISHED)):
+        # its own firewall_published decides what becomes of a loaded swarm_published
+        decided = {**raw, **loaded, PUBLISHED: raw[PUBLISHED]}
+        if not kept:
+            return decided
+        added = without(requested_limits(parsed_variables(action, decided)), kept)
+        return {**raw, PUBLISHED: [limit.shown() for limit in (*kept, *added)]}
+    source = source if source in loaded else next(iter(loaded))
     if own.problems_of(PUBLISHED) or (own.value(PUBLISHED) and not kept):
         return raw
     of_tasks = parsed_variables(action, {**raw, **loaded, PUBLISHED: loaded[source]})
