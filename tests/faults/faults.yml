@@ -876,11 +876,11 @@ healthy-with-ipv6-without-a-subnet:
 
 F81-macvlan-with-duplicate-addresses:
   inject: |
-    for node in node2 node3; do on $node docker network create --config-only --subnet 10.42.0.0/24 -o parent=eth1 lan-config; done
+    for node in node1 node2 node3; do on $node docker network create --config-only --subnet 10.42.0.0/24 -o parent=eth1 lan-config; done
     on node1 docker network create -d macvlan --scope swarm --config-from lan-config lan
   undo: |
     on node1 remove_network lan
-    for node in node2 node3; do on $node remove_network lan-config; done
+    for node in node1 node2 node3; do on $node remove_network lan-config; done
 
 F82-two-networks-with-one-name:
   # Since Engine 25, a manager refuses a name that it knows. It does not know the local networks of a worker.
