@@ -11,12 +11,12 @@ from dataclasses import dataclass
 
 from ...module_utils._base.core.plan import Effects
 from ...module_utils._base.core.table import Document, Json
+from ...module_utils._services.spec.edge_labels import Route
 from .._model.run import Run
 from .._plan.combined import SitePlan
 from .._plan.host_results import host_results
 from .._roles.floating_role.tasks import EDGE
 from .._runtime.records import effects_of
-from .model import Route
 from .plan import Backend, lost_routes, valid_backends
 from .swarm import Swarm
 

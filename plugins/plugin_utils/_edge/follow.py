@@ -12,8 +12,8 @@ from functools import cached_property
 
 from ...module_utils._cluster.nodes.stale import without_stale
 from ...module_utils._hosts.haproxy.model import Configured, Server, endpoint, servers_in
+from ...module_utils._services.spec.edge_labels import TCP, Route
 from .haproxy import backend_lines
-from .model import TCP, Route
 from .plan import Backend, BackendNode, addresses_by_hostname, available, proxied_nodes, show_backend, valid_backends
 from .swarm import Swarm
 

@@ -14,12 +14,12 @@ from functools import cached_property
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json, Unfit
 from ...module_utils._hosts.haproxy.model import FILE, Configured
+from ...module_utils._services.spec.edge_labels import Route
 from .._model.run import Run
 from .._results.common import EDGE_PROBED, EDGE_READ, EDGE_SWARM_NOW, EDGE_WRITTEN
 from .._results.objects import EDGE_REPORT
 from .deploys import OUTSIDE_OF_LIMIT, not_updated, planned_entries, titles
 from .follow import Edge, leads_to, other_addresses
-from .model import Route
 from .plan import invalid_routes, lost_routes, shared_ports, valid_backends
 from .swarm import Swarm
 from .tasks import with_names

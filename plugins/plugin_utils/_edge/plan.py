@@ -15,7 +15,7 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._hosts.haproxy.model import endpoint
-from .model import HTTP, PREFIX, TCP, Route, read_routes
+from ...module_utils._services.spec.edge_labels import HTTP, PREFIX, TCP, Route, read_routes
 from .swarm import Swarm
 
 Shown = Mapping[str, Any]

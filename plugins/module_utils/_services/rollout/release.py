@@ -6,15 +6,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from typing import TypedDict
 
+from ..._base.core.errors import SwarmError
 from ..._base.core.item import STACK_LABEL
 from ..._base.core.plan import Step
 from ..._base.core.sensitive import without_secrets
 from ..._base.core.table import Document, dig
 from ..._networks.definitions.traits import networks_of
 from ..registries.logins import NewCredentials
+from ..spec.edge_labels import PREFIX, read_routes
 from ..spec.local_data import written_data
 from ..spec.model import is_job
 from ..spec.ports import read_ports
@@ -29,10 +32,6 @@ class ReleaseBaseline(TypedDict):
     before: dict[str, bool]
 
 
-ROUTES = (".rule", "io.meshwork.edge.host")
-"""The ends of the labels with which Traefik and the role edge choose a service."""
-
-
 class Holding(TypedDict):
     """The mounts with `data` of a `service`, and the ports, aliases, routes and mounts that it has `in_use`.
 
@@ -45,6 +44,17 @@ class Holding(TypedDict):
     can_share_traffic: bool
 
 
+def _routes(service: str, labels: Mapping[str, str]) -> list[str]:
+    """Return what Traefik and the role edge send to a service, with one text for each claim."""
+    shown = {name: without_secrets(value) for name, value in labels.items()}
+    rules = [value for name, value in shown.items() if name.endswith(".rule")]
+    try:
+        return [*rules, *(claim for route in read_routes(service, shown) for claim in route.claims)]
+    except SwarmError:
+        # such as the placeholder for a host name from the vault
+        return [*rules, *(value for name, value in shown.items() if name.startswith(PREFIX) and name.endswith(".host"))]
+
+
 def _holding(spec: Document) -> Holding:
     ports = [f"port {port.published}/{port.protocol}" for port in read_ports(dig(spec, ("EndpointSpec", "Ports")) or ()) if port.published]
     names = [spec["Name"], *(alias for network in networks_of(spec) for alias in network.get("Aliases") or ())]
@@ -52,7 +62,7 @@ def _holding(spec: Document) -> Holding:
     aliases = [f"alias {without_secrets(name)}" for name in names]
     data = [str(mount) for mount in written_data(spec)]
     labels = spec.get("Labels") or {}
-    routes = [f"route {without_secrets(value)}" for name, value in labels.items() if name.endswith(ROUTES)]
+    routes = [f"route {claim}" for claim in _routes(spec["Name"], labels)]
     in_use = ports if _is_stopped(spec) else [*ports, *aliases, *routes, *data]
     has_alias = any(spec["Name"] not in (name, f"{labels.get(STACK_LABEL)}_{name}") for name in names)
     has_label = any(not name.startswith(("com.docker.", "io.meshwork.swarm.")) for name in labels)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.model import BY_NAME, PREFIX
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.edge_labels import BY_NAME, PREFIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import used_ports
 

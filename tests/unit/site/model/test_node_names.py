@@ -11,7 +11,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats import KEY
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.model import PREFIX
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.edge_labels import PREFIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.tasks import plan_haproxy
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import RECORD
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves

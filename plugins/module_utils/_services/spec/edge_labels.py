@@ -15,8 +15,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from ...module_utils._base.core.errors import InvalidOption, SwarmError
-from ...module_utils._base.core.plan import ROUTE_LABELS
+from ..._base.core.errors import InvalidOption, SwarmError
+from ..._base.core.plan import ROUTE_LABELS
 
 PREFIX = ROUTE_LABELS
 HTTP, TCP = "http", "tcp"
@@ -107,11 +107,15 @@ class Route:
         return [(host, path) for host in self.hosts or ("",) for path in self.paths or ("",)]
 
     @property
-    def title(self) -> str:
+    def claims(self) -> list[str]:
         """Return what clients ask for: "shop.example.org/cart", or "port 7000"."""
         if self.mode == TCP:
-            return f"port {self.listen}"
-        return ", ".join(f"{host or '*'}{path}" for host, path in self.pairs)
+            return [f"port {self.listen}"]
+        return [f"{host or '*'}{path}" for host, path in self.pairs]
+
+    @property
+    def title(self) -> str:
+        return ", ".join(self.claims)
 
     @property
     def where(self) -> str:
