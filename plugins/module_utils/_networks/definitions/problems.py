@@ -173,12 +173,13 @@ def _config_problems(network: Item, requested: RequestedNetworks, current: Netwo
 def missing_config_warnings(missing: Sequence[Item], current: Networks, planned: Collection[str]) -> tuple[str, ...]:
     """Warn about config-only networks that this manager does not have, and that the run does not create before (`planned`).
 
-    This is no error, because a manager can be drained. The role networks checks all hosts.
+    This is no error, because a manager can be drained, and an earlier task can create it. The role networks checks all hosts.
     """
+    effect = "Since Engine 28.0.1, the manager needs it to create the network, also if it is drained. Nodes without it reject the tasks."
     existing = _config_only_names(current.items).union(planned)
     names = [(item.where, item.values.get("config_from")) for item in missing]
     return tuple(
-        about(where, f"there is no config-only network {name} on this manager. Nodes without it reject the tasks.")
+        about(where, f"there is no config-only network {name} on this manager. {effect}")
         for where, name in names
         if name and name not in existing
     )

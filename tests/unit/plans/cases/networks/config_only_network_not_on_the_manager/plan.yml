@@ -11,7 +11,8 @@ steps:
         Network: wire-config
       Scope: swarm
 warnings:
-  - 'networks[0] (wire): there is no config-only network wire-config on this manager. Nodes without it reject the tasks.'
+  - 'networks[0] (wire): there is no config-only network wire-config on this manager. Since Engine 28.0.1, the manager needs it to create
+    the network, also if it is drained. Nodes without it reject the tasks.'
 gone: []
 after:
   wire:
