@@ -71,13 +71,13 @@ def _partners(cluster: Cluster, host: HostState) -> dict[HostState, frozenset[st
     return found
 
 
-def _sends_to(host: HostState, other: HostState) -> bool:
-    """Return whether an encrypted network has a forwarding entry for the other host.
+def _sends_to(sender: HostState, receiver: HostState) -> bool:
+    """Return whether an encrypted network has a forwarding entry for the receiver.
 
     Engine 29 writes and deletes the IPsec states with these entries. So if both are missing, the cause is in the gossip.
     """
-    namespaces = (host.network_namespace(network) for _name, network in host.overlay_networks if network["encrypted"])
-    return any(found is None or other.vtep in found[1]["forwarding"].values() for found in namespaces)
+    namespaces = (sender.network_namespace(network) for _name, network in sender.overlay_networks if network["encrypted"])
+    return any(found is None or receiver.vtep in found[1]["forwarding"].values() for found in namespaces)
 
 
 def _replace_containers(host: HostState, networks: Iterable[str]) -> Repair:
