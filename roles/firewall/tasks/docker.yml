@@ -22,21 +22,10 @@
         __maintenance_operation: plan_firewall_restart
       when: __firewall_in_swarm
 
+    # included, since a skipped task would replace the maintenance_found of a playbook such as readdress
     - name: Restart Docker on another host
+      ansible.builtin.include_tasks: restart_alone.yml
       when: not __firewall_in_swarm
-      block:
-        - name: Read the zones of the bridges
-          meshwork.swarm._maintenance_host:
-            step: read
-          # Python reads the result by this name
-          register: maintenance_found  # noqa: var-naming[no-role-prefix]
-
-        - name: Check that Docker can start again
-          meshwork.swarm._decide:
-            what: plan_firewall_restart
-
-        - name: Restart Docker
-          ansible.builtin.include_tasks: restart.yml
   always:
     - name: Note the rules that the restart has not restored
       meshwork.swarm._unrepaired:

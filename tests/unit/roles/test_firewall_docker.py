@@ -26,13 +26,15 @@ def node(number: int = 1, role: str = "manager", reachability: str = "reachable"
     return {**found, "reachability": reachability if role == "manager" else ""}
 
 
-def restart(play: Play, nodes: Sequence[dict[str, str]], state: str = "active", manager: str = "one") -> tuple[list[str], str]:
+def restart(
+    play: Play, nodes: Sequence[dict[str, str]], state: str = "active", manager: str = "one", then: Sequence[dict] = ()
+) -> tuple[list[str], str]:
     """Restart Docker on the host of the node n1. `manager` is the live manager."""
     info = {"membership": {"state": state, "node_id": "n1", "live_manager": True}, "nodes": list(nodes)}
     variables = {"live_manager_host": manager, "live_manager_view": {"managers": [manager] if manager else []}}
     answer = {"nodes": list(nodes), "unlock_key": ""}
     return play(
-        TASKS,
+        [*TASKS, *then],
         answer,
         {"one": {"live_manager_info": info}},
         firewall_docker={"lost": ["8080/tcp"]},
@@ -47,6 +49,13 @@ def test_a_restart_never_costs_the_majority(play: Play) -> None:
     assert "one: Docker must restart for rules that a reload or flush removed: 8080/tcp, but the swarm would lose" in " ".join(
         output.split()
     )
+
+
+def test_the_baseline_of_a_node_outlasts_the_restart(play: Play) -> None:
+    """readdress calls the role between its baseline and its comparison."""
+    shown = {"ansible.builtin.debug": {"msg": "baseline: {{ maintenance_found.containers is defined }}"}}
+    done, output = restart(play, [node(1), node(2), node(3)], then=[shown])
+    assert "restart docker" in done and "baseline: True" in output, output
 
 
 @pytest.mark.parametrize(("state", "manager"), [("inactive", "one"), ("active", "")], ids=["not in a swarm", "no live manager"])
