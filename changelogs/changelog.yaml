@@ -466,6 +466,7 @@ releases:
           and says in which part Docker has panicked.
         - doctor - names a node behind NAT, a damaged ``state.json``, a rule that
           skips the SNAT of the routing mesh, and a program that listens only on IPv6.
+        - doctor - a service whose hostname is the name of another one no longer causes F193, and a restart of Docker on each node.
         - doctor - no false alarm for a ``docker_gwbridge`` whose interface has another
           name, or for anything that a connection has passed.
         - doctor - no longer advises a restart of healthy nodes if the gossip port
@@ -504,6 +505,7 @@ releases:
           dead, because Docker kept the old address for IPsec. ``site`` and ``doctor``
           name such a node, ``readdress`` repairs it, and no join leaves one. A first
           encrypted network is refused until then.
+        - readdress - the run failed with an error of a template if the role ``firewall`` had restarted Docker on a host that moves.
         - readdress - the run no longer warns of lost data, or of an even number of
           managers, while a host joins again.
         - readdress, remove_node, mend and each restart of Docker - the run fails

@@ -47,10 +47,11 @@ def check_old_virtual_ips(cluster: Cluster) -> Iterator[Case]:
     """Report names of services without a virtual IP that still resolve to one. Only a restart of Docker deletes such a record."""
     without_vip = {service["name"] for service in cluster.services if not service.get("vips")}
     aliases = {alias for service in cluster.services for alias in _aliases_besides_name(service)}
+    hostnames = {name for service in cluster.services for name in _hostname_besides_name(service)}
     stale: dict[str, list[str]] = {}
     for host, record in _records(cluster):
         name = record["service"]
-        if name not in without_vip or (record["network"], name) in aliases:
+        if name not in without_vip or (record["network"], name) in aliases or name.lower() in hostnames:
             continue
         # the gossip lists standalone containers without a service. They can have this name, too
         containers = host.networks[record["network"]]["services"].get("", {}).get("tasks", ())
@@ -87,6 +88,12 @@ def blocks_own_port(cluster: Cluster, service: Document) -> bool:
 def _aliases_besides_name(service: Document) -> Iterator[tuple[str, str]]:
     for network, aliases in (service.get("aliases") or {}).items():
         yield from ((network, alias) for alias in aliases if alias != service["name"])
+
+
+def _hostname_besides_name(service: Document) -> list[str]:
+    """Return the hostname of its tasks, if it is the name of another service. DNS answers it as it does an alias."""
+    overrides = service.get("overrides") or {}
+    return [name for name, address in overrides.items() if not address and name != service["name"].lower()]
 
 
 def _records(cluster: Cluster) -> Iterator[tuple[HostState, Document]]:

@@ -59,6 +59,15 @@ def test_an_old_virtual_ip_needs_a_restart_of_docker(hosts):
     assert "web on network front returns 10.20.1.99" in finding.seen
 
 
+@pytest.mark.parametrize(("of_itself", "address", "found"), [(False, "", []), (False, "10.97.0.99", ["F193"]), (True, "", ["F193"])])
+def test_the_hostname_of_another_service_is_no_old_virtual_ip(hosts, of_itself, address, found):
+    resolve(hosts, web=["10.20.1.99"])
+    web(hosts)["vips"] = []
+    other = next(service for service in hosts["node1"]["swarm"]["services"] if (service["name"] == "web") == of_itself)
+    other["overrides"] = {"web": address}
+    assert [finding.id for finding in diagnose(hosts) if finding.id == "F193"] == found
+
+
 def test_a_port_that_the_routing_mesh_keeps_is_not_blamed_on_another_program(hosts):
     web(hosts)["updating"] = "paused"
     web(hosts)["ports"][0]["mode"] = "host"
