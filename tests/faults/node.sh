@@ -23,9 +23,9 @@ balancer() {
     nsenter --net="/run/docker/netns/$name" "${@:2}"
 }
 
-# container [SERVICE]: the container of a service ("everywhere") on this node
+# container [SERVICE]: the newest container of a service ("everywhere") on this node. That of the last fault can still stop
 container() {
-    docker ps -q --filter "label=com.docker.swarm.service.name=${1:-everywhere}"
+    docker ps -q --filter "label=com.docker.swarm.service.name=${1:-everywhere}" | sed -n 1p
 }
 
 # task COMMAND: run a command in the network namespace of this container
