@@ -59,14 +59,16 @@ class Rounds:
 
     def follow(self, steps: Sequence[Step], next_advice: Callable[[], Sequence[Step] | None]) -> str:
         """Follow the advice until there is none, and return how it ends. `next_advice` returns None when the swarm works again."""
+        advised: list[list[Step]] = []
         while steps:
-            if set(steps) <= set(self.followed):
+            if list(steps) in advised or set(steps) <= set(self.followed):
                 return CIRCLE
             if self.number == MAX_ROUNDS:
                 return NOT_HEALED
             self.number += 1
-            self.followed += steps
+            advised.append(list(steps))
             for step in steps:
+                self.followed.append(step)
                 self.pasted.append(step)
                 # a user stops at a command that fails, and asks the doctor again
                 if self._run(str(step)):

@@ -827,7 +827,7 @@ F63-policy-of-the-table-mangle:
 
 F63-published-port-not-translated:
   area: firewall
-  says: [-D PREROUTING]
+  says: [-A PREROUTING -p tcp -m tcp --dport 8081 -j ACCEPT]
   inject: on node3 iptables -t nat -I PREROUTING -p tcp --dport 8081 -j ACCEPT
   undo: on node3 iptables -t nat -D PREROUTING -p tcp --dport 8081 -j ACCEPT
 
