@@ -11,7 +11,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.mo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import recorded
 from fault_healing import attempt, printed_steps
-from fault_rounds import Step, removals
+from fault_rounds import Rounds, Step, removals
 from fault_table import Fault, select, together
 
 FAULT = Fault("F63-drop", ("F63",), "on node2 inject", "undo", area="firewall")
@@ -105,3 +105,10 @@ def test_faults_at_the_same_time_each_get_a_new_task(tmp_path, monkeypatch):
     swarm = Scripted(tmp_path, WITH_COMMANDS, ())
     attempt(swarm, together([FAULT, replace(FAULT, inject="on node1 inject", replaces="agent")]))
     assert "on node2 replace_task everywhere && on node1 replace_task agent && clients_succeed" in swarm.done
+
+
+@pytest.mark.parametrize(("second", "end"), [(["mend"], "healed"), (["readdress", "mend"], "circle")])
+def test_a_command_after_one_that_failed_was_not_followed(second, end):
+    first, then = ([Step("node1", name) for name in names] for names in (["readdress", "mend"], second))
+    advice = iter([then, None])
+    assert Rounds(lambda command: int("readdress" in command)).follow(first, lambda: next(advice)) == end
