@@ -793,7 +793,8 @@ F61-all-rules-replaced:
 F61-ingress-rule-deleted:
   area: firewall
   inject: on node2 "rules save; iptables -t nat -F DOCKER-INGRESS"
-  undo: on node2 rules restore
+  # after a restart of Docker, the saved rules have old addresses of containers
+  undo: on node2 'if iptables -t nat -S DOCKER-INGRESS | grep -q DNAT; then rm -f $saved/rules; else rules restore; fi'
 
 F62-two-iptables-backends:
   area: firewall
@@ -1371,10 +1372,16 @@ F145-address-on-another-network:
   undo: on node1 docker service rm victim
 
 F147-virtual-ip-in-another-subnet:
+  # the leader chooses the subnet of each address at random
   says: [dnsrr]
   inject: |
-    on node1 'docker network create -d overlay --subnet 10.26.0.0/29 --subnet 10.26.1.0/24 two
-      start victim --stop-grace-period 1s --replicas 5 --network two meshwork-lab:1; wait_for replicas victim 5/5'
+    on node1 'docker network create -d overlay --subnet 10.26.0.0/24 --subnet 10.26.1.0/24 two
+      for try in $(seq 20); do
+        start victim --stop-grace-period 1s --constraint node.hostname==node1 --network two meshwork-lab:1; wait_for replicas victim 1/1
+        vip=$(docker service inspect -f "{{(index .Endpoint.VirtualIPs 0).Addr}}" victim)
+        balancer two ip address | grep -q "inet ${vip%.*}\.[0-9]*/24" || break
+        docker service rm victim
+      done'
   undo: on node1 'docker service rm victim; remove_network two'
 
 F144-hostname-hides-a-service:
