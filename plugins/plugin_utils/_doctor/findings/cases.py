@@ -132,6 +132,8 @@ def fold(cases: Iterable[Case]) -> list[Case]:
     kept: list[Case] = []
     causes = _Causes()
     explained: dict[int, list[Case]] = {}
+    # an explained case that harms all hosts still explains others, in the name of its own cause
+    far_reaching: list[tuple[int, Case]] = []
     for case in cases:
         possible = causes.of(case)
         if case.kind == REQUEST:
@@ -141,10 +143,14 @@ def fold(cases: Iterable[Case]) -> list[Case]:
             possible = [index for index in possible if kept[index].finding.host == case.finding.host] + possible
         cause = next((index for index in possible if kept[index].explains(case)), None)
         if cause is None:
+            cause = next((index for index, effect in far_reaching if effect.explains(case)), None)
+        if cause is None:
             causes.add(len(kept), case)
             kept.append(case)
         else:
             explained.setdefault(cause, []).append(case)
+            if frozenset() in case.scopes:
+                far_reaching.append((cause, case))
     return [_with(case, explained.get(index, ())) for index, case in enumerate(kept) if index in explained or not case.minor]
 
 

@@ -189,3 +189,14 @@ def test_a_new_container_can_lack_a_rule_but_not_have_a_foreign_one() -> None:
         each["created"] = hosts["node2"]["clock"]
     container(hosts, "node2", "web").update(denied=["-A INPUT -j DROP"], dns=False)
     assert [found.id for found in diagnose(hosts)] == ["F63"]
+
+
+@pytest.mark.parametrize(("scopes", "kept"), [((frozenset(),), ["node3"]), ((), ["node3", "node2"])])
+def test_an_effect_that_harms_all_hosts_leaves_no_finding_on_a_healthy_one(scopes: tuple, kept: list[str]) -> None:
+    """The gossip drops node1 for node3, which has its address. So node2 lacks the tasks of node1."""
+
+    def case(host: str, **fields) -> Case:
+        return Case(replace(CHEAP, host=host), PORT, frozenset((host,)), causes=frozenset((PORT,)), **fields)
+
+    cases = [case("node3", scopes=(frozenset(("node1",)),)), case("node1", scopes=scopes), case("node2")]
+    assert [each.finding.host for each in fold(cases)] == kept
