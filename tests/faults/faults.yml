@@ -1107,7 +1107,7 @@ F10-encrypted-network-through-nat:
     on node3 leave
     forget node3
     one_to_one_nat on
-    ansible-playbook meshwork.swarm.site --tags firewall --limit node1,node2 -e '{"firewall_peers": ["10.97.0.11", "10.97.0.12", "10.98.0.13"]}'
+    ansible-playbook meshwork.swarm.site --tags firewall --limit node1,node2 -e '{"firewall_peers": ["10.97.0.11", "10.97.0.12", "10.97.0.13", "10.98.0.13"]}'
     on node3 "ip route add 10.97.0.11 via 10.97.0.1; ip route add 10.97.0.12 via 10.97.0.1"
     join node3 10.98.0.13
     on node3 'wait_for runs everywhere; sleep 30'

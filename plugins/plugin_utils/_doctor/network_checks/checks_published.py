@@ -309,6 +309,9 @@ def _failures(cluster: Cluster) -> Iterator[tuple[list[Failure], str]]:
 def _failure(service: Document, port: Document, host: HostState, answers: Answers) -> Failure | None:
     results = dict(answers.get((host.name, port["published"])) or {})
     own = results.pop(host.name, None)
+    if own and own["failed"] and host.lacks_address:
+        # it has asked itself through its NAT, which need not send packets back to their sender
+        own = None
     others = list(results.values())
     if any(not result["failed"] for result in others):
         # the port is open, so a sender without any answer is not allowed to connect

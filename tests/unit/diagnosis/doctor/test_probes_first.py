@@ -127,6 +127,15 @@ def test_nat_is_a_hint_in_a_swarm_without_encryption(hosts):
     assert hints(hosts) == ["node2: this node is behind NAT, which plain networks can cross, and encrypted ones cannot"]
 
 
+@pytest.mark.parametrize(("senders", "found"), [(["node2"], ["F10"]), (["node1", "node2", "node3"], ["F10", "F118"])])
+def test_a_node_behind_nat_need_not_reach_its_own_public_address(hosts, senders, found):
+    hosts = behind_nat(hosts)
+    for request in (request for name in senders for request in hosts[name]["requests"]):
+        if (request["address"], request["port"]) == (PUBLIC, 8080):
+            request["failed"] = {"timed out": 2}
+    assert [finding.id for finding in advised(hosts)] == found
+
+
 def test_an_address_that_no_node_reaches_is_gone(hosts):
     hosts = behind_nat(hosts)
     for name in ("node1", "node3"):
