@@ -464,7 +464,7 @@ releases:
           no longer stops a join or a new encrypted network.
         - doctor - asks the published ports of a node that is outside of the gossip,
           and says in which part Docker has panicked.
-        - doctor - names a node behind NAT, a damaged ``state.json``, a rule that
+        - doctor - names a node behind NAT, another program on port 7946, a damaged ``state.json``, a rule that
           skips the SNAT of the routing mesh, and a program that listens only on IPv6.
         - doctor - a service whose hostname is the name of another one no longer causes F193, and a restart of Docker on each node.
         - doctor - a node behind NAT need not reach its own ports at its public address.

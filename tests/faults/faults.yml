@@ -1073,9 +1073,7 @@ F102-store-of-networks-is-damaged:
 
 F54-another-program-has-the-gossip-port:
   # moby/moby#31913
-  says: [a socket of python3]
-  # without the gossip, the node rejects each task on an overlay network
-  also: [F110]
+  says: [python3 uses port 7946/tcp]
   inject: |
     on node3 'systemctl stop docker.socket docker
       systemd-run --unit fault-gossip python3 -m http.server 7946; wait_for curl --silent --output /dev/null 127.0.0.1:7946

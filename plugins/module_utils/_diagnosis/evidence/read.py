@@ -20,11 +20,11 @@ from ..._base.engine.plain import reading_engine
 from ..._base.kernel import netlink
 from ..._base.kernel.mounted_namespaces import namespace_names, overlay_namespaces, read_links
 from ..._base.kernel.namespaces import has_namespace
-from ..._base.kernel.ports import listening
+from ..._base.kernel.ports import listening, listens, programs
 from ..._base.system.distribution import lacks_apparmor_parser
 from ..._base.system.docker_process import read_unrepaired
 from ..._base.system.host import Host
-from ..._cluster.membership.ports import DATA_PATH_PORT
+from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT
 from ..._cluster.membership.read_files import read_cluster_files
 from ..._cluster.nodes.model import WINDOWS
 from ..._hosts.daemon.read_data_folder import stranded_folder
@@ -92,6 +92,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["updates"] = asdict(read_updates(host))
     evidence["stacked_labels"] = read_stacked(evidence["containers"])
     evidence["listening"] = [*listening()]
+    evidence["gossip_holder"] = "" if listens("dockerd", GOSSIP_PORT) else programs().get(f"{GOSSIP_PORT}/tcp", "")
     evidence["unrepaired"] = [fault for faults in read_unrepaired(host).values() for fault in faults]
     evidence["rejoin"] = read_rejoin(host, evidence)
     evidence["floating"] = read_floating(host)

@@ -13,10 +13,11 @@ from typing import Any
 from ....module_utils._base.core.docker_names import INGRESS_SANDBOX
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
+from ....module_utils._cluster.membership.ports import GOSSIP_PORT
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, MESH, WAITING_SECONDS, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.evidence.namespaces import is_balancer_hidden
 from ....module_utils._services.secrets.use import IN_PROGRESS
-from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
+from ..findings.cases import BALANCER, INTERFACE, PATH, PORT, SIZE, UNDERLAY, Case
 from ..findings.model import Arguments, Finding, Repair, observed
 from ..findings.repairs import RESTART, RESTART_FIX, link_up, parameter, repair, rule_removal, text
 from .checks_containers import link_to, missing_routes
@@ -177,6 +178,11 @@ def _without_sandbox(host: HostState) -> Case:
         repair=RESTART,
     )
     causes = frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE))
+    if holder := host.evidence.get("gossip_holder"):
+        # neither a restart nor a new join helps before, and the join would leave the host outside of the swarm
+        cause = f"{holder} uses port {GOSSIP_PORT}/tcp, so Docker cannot start the networks of the swarm"
+        fix = "Stop this program, or give it another port. Then restart Docker on this node"
+        finding, causes = replace(finding, cause=cause, fix=fix, repair=None), causes | UNDERLAY
     return Case(finding, BALANCER, frozenset((host.name,)), causes=causes, closes=(host.name, MESH))
 
 

@@ -245,3 +245,12 @@ def test_no_packet_of_a_client_arrives_against_a_finding_for_its_port(hosts):
     assert "(F118)" in of_node
     assert "arrives." not in of_node
     assert "No hop stops this packet" in of_node
+
+
+@pytest.mark.parametrize("holder", ["", "consul"])
+def test_no_restart_is_advised_while_another_program_has_the_gossip_port(hosts, holder):
+    destroy(hosts, "node3", "ingress_sbox")
+    fail_port(hosts, "node3")
+    hosts["node3"]["gossip_holder"] = holder
+    (found,) = advised(hosts)
+    assert (found.id, bool(found.commands), found.cause.startswith("consul uses port 7946/tcp")) == ("F54", not holder, bool(holder))
