@@ -1135,7 +1135,7 @@ F118-unknown-cause-that-a-restart-removes:
   area: routes
   says: [Other nodes answer]
   inject: |
-    on node3 balancer ingress ip rule add priority 100 blackhole
+    on node3 balancer ingress ip rule add priority 100 not to 10.20.0.0/24 blackhole
     on node1 'if curl --silent --max-time 3 --output /dev/null 10.97.0.13:8081; then false; fi'
   undo: on node3 balancer ingress ip rule delete priority 100
 
