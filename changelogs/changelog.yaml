@@ -468,6 +468,7 @@ releases:
           skips the SNAT of the routing mesh, and a program that listens only on IPv6.
         - doctor - a service whose hostname is the name of another one no longer causes F193, and a restart of Docker on each node.
         - doctor - a node behind NAT need not reach its own ports at its public address.
+        - doctor - finds config-only networks with the same range on Engine 29, too.
         - doctor - no false alarm for a ``docker_gwbridge`` whose interface has another
           name, or for anything that a connection has passed.
         - doctor - no longer advises a restart of healthy nodes if the gossip port

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions import read_allocation
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.read_config_only import STORE
 from fakes.engine import FakeEngine
@@ -16,13 +17,22 @@ POOL = {"subnet": "10.50.0.0/24", "gateway": "10.50.0.1", "ip_range": "10.50.0.6
 STORED = {"PreferredPool": "10.50.0.0/24", "SubPool": "10.50.0.64/27", "Gateway": "10.50.0.1", "AuxAddresses": {}}
 
 
-def test_a_changed_subnet_of_a_config_only_network_is_noticed(run_module, tmp_path):
+def with_config_only_network(tmp_path):
     engine = FakeEngine("10.0.0.11", version="29.7.2", data_root=str(tmp_path), on_this_host=True)
     identity = engine.do(Call("POST", "/networks/create", body={"Name": "lan-config", "ConfigOnly": True}))["Id"]
     key = f"docker/network/v1.0/network/{identity}/".encode()
     record = json.dumps({"id": identity, "ipamV4Config": json.dumps([STORED])}).encode()
     (tmp_path / STORE).parent.mkdir(parents=True)
     (tmp_path / STORE).write_bytes(key + bytes(100) + key + (123).to_bytes(8, "little") + record + b"\xff\0")
+    return engine
+
+
+def test_the_doctor_reads_the_range_of_a_config_only_network(tmp_path):
+    assert read_networks(with_config_only_network(tmp_path), (), ())["lan-config"]["ranges"] == [POOL["ip_range"]]
+
+
+def test_a_changed_subnet_of_a_config_only_network_is_noticed(run_module, tmp_path):
+    engine = with_config_only_network(tmp_path)
 
     def planned(pool):
         network = {"name": "lan-config", "config_only": True, "subnets": [pool]}

@@ -24,6 +24,7 @@ from ..._hosts.daemon.updates import STACKED_LABEL
 from ..._networks.connectivity.read_programs import read_program_ports
 from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.model import read_network, subnets_of
+from ..._networks.definitions.read_config_only import with_stored_subnets
 from ..._networks.definitions.read_overlays import read_endpoints
 from ..._services.local_data.read_containers import read_loose_database
 from .read_host import STOPPED, process_state, text_of
@@ -78,7 +79,7 @@ def read_networks(engine: Any, vnis: Collection[int], containers: Sequence[Shown
     found: dict[str, Shown] = {}
     attached = {name for container in containers for name in container["networks"]}
     # names are not unique, and those of the swarm come first
-    networks = sorted(engine.get("/networks") or (), key=lambda network: network.get("Scope") != "swarm")
+    networks = sorted(with_stored_subnets(engine, engine.get("/networks") or ()), key=lambda network: network.get("Scope") != "swarm")
     overlays = {each["Id"]: balancer_name(each["Id"], bool(each.get("Ingress"))) for each in networks if each.get("Driver") == "overlay"}
     balancers = find_balancers(overlays.values())
     for listed in networks:
