@@ -26,6 +26,7 @@ LARGE, SIMILAR = 1000, 1.25
 FIRST_OF_PART = 2
 _WORD = re.compile(r"\barp|[a-z][a-z0-9_-]{3,}|\d+(?:\.\d+){3}|\b\d{4,5}\b")
 """What a symptom and a difference can share. The counts of packets name ARP, with which the names of its sysctls begin."""
+_COMMON = frozenset(("rule", "route", "program", "interface", "service", "kernel", "docker", "dockerd", "with", "from"))
 _PORT = re.compile(r"\b(\d+)/(?:tcp|udp)\b|(?:\bport |[\d.\]]{7}:)(\d+)\b")
 _NUMBER = re.compile(r"(?<![\w./-])\d+(?![\w.])")
 
@@ -92,7 +93,7 @@ def ranked(found: Sequence[Difference], parts: Sequence[str], symptom: str) -> l
     First comes what has a port of the symptom or its errors. Then come a few of each part, so that one long part does not hide the
     others. Among these, the one that shares more words with the symptom is first.
     """
-    words = set(_WORD.findall(symptom.lower())) - {"rule", "route", "program", "interface", "service", "kernel", "docker", "with", "from"}
+    words = set(_WORD.findall(symptom.lower())) - _COMMON
     ports = {port for pair in _PORT.findall(symptom) for port in pair if port}
     places: Counter[tuple[str, str]] = Counter()
     scored = []

@@ -148,6 +148,12 @@ def test_a_difference_with_a_port_of_the_symptom_is_first_and_then_the_one_with_
     assert [found.index(difference) for difference in ordered] == [4, 3, 2, 1, 0]
 
 
+def test_the_source_of_an_error_ranks_no_difference() -> None:
+    socket = Difference("node3", ["node1"], "listeners", "a socket of dockerd on *:8080/tcp", None, "")
+    sysctl = Difference("node3", ["node1"], "network parameters", "net.ipv4.conf.eth0.arp_ignore", "8", "0")
+    assert ranked([socket, sysctl], ("listeners", "network parameters"), "ARP 10, 10 node3 dockerd: no route to host") == [sysctl, socket]
+
+
 def test_a_rule_that_drops_packets_only_on_the_failing_node_is_the_first_evidence(hosts: Hosts) -> None:
     for host in hosts.values():
         host["details"]["drops"] = {"iptables -t filter -P INPUT DROP": 900}
