@@ -25,7 +25,7 @@ from .._plan.phases import PHASES
 from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
-from .._roles.firewall_role.limits import missed_limits, requested_limits
+from .._roles.firewall_role.limits import limit_mistakes, missed_limits, requested_limits
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, inventory_of, role_of
 from .._runtime.output import in_our_playbook
 from .declared import parsed_variables
@@ -91,19 +91,19 @@ def with_loaded_limits(action: Any, raw: Mapping[str, Any], caller: Variables, l
     kept = requested_limits(own)
     # a template that needs swarm_published fails without it
     alone = parsed_variables(action, {name: value for name, value in raw.items() if name == PUBLISHED or name not in loaded})
+    merged = {**raw, **loaded}
     if own.source(PUBLISHED) == PUBLISHED and (source not in loaded or alone.problems_of(PUBLISHED)):
         # its own firewall_published decides what becomes of a loaded swarm_published
-        decided = {**raw, **loaded, PUBLISHED: raw[PUBLISHED]}
         if not kept:
-            return decided
-        added = without(requested_limits(parsed_variables(action, decided)), kept)
-        return {**raw, PUBLISHED: [limit.shown() for limit in (*kept, *added)]}
-    source = source if source in loaded else next(iter(loaded))
-    if own.problems_of(PUBLISHED) or (own.value(PUBLISHED) and not kept):
+            return merged
+    elif own.problems_of(PUBLISHED) or (own.value(PUBLISHED) and not kept):
         return raw
-    of_tasks = parsed_variables(action, {**raw, **loaded, PUBLISHED: loaded[source]})
-    # a template can need facts that only the hosts of the play have
-    added = without(requested_limits(caller if of_tasks.problems_of(PUBLISHED) else of_tasks), kept)
+    else:
+        source = source if source in loaded else next(iter(loaded))
+        merged[PUBLISHED] = loaded[source]
+    of_tasks = parsed_variables(action, merged)
+    # a template can need facts that only the hosts of the play have, or name a loaded port again
+    added = without(requested_limits(caller if limit_mistakes(of_tasks) else of_tasks), kept)
     return {**raw, own.source(PUBLISHED) or source: [limit.shown() for limit in (*kept, *added)]}
 
 

@@ -49,7 +49,8 @@ class Need(NamedTuple):
     new: Sequence[Port] = ()
 
 
-def _mistakes(own: Variables) -> list[str]:
+def limit_mistakes(own: Variables) -> list[str]:
+    """Return what is wrong with the limits of a host."""
     try:
         problems = own.problems_of("firewall_published")
         if not problems:
@@ -61,7 +62,7 @@ def _mistakes(own: Variables) -> list[str]:
 
 def requested_limits(own: Variables) -> Sequence[Published]:
     """Return the limits that the inventory has for a host. A mistake in them stops only a run that opens a port."""
-    if not own.source("firewall_published") or own.value("firewall_state") == "absent" or _mistakes(own):
+    if not own.source("firewall_published") or own.value("firewall_state") == "absent" or limit_mistakes(own):
         return ()
     return parse_published(own.value("firewall_published") or ())
 
@@ -130,7 +131,7 @@ def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:
     needs = {}
     for host in hosts:
         own = run.site[host]
-        if is_outdated or _mistakes(own) or limits_for(requested_limits(own), new):
+        if is_outdated or limit_mistakes(own) or limits_for(requested_limits(own), new):
             needs[host] = Need(ports, opening_on(run, host, nodes.reported.get(host, ()), services, new))
     return needs
 
@@ -214,7 +215,7 @@ def down_problems(run: Run, report: Document, limits: Sequence[Published], ports
 
 def inventory_problems(run: Run) -> list[str]:
     """Return the mistakes that would leave a new port without its limit."""
-    mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
+    mistakes = [text for request in run.hosts.limits for text in limit_mistakes(run.site[request["host"]])]
     return [*mistakes, *misplaced_limits(run, run.hosts.manager)]
 
 
@@ -230,7 +231,7 @@ def limit_requests(run: Run, manager: str, deploys: bool) -> list[NeededLimits]:
         needs = [by_host.get(host, Need()) for by_host in (of_services, of_containers, of_new_nodes)]
         new = [port for need in needs for port in need.new]
         limits = cut_to(requested_limits(run.site[host]), [port for need in needs for port in need.ports])
-        if limits or (new and _mistakes(run.site[host])):
+        if limits or (new and limit_mistakes(run.site[host])):
             request = NeededLimits(
                 host=host,
                 limits=[limit.shown() for limit in limits],
