@@ -47,13 +47,15 @@ def test_a_worker_that_filters_the_loaded_list_stays_as_it_was(play, tmp_path):
 @pytest.mark.parametrize(
     "loaded",
     [
-        pytest.param(loading({**LIMIT, "sources": ["{{ network_of_manager }}"]}), id="a value that only the manager has"),
+        pytest.param(loading({**LIMIT, "sources": ["{{ lans.admin }}"]}), id="a value that only the manager has"),
         pytest.param(loading(LIMIT, {**LIMIT, "port": 9323}), id="a port that the template names, too"),
         pytest.param({**loading({**LIMIT, "port": 7000}), "firewall_published": [LIMIT]}, id="both variables"),
     ],
 )
 def test_the_template_of_a_worker_loses_no_loaded_limit(play, tmp_path, loaded):
-    done = deploy(play, tmp_path, {**OF_INVENTORY, "network_of_manager": "192.0.2.0/24"}, {**OF_INVENTORY, **EXTENDED}, loaded)
+    # without a variable of this name, the worker would get that of the play
+    worker = {**OF_INVENTORY, **EXTENDED, "lans": {}}
+    done = deploy(play, tmp_path, {**OF_INVENTORY, "lans": {"admin": "192.0.2.0/24"}}, worker, loaded)
     assert ("w1", "firewall") in done.changes, "port 9000 is open to any client on w1"
     (limit,) = done.of("firewall")["w1"]["published"]
     assert (limit["port"], limit["sources"]) == ("9000", ["192.0.2.0/24"])
