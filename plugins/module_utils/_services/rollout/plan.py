@@ -6,34 +6,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Sequence
+from dataclasses import replace
 
-from ..._base.core.errors import about, at
+from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
-from ..._base.core.stack import stack_problems, stack_warnings
-from ..._base.core.table import Difference, Json, differences, dig, merged
-from ..._cluster.nodes.model import takes_tasks
-from ..._networks.definitions.capacity import check_capacity
+from ..._base.core.stack import stack_problems
+from ..._base.core.table import Difference, Json, differences, merged
 from ..._networks.definitions.parallel import without_moving_options
-from ..._networks.definitions.traits import with_planned
 from ..endpoints.port_change import as_port_change
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries, with_schedules
 from ..local_data.auto_pins import KEEPS_TASKS, AutoPins
-from ..local_data.data_steps import judge_first_starts, judge_steps
-from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
-from ..secrets.model import sops_problems
-from ..spec.dead_ports import dead_alias_warnings, dead_port_warnings
-from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
-from ..spec.node_size import check_sizes
 from ..spec.references import fill_in_ids, with_names
 from ..spec.schedule import has_running_run
-from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_windows, task_count
 from ..spec.spec import (
     all_options,
     exact_spec,
@@ -44,49 +34,23 @@ from ..spec.spec import (
     without_old_platforms,
 )
 from ..spec.suspended_ports import has_suspended_ports
-from ..spec.traefik import traefik_gap, unreachable_by_traefik
-from ..spec.volume_names import check_volume_names
 from ..spec.writes import write_service
 from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
+from .draft import Draft
 from .exclusive import Unlisted, check_teams, find_unlisted
 from .model import RequestedServices, Services, updating
 from .old_objects import remove_old_objects
 from .problems import (
     immutable_options,
     missing_image,
-    missing_ingress,
     missing_objects,
-    monitor_warnings,
-    names_of_several_services,
-    option_conflicts,
-    ports_of_several_services,
-    start_first_warnings,
     suspended_ports,
 )
+from .rules import check_ingress, check_services
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
 PORT_OPTIONS = ("publish", "endpoint_mode")
-
-
-@dataclass
-class _Draft:
-    """The parts of the plan, while it is built. New registry credentials alone do not make a service `changed`."""
-
-    after: dict[str, Item]
-    pins: AutoPins
-    problems: list[Problem] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
-    waits: list[Step] = field(default_factory=list)
-    removals: list[Step] = field(default_factory=list)
-    updates: list[Step] = field(default_factory=list)
-    creations: list[Step] = field(default_factory=list)
-    changed: set[str] = field(default_factory=set)
-    immutable: set[str] = field(default_factory=set)
-
-    def note(self, problems: Iterable[Problem], warnings: Iterable[str]) -> None:
-        self.problems += problems
-        self.warnings += warnings
 
 
 def plan_services(requested: RequestedServices, found: Services, assumed: bool = False) -> Plan[Services]:
@@ -117,7 +81,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     requested = replace(requested, items=items, exact=exact)
     present = [item for item in requested.items if item.state == "present"]
     remaining = {item.name: item for item in found.items if item not in removed}
-    draft = _Draft(remaining, pins, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
+    draft = Draft(remaining, pins, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
     draft.problems += mistakes
     draft.note(unlisted.problems, unlisted.warnings)
     draft.note(*check_teams(requested.items, found.items, requested.reach))
@@ -133,9 +97,9 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
             _plan_recreation(draft, item, requested.former[item.name], requested, found)
         else:
             _plan_new(draft, item, requested, found)
-    _check(draft, present, requested, found)
+    check_services(draft, present, requested, found)
     if not assumed:
-        _check_ingress(draft, requested, found)
+        check_ingress(draft, requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *updates, *draft.creations)
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
@@ -151,64 +115,7 @@ def find_removed(requested: RequestedServices, found: Services) -> tuple[list[It
     return [*absent, *unlisted.services], unlisted
 
 
-def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices, found: Services) -> None:
-    """Add the problems and warnings about the services as they will be."""
-    by_name = {item.name: item for item in found.items}
-    steps = [*draft.updates, *draft.creations]
-    draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
-    draft.problems += ports_of_several_services(draft.after, present)
-    draft.warnings += names_of_several_services(draft.after, draft.changed)
-    draft.warnings += unreachable_by_traefik(draft.after, draft.changed)
-    draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout, requested.timeout_name)
-    draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
-    sent = {step.name for step in steps}
-    draft.warnings += requested.logins.warnings([draft.after[item.name] for item in present if item.name not in sent])
-    traits = with_planned(found.traits, requested.planned_traits)
-    bodies = {step.name: step.call.body for step in steps}
-    for item in present:
-        draft.warnings += label_warnings(item)
-        spec = bodies.get(item.name) or draft.after[item.name].document["Spec"]
-        draft.warnings += [*dead_port_warnings(item, spec, traits), *dead_alias_warnings(item, spec, traits)]
-    entries = {item.name: item for item in present}
-    waits = requested.wait_timeout is not None
-    for step in steps:
-        draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes, waits))
-        draft.warnings += declaration_warnings(entries[step.name], step.call.body)
-        draft.warnings += start_first_warnings(entries[step.name], step)
-        if step.replaces_tasks or step.restore:
-            draft.warnings += filter(None, [traefik_gap(step.call.body)])
-    of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins)
-    of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
-    draft.note(of_changes.problems, of_changes.warnings)
-    draft.note(of_first_starts.problems, of_first_starts.warnings)
-    changed = [item for item in present if item.name in draft.changed]
-    for item in changed:
-        _check_env(draft, item, by_name.get(item.name))
-    draft.note(*check_host_network(changed, by_name, draft.after))
-    draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
-    if waits and not requested.only_possible:
-        draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
-    if found.nodes:
-        _check_capacity(draft, present, found, requested.planned_encryption)
-
-
-def _check_ingress(draft: _Draft, requested: RequestedServices, found: Services) -> None:
-    problems = missing_ingress([*draft.updates, *draft.creations], found.items, with_planned(found.traits, requested.planned_traits))
-    if requested.follows_unknown_tasks:
-        draft.warnings += map(str, problems)
-    else:
-        draft.problems += problems
-
-
-def _check_env(draft: _Draft, item: Item, current: Item | None) -> None:
-    old = set(current.values["env"] if current else ())
-    for variable in item.values.get("env") or ():
-        if variable not in old:
-            name, _sign, value = variable.partition("=")
-            draft.problems += sops_problems(at(item.where, f"env.{name}"), value.encode(errors="replace"))
-
-
-def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Services) -> None:
+def _plan_new(draft: Draft, item: Item, requested: RequestedServices, found: Services) -> None:
     """Plan an entry for a service that does not exist yet."""
     draft.problems += missing_image(item) + stack_problems(item, None, requested.stacks.get(item.name, ""), ())
     draft.creations.append(_create(item, requested.logins.labeled(service_spec(item, item.name in requested.exact)), found))
@@ -216,32 +123,7 @@ def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Se
     draft.changed.add(item.name)
 
 
-def _check_capacity(draft: _Draft, present: Sequence[Item], found: Services, planned: Mapping[str, bool]) -> None:
-    """Add the problems and warnings about nodes and addresses, for all services as they will be."""
-    candidates = Candidates(found.nodes)
-    active = [node for node in found.nodes if takes_tasks(node)]
-    tasks = {item.name: _concurrent_tasks(item, candidates, found) for item in draft.after.values()}
-    encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
-    draft.note(*check_windows(present, draft.after, candidates, encrypted, found.ingress))
-    draft.note(*check_placement(present, frozenset(draft.changed), draft.after, found.nodes))
-    draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed, candidates.active_ids))
-
-
-def _concurrent_tasks(item: Item, candidates: Candidates, found: Services) -> int:
-    """Return how many tasks a service runs at the same time.
-
-    For a global service, the number from the swarm, or the number of suitable nodes.
-
-    Completed tasks of a job (ServiceStatus.CompletedTasks since API 1.41) do not count.
-    """
-    nodes = len(candidates.active(item.values))
-    if item.values["mode"] == "global":
-        nodes = found.desired_tasks.get(item.id, nodes)
-    completed = dig(item.document, ("ServiceStatus", "CompletedTasks")) or 0
-    return task_count(item.values, nodes, int(completed))
-
-
-def _plan_existing(draft: _Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
+def _plan_existing(draft: Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
     """Plan an entry for an existing service: no change, an update, or a removal and a new service."""
     exact = item.name in requested.exact
     values = all_options(item) if exact else item.values
@@ -297,7 +179,7 @@ def _binds_new_tasks(changes: Sequence[Difference], is_forced: bool) -> bool:
     return replaces and "placement.constraints" in options
 
 
-def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices, found: Services) -> None:
+def _plan_credentials(draft: Draft, current: Item, requested: RequestedServices, found: Services) -> None:
     """Plan new registry credentials for a service without other changes. Its spec stays as it is, so that its tasks stay, too."""
     registry = registry_for(current, None)
     if not requested.logins.outdated(registry, current):
@@ -311,7 +193,7 @@ def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices
     draft.updates.append(replace(step, description=description, call=call, impact=impact, replaces_tasks=False))
 
 
-def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
+def _plan_recreation(draft: Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
     """Plan the creation of a service that is removed, or that an earlier attempt of this run has removed."""
     old, current = current.document["Spec"], without_old_platforms(item, current)
     exact = item.name in requested.exact

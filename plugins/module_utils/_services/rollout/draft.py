@@ -1,0 +1,34 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The parts of a plan of services, while it is built."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from ..._base.core.item import Item
+from ..._base.core.plan import Problem, Step
+from ..local_data.auto_pins import AutoPins
+
+
+@dataclass
+class Draft:
+    """The parts of the plan, while it is built. New registry credentials alone do not make a service `changed`."""
+
+    after: dict[str, Item]
+    pins: AutoPins
+    problems: list[Problem] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    waits: list[Step] = field(default_factory=list)
+    removals: list[Step] = field(default_factory=list)
+    updates: list[Step] = field(default_factory=list)
+    creations: list[Step] = field(default_factory=list)
+    changed: set[str] = field(default_factory=set)
+    immutable: set[str] = field(default_factory=set)
+
+    def note(self, problems: Iterable[Problem], warnings: Iterable[str]) -> None:
+        self.problems += problems
+        self.warnings += warnings
