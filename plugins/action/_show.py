@@ -15,8 +15,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import LastLines, Outcome
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.objects_alone import is_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import site_outcome
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import leave_out, readable, show_result
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PHASE, SITE_PLAN
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FAULTS, leave_out, readable, show_result, take
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
@@ -28,11 +28,11 @@ class ActionModule(ActionBase):
     """
 
     _requires_connection = False
-    _VALID_ARGS = frozenset(("msg", "error", "result", "omitted", "next", "outcome"))
+    _VALID_ARGS = frozenset(("msg", "error", "result", "omitted", "next", "outcome", "faults"))
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Print the lines, and return them for callbacks."""
+        """Print the lines, and return them for callbacks. A result, or the option `faults`, fails for the faults of earlier tasks."""
         super().run(tmp, task_vars)
         options = self._task.args
         if "error" in options:
@@ -51,6 +51,10 @@ class ActionModule(ActionBase):
             show_result(done, omitted, following)
         else:
             leave_out(omitted)
+        # a phase of site can have a result of its own
+        is_last = options.get("faults") or (done and SITE_PHASE.name not in (task_vars or {}))
+        if is_last and (faults := take(FAULTS)):
+            return refusal(self, faults)
         return {"changed": False, "msg": [*lines, *done, *omitted, *following], "_ansible_verbose_override": True}
 
 

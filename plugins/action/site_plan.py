@@ -29,7 +29,14 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_rol
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, leave_out, readable, show_result
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
+    FAULTS,
+    count_warnings,
+    leave_out,
+    readable,
+    remember,
+    show_result,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
 RECORD = {"role": "live_manager", "tasks": "applied"}
@@ -44,7 +51,7 @@ class ActionModule(ActionBase):
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return the plan. Fails if it has problems, if it is not the approved one, and on request if it has changes."""
+        """Return the plan. Fails if it has problems, if it is not the approved one, or only faults are left."""
         super().run(tmp, task_vars)
         path, checking = self._task.args.get("path") or "", self._task.check_mode
         if self._task.args.get("_applied"):
@@ -58,6 +65,7 @@ class ActionModule(ActionBase):
         edge_lines, edge_warnings = announce(run, plan, hosts_in_limit(self._task))
         warnings = tuple(map(censored_message, (*plan.warnings, *edge_warnings)))
         plan = replace(plan, warnings=warnings, problems=tuple(map(censored_message, plan.problems)))
+        plan = replace(plan, faults=tuple(map(censored_message, plan.faults)))
         diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
         # Ansible shows a diff only for a task that has changed something
         _show(run, plan, [] if checking else diffs, edge_lines)
@@ -83,6 +91,9 @@ class ActionModule(ActionBase):
         if not includes:
             # the playbook ends here, and the summary of the plan is its result
             show_result((), unlisted.open_ports, unlisted.removals)
+            if plan.faults:
+                return refusal(self, plan.faults)
+        remember(FAULTS, plan.faults)
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
         files = {"_includes": includes, SHARED: shared_files(run, includes)}

@@ -100,7 +100,7 @@ class ActionModule(ActionBase):
         result = apply_stacks(request, plans, not context.only_changed, run_module, run_all)
         self._remove_tmp_path(self._connection._shell.tmpdir)
         shown = ("changed", "steps", "diff", "failed", "unreachable", "msg", "_release")
-        return {name: result[name] for name in (*shown, "warnings") if name in result}
+        return {**{name: result[name] for name in (*shown, "warnings") if name in result}, **_faults(*plans.values(), result)}
 
     def _validated(self, tmp: str | None, task_vars: dict[str, Any] | None) -> dict[str, Any]:
         """Return the options with their defaults, and the context, which Ansible does not validate."""
@@ -127,7 +127,13 @@ def _planned_result(plans: Mapping[str, Mapping[str, Any]], warnings: Sequence[s
     if steps:
         table = Plan(None, None, tuple(map(_read_step, steps))).table()
         diffs = [{"prepared": table}, *_of_all(plans, "diff")]
-    return {"changed": bool(steps), "steps": steps, "diff": diffs, "warnings": found}
+    return {"changed": bool(steps), "steps": steps, "diff": diffs, "warnings": found, **_faults(*plans.values())}
+
+
+def _faults(*results: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return the faults of plans and of modules. A module without steps does not run."""
+    faults = list(dict.fromkeys(fault for result in results for fault in result.get("faults", ())))
+    return {"faults": faults} if faults else {}
 
 
 def _of_all(plans: Mapping[str, Mapping[str, Any]], key: str) -> list[Any]:

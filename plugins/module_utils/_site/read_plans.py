@@ -201,6 +201,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         "steps": [step.shown() for step in plan.steps],
         "problems": [str(problem) for problem in plan.problems],
         "warnings": [*renamed, *plan.warnings],
+        "faults": [str(fault) for fault in plan.faults],
         "summary": work.summary(plan) if name == "firewall" else [],
         "prepared": name == "host" and bool(current.files),
         "results": {} if name in LARGE_RESULTS else outcome.returned,

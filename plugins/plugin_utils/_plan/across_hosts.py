@@ -54,9 +54,11 @@ def whole_plan(run: Run) -> SitePlan:
     unknown = run.site.unknown_variables(run.active)
     problems = _inventory_problems(run, results, unknown)
     warnings = list(site_warnings(run))
+    faults: list[str] = []
     for found in (_plan_members(run, plans), _plan_nodes(run, plans), loose_databases(run, plans), plan_limits(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
+        faults += found.get("faults", ())
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
         compared = judge_local_networks(run, LIVE_MANAGER_INFO)
@@ -70,7 +72,7 @@ def whole_plan(run: Run) -> SitePlan:
         problems += restarts["problems"]
         warnings += restarts["warnings"]
     warnings += preflight_warnings
-    plan = plan_site(plans, _other_phases(run), problems, warnings)
+    plan = plan_site(plans, _other_phases(run), problems, warnings, faults)
     assumed = not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active)
     return replace(plan, assumed=assumed)
 

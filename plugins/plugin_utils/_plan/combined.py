@@ -79,13 +79,17 @@ class SitePlan:
     """The sentence that names what was compared, if tags or `--limit` leave something out."""
     without_hosts: tuple[str, ...] = ()
     """The warnings as the modules return them, without the hosts that `warnings` puts before each."""
+    faults: tuple[str, ...] = ()
+    """What is still wrong after the changes. The run applies them, and then fails."""
 
     @property
     def status(self) -> str:
         """Return the status for scripts, since Ansible has the same exit code for drift and for errors."""
         if self.problems or self.unplanned:
             return "error"
-        return "changes" if self.changes else "unchanged"
+        if self.changes:
+            return "changes"
+        return "faults" if self.faults else "unchanged"
 
     @property
     def swarm(self) -> bool:
@@ -117,41 +121,45 @@ class SitePlan:
         changes = []
         for change in self.changes:
             changes.append({name: getattr(change, name) for name in fields if getattr(change, name)})
-        lists = {name: [*getattr(self, name)] for name in ("problems", "warnings", "roles", "unplanned", "unlisted")}
+        lists = {name: [*getattr(self, name)] for name in ("problems", "faults", "warnings", "roles", "unplanned", "unlisted")}
         return versioned("plan", {"status": self.status, "outcome": NOT_APPLIED, "changes": changes, **lists})
 
 
 def plan_site(
-    hosts: Mapping[str, Mapping[str, Json]], other_phases: Iterable[str] = (), problems: Iterable[str] = (), warnings: Iterable[str] = ()
+    hosts: Mapping[str, Mapping[str, Json]],
+    other_phases: Iterable[str] = (),
+    problems: Iterable[str] = (),
+    warnings: Iterable[str] = (),
+    faults: Iterable[str] = (),
 ) -> SitePlan:
     """Return the plan of the site.
 
-    `hosts` has the plans of each host by name. `problems` and `warnings` come from the comparison of the hosts.
+    `hosts` has the plans of each host by name. `problems`, `warnings` and `faults` come from the comparison of the hosts.
     """
     by_phase: dict[str, list[tuple[str, Json]]] = {}
     for host, plans in hosts.items():
         for name, plan in plans.items():
             by_phase.setdefault(plan.get("phase", name), []).append((host, plan))
     changes: dict[Change, list[Change]] = {}
-    problem_hosts: dict[str, dict[str, None]] = {text: {} for text in problems}
-    warning_hosts: dict[str, dict[str, None]] = {text: {} for text in warnings}
+    given = {"problems": problems, "warnings": warnings, "faults": faults}
+    places: dict[str, dict[str, dict[str, None]]] = {kind: {text: {} for text in texts} for kind, texts in given.items()}
     for phase in PHASES:
         for host, plan in by_phase.get(phase.name, ()):
             for change in _changes(phase, host, plan):
                 changes.setdefault(replace(change, where=()), []).append(change)
             place = {} if phase.manager else {host: None}
-            for text in plan["problems"]:
-                problem_hosts.setdefault(text, {}).update(place)
-            for text in plan["warnings"]:
-                warning_hosts.setdefault(text, {}).update(place)
+            for kind, of_kind in places.items():
+                for text in plan.get(kind, ()):
+                    of_kind.setdefault(text, {}).update(place)
     merged = sorted(map(_merged, changes.values()), key=lambda change: change.phase in LATER.values())
     return SitePlan(
         changes=tuple(merged),
-        problems=_texts(problem_hosts, len(hosts)),
-        warnings=_texts(warning_hosts, len(hosts)),
+        problems=_texts(places["problems"], len(hosts)),
+        warnings=_texts(places["warnings"], len(hosts)),
+        faults=_texts(places["faults"], len(hosts)),
         hosts=len(hosts),
         phases=frozenset((*by_phase, *other_phases)),
-        without_hosts=tuple(warning_hosts),
+        without_hosts=tuple(places["warnings"]),
     )
 
 

@@ -116,7 +116,7 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
             warnings += bridge_warnings(run)
         places = [record and EntryPlace(**record) for record in plan.get("_places", ())]
         problems = [_locate_ingress(run, locate(placed(place, text), lists)) for place, text in zip_longest(places, plan["problems"])]
-        messages = {"problems": problems, "warnings": warnings}
+        messages = {"problems": problems, "warnings": warnings, "faults": plan.get("faults", ())}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]
         found[name] = {**plan, **messages, "phase": phase}

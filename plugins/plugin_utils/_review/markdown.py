@@ -17,8 +17,8 @@ from .._plan.combined import SitePlan, places_text
 from .diffs import diff_lines
 from .table import CREATE, REMOVE, shown_changes, sign_of, summary, unlisted_text
 
-OF_CHANGES, OF_OTHERS = 32_000, 8_000
-"""The characters of the block of changes, and of each of the four others. GitHub refuses a comment with more than 65,536 characters."""
+OF_CHANGES, OF_OTHERS = 32_000, 6_400
+"""The characters of the block of changes, and of each of the five others. GitHub refuses a comment with more than 65,536 characters."""
 
 
 def markdown(plan: SitePlan, diffs: Sequence[Json] = ()) -> str:
@@ -29,6 +29,8 @@ def markdown(plan: SitePlan, diffs: Sequence[Json] = ()) -> str:
         parts += ["**Problems**", _block([*plan.problems, *unplanned])]
     if plan.changes:
         parts.append(_block(_changes(plan), "diff", OF_CHANGES))
+    if plan.faults:
+        parts += ["**Faults**", _block(plan.faults)]
     if plan.warnings:
         parts += ["**Warnings**", _block(plan.warnings)]
     if plan.unlisted:

@@ -39,7 +39,8 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
         lines += [(line, COLORS[sign_of(change)]) for line in row]
         if details and change.call:
             lines.append((f"       {change.call}", "dark gray"))
-    for title, texts, color in (("Warnings", plan.warnings, "purple"), ("Problems", plan.problems, "red")):
+    sections = (("Warnings", plan.warnings, "purple"), ("Faults", plan.faults, "red"), ("Problems", plan.problems, "red"))
+    for title, texts, color in sections:
         if texts:
             lines += [BLANK, (title, color)]
             lines += [(line, "") for text in texts for line in wrapped(text, WIDTH, "  - ")]
@@ -72,6 +73,9 @@ def summary(plan: SitePlan, details: bool = False) -> str:
     if plan.problems:
         count = len(plan.problems)
         return f"{count} {_noun('problem', count)}. Nothing was changed."
+    faults = f"{len(plan.faults)} {_noun('fault', len(plan.faults))}"
+    if not plan.changes and plan.faults:
+        return f"No change is planned, but {plan.subject or 'the swarm'} has {faults}."
     if not plan.changes and plan.subject:
         return f"Nothing to do for {plan.subject}."
     if not plan.changes and plan.scope:
@@ -86,7 +90,8 @@ def summary(plan: SitePlan, details: bool = False) -> str:
     counts = Counter(map(sign_of, shown))
     numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
     details_hint = "Add -v for details." if any(change.topics for change in shown) else ""
-    return " ".join(filter(None, (f"Plan for {plan.subject or hosts}: {numbers}.", plan.scope, details_hint)))
+    failure = f"The run then fails for {faults}." if plan.faults else ""
+    return " ".join(filter(None, (f"Plan for {plan.subject or hosts}: {numbers}.", failure, plan.scope, details_hint)))
 
 
 def shown_changes(plan: SitePlan, details: bool) -> list[Change]:

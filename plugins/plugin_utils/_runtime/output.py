@@ -34,6 +34,10 @@ from .node_names import with_names
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
+FAULTS = "faults"
+"""What is wrong although all steps are applied. The result of a task has them under this name, too."""
+DEFERS_FAULTS, HAS_FAULTS = "__defers_faults", "__has_faults"
+"""A role sets the first variable for its tasks if its last task reports their faults. The fact says that there are some."""
 FOLLOWING = "following"
 """The commands that the routes of the edge need after this run."""
 UNCHECKED = "unchecked"
@@ -57,7 +61,7 @@ def readable(run_action: ActionRun) -> ActionRun:
         has_lists = is_for_user and action._task.action.rpartition(".")[2] not in BUILD_LISTS
         with with_known_secrets(action, task_vars or {}, is_for_user):
             with nullcontext() if has_lists else with_names(action, of_nodes=not (is_for_user or action._task.no_log)):
-                result = _with_censored_error(run_action(action, tmp, task_vars))
+                result = _with_censored_error(_judge_faults(action._task, run_action(action, tmp, task_vars), task_vars or {}))
             if action._task.no_log:
                 return result
             _report_silent_ports(result.pop(SILENT_PORTS, ()), task_vars or {})
@@ -71,6 +75,20 @@ def readable(run_action: ActionRun) -> ActionRun:
         return _printed_once(action._task, result, task_vars or {})
 
     return _with_safeguards(run)
+
+
+def _judge_faults(task: Any, result: Json, variables: Json) -> Json:
+    """Keep the faults of a task for the last task of our playbook or role. Without one, this task fails."""
+    faults = [censored_message(fault) for fault in result.get(FAULTS, ())]
+    if not faults or result.get("failed"):
+        return result
+    if not (in_our_playbook(variables) or DEFERS_FAULTS in variables):
+        return {**result, FAULTS: faults, "failed": True, "msg": "\n".join(faults)}
+    # the plan has the same text after the names of its hosts
+    known = recall(FAULTS)
+    host = "" if task.run_once else f"{task.delegate_to or variables['inventory_hostname']}: "
+    remember(FAULTS, [host + fault for fault in faults if not any(line.endswith(fault) for line in known)])
+    return {**result, FAULTS: faults, "ansible_facts": {**result.get("ansible_facts", {}), HAS_FAULTS: True}}
 
 
 def _report_silent_ports(lines: Sequence[str], variables: Json) -> None:

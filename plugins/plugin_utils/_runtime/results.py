@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-ADDED = ("steps", "diff", "warnings", "deprecations")
+ADDED = ("steps", "diff", "warnings", "faults", "deprecations")
 """The return values that each run adds to the result."""
 
 
@@ -19,9 +19,9 @@ def merge_results(first: Mapping[str, Any], then: Mapping[str, Any]) -> dict[str
     for key in ADDED:
         if key in first or key in then:
             added[key] = [*(first.get(key) or []), *(then.get(key) or [])]
-    if "warnings" in added:
-        # a run that has not applied its steps yet plans again, with the same warnings
-        added["warnings"] = list(dict.fromkeys(added["warnings"]))
+    # a run that has not applied its steps yet plans again, with the same messages
+    for key in added.keys() & {"warnings", "faults"}:
+        added[key] = list(dict.fromkeys(added[key]))
     return {**first, **then, **added, "changed": bool(first.get("changed") or then.get("changed"))}
 
 

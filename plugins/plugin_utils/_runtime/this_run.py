@@ -47,6 +47,8 @@ def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict
     _since, state = LockState().read()
     if state:
         run["lock"] = state
+    # the result of a job in the background does not pass the action plugin
+    run["defers_faults"] = not action._task.async_val
     if "wait_timeout" in action._task.args:
         run["timeout_name"] = timeout_name(variables)
     return {"_run": run}

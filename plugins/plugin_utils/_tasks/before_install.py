@@ -55,5 +55,5 @@ def _plan(action: Any, module: str, variables: Mapping[str, Any]) -> Json:
     plan = result["plans"][module]
     if plan["problems"]:
         return {"failed": True, "changed": False, "msg": "\n".join(plan["problems"])}
-    shown = {name: plan[name] for name in ("steps", "diff", "warnings")}
+    shown = {name: plan[name] for name in ("steps", "diff", "warnings", "faults") if name in plan}
     return {**plan["results"], "changed": bool(plan["steps"]), **shown}

@@ -32,7 +32,7 @@ from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
-from .._runtime.output import UNCHECKED, ActionRun, is_ours, is_printed, readable, remember, warn_once
+from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, readable, remember, warn_once
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .declared import find_declared, keep_unread_entries, record_entries
@@ -271,6 +271,8 @@ def _for_output(action: Any, run: Run, result: Json) -> Json:
         revise_warnings(lambda text: "" if _is_in_plan(run, text) else text)
     if run.in_site and result.get("warnings"):
         result["warnings"] = [warning for warning in result["warnings"] if not _is_in_plan(run, warning)]
+    if result.get(FAULTS):
+        result[FAULTS] = [with_variables(fault, run.own.source) for fault in result[FAULTS]]
     if not result.get("failed"):
         # `after` has accepted a failure, which Ansible would still print
         result.pop("exception", None)

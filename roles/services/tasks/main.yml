@@ -12,3 +12,10 @@
 
 - name: Deploy secrets, configs and services, and check that they answer as before
   ansible.builtin.include_tasks: release.yml
+  vars:
+    __defers_faults: true  # noqa: var-naming[no-role-prefix]
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  when: __has_faults is defined

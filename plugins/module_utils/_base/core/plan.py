@@ -98,13 +98,17 @@ def empty_exclusive_list(kind: str, kept: Sequence[Any], removed: Sequence[str])
 
 @dataclass(frozen=True)
 class Plan(Generic[State]):
-    """The steps from the state `before` to the state `after`. If there is a problem, the module changes nothing."""
+    """The steps from the state `before` to the state `after`. If there is a problem, the module changes nothing.
+
+    A fault is still wrong after the steps. It stops no work, and the run fails at its end.
+    """
 
     before: State
     after: State
     steps: tuple[Step, ...] = ()
     problems: tuple[Problem, ...] = ()
     warnings: tuple[str, ...] = ()
+    faults: tuple[Problem, ...] = ()
 
     @property
     def changed(self) -> bool:

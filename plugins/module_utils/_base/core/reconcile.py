@@ -189,7 +189,7 @@ def _apply_in_parallel(work: Reconciliation[State], steps: Sequence[Step], outco
 def _verify(work: Reconciliation[State], outcome: Outcome) -> None:
     """Wait until the requested state is reached. If not, roll back, and raise NotReady with what failed and what was rolled back."""
     try:
-        found = _await(work, functools.partial(_remaining, work), watch=work.watch)
+        found = _await(work, functools.partial(_remaining, work, outcome), watch=work.watch)
     except NotReady as error:
         reasons = [str(error)]
     else:
@@ -223,10 +223,12 @@ def _roll_back(work: Reconciliation[State], outcome: Outcome) -> Sequence[str]:
     return additions
 
 
-def _remaining(work: Reconciliation[State], found: State) -> Sequence[str]:
+def _remaining(work: Reconciliation[State], outcome: Outcome, found: State) -> Sequence[str]:
     """Return what is not complete. `pending` comes first, since after a rollback by the swarm the steps never complete."""
     pending = work.pending(found)
-    return [step.description for step in work.plan(found).steps] or pending
+    plan = work.plan(found)
+    outcome.faults = plan.faults
+    return [step.description for step in plan.steps] or pending
 
 
 def _unsettled(work: Reconciliation[State], step: Step, found: State) -> Sequence[str]:
@@ -321,4 +323,8 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
         watched = {"progress": work.watch.shown(unfinished)}
     if error is not None:
         module.fail_json(msg=str(error), **outcome.shown(checking=False), **watched)
-    module.exit_json(**outcome.shown(module.check_mode), **watched)
+    result = {**outcome.shown(module.check_mode), **watched}
+    # an action plugin has more to do before its task fails
+    if outcome.faults and not Context.of(module.params).run.get("defers_faults"):
+        module.fail_json(msg="\n".join(result["faults"]), **result)
+    module.exit_json(**result)

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Callable, Generic, TypeVar
 
 from .lock_holder import Holder, Lock
-from .plan import Plan, Step
+from .plan import Plan, Problem, Step
 from .progress import Watch
 from .read_controller import Controller
 from .sensitive import hide_change
@@ -115,6 +115,7 @@ class Outcome:
         self.steps: list[Step] = []
         self.done = 0
         self.warnings: tuple[str, ...] = ()
+        self.faults: tuple[Problem, ...] = ()
         self.diff: list[dict[str, Any]] = []
         # the changed objects, with their real values
         self.before: dict[str, Any] = {}
@@ -141,7 +142,7 @@ class Outcome:
         if not self.done:
             self.diff, self.before, self.after = [], {}, {}
         self.next(plan.steps)
-        self.warnings = plan.warnings
+        self.warnings, self.faults = plan.warnings, plan.faults
         self.returned = dict(work.results(plan.after))
         before, after = work.show(plan.before), work.show(plan.after)
         changed = [name for name in {**before, **after} if before.get(name) != after.get(name)]
@@ -172,6 +173,7 @@ class Outcome:
             "changed": bool(steps),
             "steps": [step.shown() for step in steps],
             "diff": self.diff,
+            **({"faults": [str(fault) for fault in self.faults]} if self.faults else {}),
         }
 
 

@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A fault stops no work, and fails the run at its end."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from .conftest import CHANGED, Node
+from .test_own_plays import SERVICES, entries, in_project, include, playbook  # noqa: F401
+
+FAULT = "service web: it runs without its data. Name the copy to keep."
+ONE = {"m1": Node("manager")}
+FAULTY = {"m1": Node("manager", results={"services": {**CHANGED, "changed": True, "faults": [FAULT]}})}
+
+
+def plans(**named):
+    return {"*": {"*": {}, **named}}
+
+
+def test_site_does_all_its_work_and_then_fails(play):
+    planned = plans(networks={**CHANGED, "faults": [FAULT]}, services=CHANGED)
+    done = play("site", FAULTY, plans=planned, swarm_networks=[{"name": "back"}], swarm_services=entries("web"))
+    assert done.returncode == 2, done.output
+    assert done.changes == [("m1", "networks"), ("m1", "services")]
+    assert "The run then fails for 1 fault." in done.text
+    assert done.text.partition("Result: Applied the plan")[2].count(FAULT) == 1, done.output
+
+
+@pytest.mark.parametrize(("steps", "arguments", "status"), [({}, (), "faults"), (CHANGED, ("--check",), "changes")])
+def test_site_fails_without_any_change(play, tmp_path, steps, arguments, status):
+    planned, path = plans(services={**steps, "faults": [FAULT]}), tmp_path / "plan.json"
+    done = play("site", ONE, *arguments, plans=planned, swarm_services=entries("web"), site_plan_path=str(path))
+    assert (done.returncode, done.changes) == (2, []), done.output
+    assert "as defined" not in done.text
+    written = json.loads(path.read_text())
+    assert (written["status"], written["faults"]) == (status, [FAULT])
+
+
+def test_a_role_fails_in_its_last_task(play):
+    done = play(playbook({"tasks": [include(SERVICES, services_list=entries("web"))]}), FAULTY)
+    assert done.returncode == 2, done.output
+    assert FAULT in done.text.partition("Fail for the faults")[2], done.output
+
+
+def test_the_task_of_a_module_fails_after_its_steps(play):
+    done = play(playbook({"tasks": [{SERVICES: {"services": entries("web")}}]}), FAULTY)
+    assert (done.returncode, done.changes) == (2, [("m1", "services")]), done.output
+    assert FAULT in done.text
