@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The pin that a run sets without the option `pinned`, as a spec has it.
+"""A pin as a spec has it: a label, and a constraint that names one node.
 
-It has the label and the constraint of any pin, so restores, moves and drains treat both alike.
+The label also says whether the option `pinned` has asked for it. If not, the pin is no part of a release, and ends with the local data.
 """
 
 from __future__ import annotations
@@ -12,11 +12,29 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from ..._base.core.constraint import canonical, named_node
-from ..._base.core.table import Document, Json, dig
-from .local_data import PINNED_LABEL, is_pinned, mounts_of, written_data
+from ..._base.core.table import Document, Json, dig, nested
+from .local_data import PINNED_LABEL, is_pinned, mounts_of, refuses_pin, written_data
 
 AUTO = "auto"
-"""The value of PINNED_LABEL."""
+"""The value of PINNED_LABEL, and of the option, for the default pin."""
+NEVER = ""
+"""The option for a service that would get the default pin, and has `pinned: false`. It differs from False, which has no label."""
+
+
+def read_pinned(service: Document) -> bool | str:
+    """Return the option `pinned` of a service."""
+    spec = service.get("Spec") or {}
+    if refuses_pin(spec):
+        return NEVER
+    return AUTO if has_auto_pin(spec) else is_pinned(spec)
+
+
+def write_pinned(service: Json, value: bool | str) -> None:
+    """Set only the label. pinning.py adds the constraint to the entry."""
+    labels = nested(service, ("Spec", "Labels"))
+    labels.pop(PINNED_LABEL, None)
+    if value is not False:
+        labels[PINNED_LABEL] = {True: "true", AUTO: AUTO, NEVER: "false"}[value]
 
 
 def has_auto_pin(spec: Document) -> bool:
@@ -24,7 +42,7 @@ def has_auto_pin(spec: Document) -> bool:
 
 
 def pin_of(spec: Document) -> str:
-    """Return the constraint of a pin of either kind in its canonical form, "" without one."""
+    """Return the constraint of a pin in its canonical form, "" without one."""
     if not is_pinned(spec):
         return ""
     return next((canonical(text) for text in _constraints(spec) if named_node(text)), "")

@@ -26,8 +26,10 @@ CONCURRENT_LABEL = "meshwork.swarm.concurrent"
 """Mounts to which several tasks may write at once. The value is like that of DISPOSABLE_LABEL."""
 ABANDON_LABEL = "meshwork.swarm.abandon"
 """Data that the service may leave behind: earlier mounts, and hostnames of nodes, separated by commas."""
+KEEP_LABEL = "meshwork.swarm.keep"
+"""The hostname of the node whose copy of the data counts, if several nodes have one."""
 PINNED_LABEL = OUR_LABELS + "pinned"
-"""The label of the option `pinned`."""
+"""It is "true" or "false" as the option `pinned` is, and "auto" for the pin that a service gets without this option."""
 HOLD_LABEL = OUR_LABELS + "hold"
 """While its node is away, an operation keeps a service there with a placement of its own, and sets this label."""
 STOPPED_LABEL = OUR_LABELS + "stopped"
@@ -43,6 +45,12 @@ _WITHOUT_DATA = ("/dev", "/proc", "/sys", "/run", "/var/run", "/etc/localtime", 
 _WATCHED = ("/", "/var/log", "/var/lib/containerd")
 _DOCKER_ROOT = "/var/lib/docker"
 _MEDIA = ("/run/media", "/run/mount")
+_OF_HOST = re.compile(
+    r"^/(tmp|var/tmp|var/log|bin|sbin|lib|lib64|usr/(bin|sbin|lib|local/bin|share/(zoneinfo|ca-certificates|fonts))|etc/(ssl|pki))(/|$)"
+    r"|^/etc(/(hosts|hostname|passwd|group|machine-id|os-release))?$"
+    r"|\.(conf|cnf|cfg|ini|toml|ya?ml|xml|properties|env|sh|sql|pem|crt|key)$"
+)
+"""Logs, files of the system, and files with settings. A program can write to these, but does not keep its state there."""
 _FOR_EACH_TASK = re.compile(r"\{\{[^}]*\.Task\.(ID|Name)\b")
 
 
@@ -69,6 +77,13 @@ class LocalData:
 
     def __str__(self) -> str:
         return f"{self.kind} {self.source}"
+
+    @property
+    def has_state(self) -> bool:
+        """Whether a service would miss it. Many Compose files mount logs and settings without `:ro`."""
+        if self.kind == "volume":
+            return True
+        return not (_OF_HOST.search(posixpath.normpath(self.source)) or _belongs_to_node(self.source, Storage()))
 
 
 def local_data(spec: Document, storage: Storage | None = None) -> tuple[LocalData, ...]:
@@ -131,8 +146,13 @@ def unknown_declarations(spec: Document) -> list[tuple[str, str]]:
 
 
 def is_pinned(spec: Document) -> bool:
-    """Return whether the option `pinned` keeps the service on one node, with a constraint on its hostname or its ID."""
-    return PINNED_LABEL in (spec.get("Labels") or {})
+    """Return whether a pin keeps the service on one node, with a constraint on its hostname or its ID."""
+    return dig(spec, ("Labels", PINNED_LABEL)) not in (None, "false")
+
+
+def refuses_pin(spec: Document) -> bool:
+    """Return whether the service has `pinned: false`. Runs without its entry, such as `scale`, must know that too."""
+    return bool(dig(spec, ("Labels", PINNED_LABEL)) == "false")
 
 
 def mounts_of(spec: Document) -> list[Document]:
