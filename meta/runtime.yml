@@ -26,15 +26,15 @@ action_groups:
     - cluster_info
     - configs
     - containers
-    - evidence
+    - _evidence
     - gwbridge
-    - image_references
-    - images
+    - _image_references
+    - _images
     - ingress_network
     - membership
     - networks
     - nodes
-    - probe
+    - _probe
     - restore
     - secrets
     - services
@@ -123,13 +123,13 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     cluster_info:
       action_plugin: meshwork.swarm.read
-    evidence:
+    _evidence:
       action_plugin: meshwork.swarm.read
-    image_references:
+    _image_references:
       action_plugin: meshwork.swarm.read
-    preflight_host:
+    _preflight_host:
       action_plugin: meshwork.swarm.read
-    probe:
+    _probe:
       action_plugin: meshwork.swarm.read
     configs:
       action_plugin: meshwork.swarm.run
@@ -147,9 +147,9 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     nodes:
       action_plugin: meshwork.swarm.run
-    open_ports:
+    _open_ports:
       action_plugin: meshwork.swarm.run
-    repair:
+    _repair:
       action_plugin: meshwork.swarm.run
     restore:
       action_plugin: meshwork.swarm.run

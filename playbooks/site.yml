@@ -15,7 +15,7 @@
       ansible.builtin.import_tasks: "tasks/plan_{{ 'objects' if ansible_run_tags is subset(['networks', 'services', 'stacks']) else 'hosts' }}.yml"
 
     - name: Show the plan
-      meshwork.swarm.site_plan:
+      meshwork.swarm._site_plan:
         path: "{{ site_plan_path | default(omit) }}"
       register: site_plan
       run_once: true

@@ -21,5 +21,5 @@
     label: "{{ site_phase.tasks }}"
 
 - name: Plan the changes of each host
-  meshwork.swarm.host_plan:
+  meshwork.swarm._host_plan:
   register: site_host_plan

@@ -68,7 +68,7 @@ class ActionModule(ActionBase):
         planned: dict[str, Any] = {"plans": context.plans}
         if set(planned["plans"]) != {entry["name"] for entry in request.entries}:
             with without_log(self):
-                planned = self._execute_module(f"{COLLECTION}host_plan", {"plans": [*request.entries]}, task_vars=task_vars)
+                planned = self._execute_module(f"{COLLECTION}_host_plan", {"plans": [*request.entries]}, task_vars=task_vars)
         if planned.get("failed"):
             return {"failed": True, "msg": planned.get("msg", "")}
         plans = planned["plans"]

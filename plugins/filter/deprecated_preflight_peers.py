@@ -34,7 +34,7 @@ options:
 
 RETURN = r"""
 _value:
-  description: The option O(meshwork.swarm.preflight_host#module:peers) of the module M(meshwork.swarm.preflight_host).
+  description: The option O(meshwork.swarm.preflight_host#module:peers) of the module M(meshwork.swarm._preflight_host).
   type: list
   elements: dict
 """

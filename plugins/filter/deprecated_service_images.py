@@ -16,7 +16,7 @@ deprecated:
   alternative: Use the role meshwork.swarm.images.
 author: The meshwork.swarm contributors (@meshwork)
 description:
-  - Returns each image once, as the option C(images) of M(meshwork.swarm.image_references).
+  - Returns each image once, as the option C(images) of M(meshwork.swarm._image_references).
   - Reads the Compose files of the stacks on the controller. Stacks with a mistake are left out, since M(meshwork.swarm.stacks) reports it.
 positional: _input, stacks, copied, source
 options:

@@ -17,11 +17,11 @@ deprecated:
 author:
   - The meshwork.swarm contributors (@meshwork)
 description:
-  - Creates a report from the results of M(meshwork.swarm.probe) on each host, and from the return value of M(meshwork.swarm.cluster_info).
+  - Creates a report from the results of M(meshwork.swarm._probe) on each host, and from the return value of M(meshwork.swarm.cluster_info).
 positional: untested, facts
 options:
   _input:
-    description: The return values of M(meshwork.swarm.probe), one for each host.
+    description: The return values of M(meshwork.swarm._probe), one for each host.
     type: list
     elements: dict
     required: true

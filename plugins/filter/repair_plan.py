@@ -15,7 +15,7 @@ description:
   - Returns the repairs of each host. The role C(meshwork.swarm.mend) uses them.
 options:
   _input:
-    description: The findings of M(meshwork.swarm.diagnosis).
+    description: The findings of M(meshwork.swarm._diagnosis).
     type: list
     elements: dict
     required: true

@@ -17,11 +17,11 @@ description:
 positional: after, repairs
 options:
   _input:
-    description: C(findings) of M(meshwork.swarm.diagnosis) and C(results) of M(meshwork.swarm.probe) on all hosts, before the repairs.
+    description: C(findings) of M(meshwork.swarm._diagnosis) and C(results) of M(meshwork.swarm._probe) on all hosts, before the repairs.
     type: dict
     required: true
   after:
-    description: The same after the repairs, and the C(failures) of M(meshwork.swarm.repair) on all hosts.
+    description: The same after the repairs, and the C(failures) of M(meshwork.swarm._repair) on all hosts.
     type: dict
     required: true
   repairs:

@@ -13,7 +13,7 @@ version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
 description:
-  - M(meshwork.swarm.probe) runs on every host, and Ansible writes its options to the journal of each host. This filter removes all values
+  - M(meshwork.swarm._probe) runs on every host, and Ansible writes its options to the journal of each host. This filter removes all values
     that the module does not use, such as the environment variables and commands of services.
 options:
   _input:

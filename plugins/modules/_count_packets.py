@@ -20,7 +20,7 @@ extends_documentation_fragment:
   - meshwork.swarm.engine.reading
 options:
   plan:
-    description: The addresses, and what to send to them, from M(meshwork.swarm.diagnosis).
+    description: The addresses, and what to send to them, from M(meshwork.swarm._diagnosis).
     type: dict
     required: true
 """

@@ -35,7 +35,7 @@ options:
     description: Release the locks of this deploy, in place of the plans, or after all O(modules) have succeeded.
     type: bool
   plans:
-    description: As for M(meshwork.swarm.host_plan), but only images, volumes, networks, secrets, configs, services and timers of jobs.
+    description: As for M(meshwork.swarm._host_plan), but only images, volumes, networks, secrets, configs, services and timers of jobs.
     type: list
     elements: dict
     default: []

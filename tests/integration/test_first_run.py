@@ -118,7 +118,7 @@ def test_a_second_run_only_reads_each_host_and_changes_nothing(cluster: Machines
     for result in sorted(run.on_hosts, key=lambda each: -each.seconds):
         figures.append(f"  {result.seconds:.1f} s  {result.action} on {result.host}")
     ran = {node: [result.action for result in run.on_hosts if result.host == node] for node in cluster.nodes}
-    assert ran == {node: ["meshwork.swarm.cluster_info", "meshwork.swarm.host_plan"] for node in cluster.nodes}
+    assert ran == {node: ["meshwork.swarm.cluster_info", "meshwork.swarm._host_plan"] for node in cluster.nodes}
     assert {name for names in logged.values() for name in names} == {"meshwork.swarm.cluster_info"}
 
 

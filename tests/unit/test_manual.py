@@ -182,7 +182,7 @@ def test_a_private_plugin_has_no_version():
     [
         ("modules/services", True),
         ("inventory/nodes", True),
-        ("modules/probe", False),
+        ("modules/_probe", False),
         ("modules/_decide", False),
         ("filter/repair_plan", False),
     ],

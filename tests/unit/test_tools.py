@@ -245,7 +245,7 @@ def test_a_refused_run_returns_the_problems_of_its_plan(monkeypatch: pytest.Monk
     networks = {"steps": [step], "problems": [problem], "warnings": [], "results": {}, "pending": []}
     plan = plan_site({"node1": {"networks": networks}}, problems=["other"])
     output = "\n".join(line for line, _color in render(plan))
-    failed = playing.Result("node1", "Show the plan", "meshwork.swarm.site_plan", "failed", 0, {"msg": "2 problems. Nothing was changed."})
+    failed = playing.Result("node1", "Show the plan", "meshwork.swarm._site_plan", "failed", 0, {"msg": "2 problems. Nothing was changed."})
     run = playing.Run(2, output, 0, [failed], plan.shown())
     assert problem not in output
     assert run.refused().splitlines() == ["other", problem]

@@ -27,7 +27,7 @@ from .._base.engine.plain import reading_engine
 from .._cluster.nodes.model import NODE
 
 NEWEST = ("secrets", "configs")
-LARGE_RESULTS = ("services", "networks", "nodes", "ingress_network", "images", "containers")
+LARGE_RESULTS = ("services", "networks", "nodes", "ingress_network", "_images", "containers")
 """Modules that return all their objects, which the plan of the site does not need."""
 
 
@@ -248,7 +248,7 @@ def _plan_unknown_containers(attachments: Sequence[Mapping[str, Any]]) -> dict[s
 
 def deploy_module(name: str) -> Module:
     """Return one of the modules that a deploy uses, and import no other."""
-    if name == "images":
+    if name == "_images":
         from .._services.images import apply as images
 
         return images.options(), images.ImagesWork

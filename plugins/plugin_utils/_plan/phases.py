@@ -68,7 +68,7 @@ PHASES = (
     Phase("limits", "firewall", "limits", manager=True, tags=("services", "stacks")),
     # the live manager can have failed in these phases
     Phase("choose_again", "live_manager", "view", follows=("host", "firewall")),
-    Phase("images", "images", "apply", "images", find_missing_images, tags=IMAGE_TAGS),
+    Phase("images", "images", "apply", "_images", find_missing_images, tags=IMAGE_TAGS),
     # without a live manager, the plan does not know the images
     Phase("first_images", "images", "again", follows=("engine", "cluster", "membership"), tags=IMAGE_TAGS),
     Phase("cluster", "cluster", "apply", "cluster", configure_swarm, manager=True),

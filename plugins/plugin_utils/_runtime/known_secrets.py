@@ -59,7 +59,7 @@ LOOKUP = re.compile(r"\b(lookup|query|q)\([^()]*\)")
 TEMPLATE_SYNTAX = re.compile(r"\W*([a-z_+-]+(=|://))?")
 """A part such as "https://" or " host=" is in many values that are no secret."""
 NEVER_SHOWN = ("env", "content", "content_base64", "password")
-QUOTE_TASKS = ("evidence", "_status")
+QUOTE_TASKS = ("_evidence", "_status")
 """These modules return the errors of tasks, in which Docker quotes a command."""
 NO_SECRETS = ("true", "false", "yes", "off", "none", "null")
 DELEGATED = "ansible_delegated_vars"

@@ -48,7 +48,7 @@ SILENT_PORTS = "_silent_ports"
 """The lines about published ports that do not answer. The result of a task has them under this name, too."""
 DEFAULT_CALLBACK = ("default", "ansible.builtin.default")
 ActionRun = Callable[..., Json]
-BUILD_LISTS = ("stacks", "host_plan", "site_plan")
+BUILD_LISTS = ("stacks", "_host_plan", "_site_plan")
 """These build the lists of other modules, so their user does not have the positions either."""
 
 

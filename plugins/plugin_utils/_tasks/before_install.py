@@ -30,7 +30,7 @@ def run_or_plan(action: Any, variables: Mapping[str, Any], run_module: Callable[
         return _plan(action, module, variables)
     if module == "membership" and options.get("remote_addrs"):
         return {"changed": True, "steps": planned([("join", f"join the swarm as a {options.get('role')}")])["steps"]}
-    if module == "image_references":
+    if module == "_image_references":
         return {"changed": False, "images": [], "used": [], "warnings": ["Docker is not installed yet, so the images are not checked."]}
     if module == "cluster_info":
         action._task.args = {**options, "offline": True}
@@ -48,7 +48,7 @@ def _awaits_engine(action: Any, variables: Mapping[str, Any]) -> bool:
 def _plan(action: Any, module: str, variables: Mapping[str, Any]) -> Json:
     entry = {"name": module, "module": module, "options": action._task.args}
     with without_log(action):
-        result: Json = action._execute_module("meshwork.swarm.host_plan", {"plans": [entry]}, task_vars=variables)
+        result: Json = action._execute_module("meshwork.swarm._host_plan", {"plans": [entry]}, task_vars=variables)
     action._remove_tmp_path(action._connection._shell.tmpdir)
     if result.get("failed"):
         return {"failed": True, "msg": result.get("msg", "")}

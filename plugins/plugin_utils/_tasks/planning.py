@@ -34,8 +34,8 @@ from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lo
 from .module_runs import DEPLOY
 from .task import current_run, refusal
 
-HOST_PLAN = "meshwork.swarm.host_plan"
-OF_DEPLOY = ("images", "volumes", "networks", "secrets", "configs", "services", "_job_timers")
+HOST_PLAN = "meshwork.swarm._host_plan"
+OF_DEPLOY = ("_images", "volumes", "networks", "secrets", "configs", "services", "_job_timers")
 """The module `_deploy` can plan these, with much less source than `host_plan`."""
 CRASHED = "The plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a secret."""

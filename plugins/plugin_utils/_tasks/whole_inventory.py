@@ -23,7 +23,7 @@ from .._runtime.output import in_our_playbook, is_ours, recall, remember, warn
 from .own_play import our_roles
 
 READING_ROLES = ("checks", "doctor", "live_manager", "preflight", "report", "trace", "validate", "verify")
-READING_MODULES = ("cluster_info", "evidence", "image_references", "preflight", "preflight_host", "probe")
+READING_MODULES = ("cluster_info", "_evidence", "_image_references", "_preflight", "_preflight_host", "_probe")
 INCOMPLETE = "The inventory is incomplete, so a run could remove services or open ports."
 
 

@@ -4,7 +4,7 @@
 
 ---
 - name: Look for checks of the applications
-  meshwork.swarm.diagnosis:
+  meshwork.swarm._diagnosis:
     _plan_checks: true
   register: __doctor_checks
   run_once: true

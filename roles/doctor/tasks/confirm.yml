@@ -25,7 +25,7 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/checks.yml"
 
 - name: Show the problems
-  meshwork.swarm.diagnosis:
+  meshwork.swarm._diagnosis:
     confirm: "{{ doctor_diagnosis.findings }}"
     last: "{{ __doctor_last | default(false) }}"
     fail: "{{ doctor_fail | bool }}"

@@ -20,7 +20,7 @@
   when: __doctor_edge_hosts | length > 0
 
 - name: Read the evidence of each host
-  meshwork.swarm.evidence:
+  meshwork.swarm._evidence:
     peers: "{{ __doctor_peers }}"
     reference_clock: "{{ now().timestamp() }}"
     timeout: 20

@@ -12,7 +12,7 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/checks.yml"
 
 - name: Compare all hosts
-  meshwork.swarm.diagnosis:
+  meshwork.swarm._diagnosis:
     path: "{{ doctor_report_path or omit }}"
     junit: "{{ doctor_junit_path or omit }}"
     metrics: "{{ doctor_metrics_path or omit }}"

@@ -32,5 +32,5 @@
     daemon_reload: true
 
 - name: Close the HAProxy ports in firewalld or ufw
-  meshwork.swarm.open_ports:
+  meshwork.swarm._open_ports:
     ports: []

@@ -123,7 +123,7 @@
     seconds: "{{ edge_reload_timeout }}"
 
 - name: Open the HAProxy ports in firewalld or ufw
-  meshwork.swarm.open_ports:
+  meshwork.swarm._open_ports:
     ports: "{{ __edge_plan.ports }}"
     zone: "{{ edge_firewalld_zone | default(omit, true) }}"
 

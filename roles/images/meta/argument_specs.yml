@@ -6,7 +6,7 @@ argument_specs:
   main:
     short_description: Pull or copy the images of services and stacks to the nodes
     description:
-      - Sets C(images_references), the result of M(meshwork.swarm.image_references). The roles C(services) and C(stacks) use it.
+      - Sets C(images_references), the result of M(meshwork.swarm._image_references). The roles C(services) and C(stacks) use it.
     options:
       images_services:
         aliases: [swarm_services]

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Find missing images
-  meshwork.swarm.images:
+  meshwork.swarm._images:
     _phase: find_missing_images
   check_mode: true
   register: images_found
@@ -28,7 +28,7 @@
   any_errors_fatal: true
   block:
     - name: Pull, load and remove images
-      meshwork.swarm.images:
+      meshwork.swarm._images:
         _phase: load_images
   always:
     - name: Remove the archive from the controller

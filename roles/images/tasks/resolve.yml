@@ -22,7 +22,7 @@
   become: "{{ images_from.become | default(false) }}"
 
 - name: Resolve the images
-  meshwork.swarm.image_references:
+  meshwork.swarm._image_references:
     _phase: resolve_images
   register: images_references
   run_once: true

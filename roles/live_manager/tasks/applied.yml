@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Record that the plan was applied
-  meshwork.swarm.site_plan:
+  meshwork.swarm._site_plan:
     path: "{{ site_plan_path | default(omit) }}"
     _applied: true
   run_once: true

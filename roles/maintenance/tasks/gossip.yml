@@ -12,7 +12,7 @@
       register: __maintenance_uncalled
 
     - name: Let the manager call the other nodes
-      meshwork.swarm.repair:
+      meshwork.swarm._repair:
         repairs:
           - name: the gossip of the only manager
             commands: ["{{ ['join-gossip'] + __maintenance_uncalled.addresses }}"]

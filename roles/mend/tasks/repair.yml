@@ -11,7 +11,7 @@
   run_once: true
 
 - name: Run the repairs of this host
-  meshwork.swarm.repair:
+  meshwork.swarm._repair:
     repairs: "{{ mend_plan.repairs[inventory_hostname] }}"
   register: mend_repaired
   when: inventory_hostname in mend_plan.repairs
@@ -38,6 +38,6 @@
   run_once: true
 
 - name: Revert the repairs that did not help
-  meshwork.swarm.repair:
+  meshwork.swarm._repair:
     repairs: "{{ mend_plan.undo[inventory_hostname] }}"
   when: inventory_hostname in mend_plan.undo

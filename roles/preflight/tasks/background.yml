@@ -11,7 +11,7 @@
       {{ hostvars[inventory_hostname].ansible_python_interpreter | default(ansible_facts.discovered_interpreter_python) | default('/usr/bin/python3') }}
   block:
     - name: Read each host, and exchange test packets with the others
-      meshwork.swarm.preflight_host:
+      meshwork.swarm._preflight_host:
         _phase: exchange_test_packets
       async: "{{ preflight_seconds | int + 60 }}"
       poll: 0

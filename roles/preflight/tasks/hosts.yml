@@ -4,6 +4,6 @@
 ---
 # The module must run on all hosts at the same time. With fewer forks than hosts, background.yml runs it in the background.
 - name: Read each host, and exchange test packets with the others
-  meshwork.swarm.preflight_host:
+  meshwork.swarm._preflight_host:
     _phase: exchange_test_packets
   register: preflight_host

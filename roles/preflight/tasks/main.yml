@@ -12,6 +12,6 @@
     file: "{{ 'hosts' if ansible_forks >= ansible_play_hosts | length else 'background' }}.yml"
 
 - name: Show the results of all checks
-  meshwork.swarm.preflight:
+  meshwork.swarm._preflight:
     _phase: judge_preflight
   run_once: true

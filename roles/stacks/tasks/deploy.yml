@@ -43,7 +43,7 @@
   when: __stacks_first.plan is not defined
 
 - name: Show the plan
-  meshwork.swarm.site_plan:
+  meshwork.swarm._site_plan:
     path: "{{ site_plan_path | default(omit) }}"
   # Python reads the result by this name
   register: site_plan  # noqa: var-naming[no-role-prefix]

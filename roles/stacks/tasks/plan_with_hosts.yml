@@ -41,13 +41,13 @@
     label: "{{ site_phase.tasks }}"
 
 - name: Plan the changes of the swarm
-  meshwork.swarm.host_plan:
+  meshwork.swarm._host_plan:
   register: __stacks_plan
   run_once: true
   delegate_to: "{{ live_manager_host }}"
 
 - name: Plan the changes of the other hosts
-  meshwork.swarm.host_plan:
+  meshwork.swarm._host_plan:
   # Python reads the result by this name
   register: site_host_plan  # noqa: var-naming[no-role-prefix]
   when: __stacks_hosts.all and inventory_hostname != live_manager_host and live_manager_info.membership is defined

@@ -13,7 +13,7 @@
   when: trace_probe | bool
 
 - name: Show each hop
-  meshwork.swarm.trace:
+  meshwork.swarm._trace:
     from: "{{ trace_from }}"
     to: "{{ trace_to }}"
     probe: "{{ 'results' if trace_probe | bool else omit }}"

@@ -4,7 +4,7 @@
 
 ---
 - name: Plan the test connections
-  meshwork.swarm.trace:
+  meshwork.swarm._trace:
     from: "{{ trace_from }}"
     to: "{{ trace_to }}"
     probe: plan
@@ -12,19 +12,19 @@
   run_once: true
 
 - name: Count the packets before the test
-  meshwork.swarm.trace_probe:
+  meshwork.swarm._trace_probe:
     counters: "{{ trace_plan.probe[inventory_hostname].counters }}"
   register: trace_before
   when: inventory_hostname in trace_plan.probe
 
 - name: Open the test connections
-  meshwork.swarm.trace_probe:
+  meshwork.swarm._trace_probe:
     requests: "{{ trace_plan.probe[inventory_hostname].requests }}"
   register: trace_answers
   when: trace_plan.probe[inventory_hostname].requests | default([]) | length > 0
 
 - name: Count the packets after the test
-  meshwork.swarm.trace_probe:
+  meshwork.swarm._trace_probe:
     counters: "{{ trace_plan.probe[inventory_hostname].counters }}"
   register: trace_after
   when: inventory_hostname in trace_plan.probe

@@ -8,7 +8,7 @@ argument_specs:
     short_description: Test a running swarm with real traffic
     description:
       - Tests the swarm with real traffic from every host of the play. If a test fails, the role fails and lists each failure with its fix.
-      - Changes nothing. M(meshwork.swarm.probe) describes the tests.
+      - Changes nothing. M(meshwork.swarm._probe) describes the tests.
     options:
       verify_tcp_ports:
         description: TCP ports of services that publish none, as lists by the name of the service.

@@ -17,7 +17,7 @@
   run_once: true
 
 - name: Test the swarm with traffic from every host
-  meshwork.swarm.probe:
+  meshwork.swarm._probe:
     facts: "{{ hostvars[live_manager_host].live_manager_info | meshwork.swarm.verify_facts }}"
     tcp_ports: "{{ verify_tcp_ports }}"
     limited_ports: "{{ __verify_plan.limited_ports[inventory_hostname] }}"

@@ -8,7 +8,7 @@
 
 # If such a host does not answer, the report lists its tests as not tested. With run_once, it would end the play for all hosts.
 - name: Test the firewalls from hosts outside of the swarm
-  meshwork.swarm.probe:
+  meshwork.swarm._probe:
     facts: {}
     deadline: "{{ verify_deadline }}"
     _attempts: "{{ __verify_plan.attempts[item] }}"

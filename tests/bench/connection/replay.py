@@ -100,7 +100,7 @@ class Connection(ConnectionBase):
         answer: dict[str, Any] = {"ping": "pong"}
         if b".modules.cluster_info" in payload:
             answer = cluster_info(int(self.get_option("remote_addr").removeprefix("host")), self.get_option("hosts"))
-        elif b".modules.host_plan" in payload:
+        elif b".modules._host_plan" in payload:
             answer = {"plans": {name.decode(): NO_STEPS for name in re.findall(rb'"name": "(\w+)", "module"', payload)}}
         return 0, json.dumps(answer).encode(), b""
 

@@ -32,7 +32,7 @@ CONTROLLER_SIDE = (
     "validate_argument_spec",
     "meta",
     "debug",
-    "site_plan",
+    "_site_plan",
     "_decide",
     "_edge_routes",
     "_show",

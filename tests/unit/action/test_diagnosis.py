@@ -9,7 +9,7 @@ from typing import Any
 from unittest.mock import MagicMock
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.action import diagnosis
+from ansible_collections.meshwork.swarm.plugins.action import _diagnosis as diagnosis
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from fakes.evidence import recorded
 

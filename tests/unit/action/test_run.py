@@ -67,7 +67,7 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     routed = {name for name, route in routing.items() if route == {"action_plugin": "meshwork.swarm.run"}}
     # host_plan and _answers only read, but need an action plugin for their options
-    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_answers", "_deploy", "host_plan"}
+    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_answers", "_deploy", "_host_plan"}
     # status only reads; its action plugin chooses between the user and root
     own.remove("_status")
     # the command of a user takes no lock
@@ -89,5 +89,13 @@ def test_every_module_that_names_nodes_gets_the_inventory() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
-    without_names = {"_count_packets", "_engine_documents", "_gossip", "_maintenance_host", "_node_state", "_wait_for_tasks", "trace_probe"}
+    without_names = {
+        "_count_packets",
+        "_engine_documents",
+        "_gossip",
+        "_maintenance_host",
+        "_node_state",
+        "_wait_for_tasks",
+        "_trace_probe",
+    }
     assert modules - actions - set(routing) == without_names

@@ -47,11 +47,11 @@ ON_CONTROLLER = (
     "_report",
     "_show",
     "_validate",
-    "diagnosis",
-    "preflight",
-    "site_plan",
+    "_diagnosis",
+    "_preflight",
+    "_site_plan",
     "stacks",
-    "trace",
+    "_trace",
 )
 """Modules whose action plugin does all the work."""
 EACH_ON_HOSTS = pytest.mark.parametrize("name", [name for name in ALL if name not in ON_CONTROLLER])
@@ -244,7 +244,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_rebalance",
         "_status",
         "_wait_for_tasks",
-        "evidence",
+        "_evidence",
         "restore",
         "stacks",
     } == set(modules)
@@ -267,9 +267,9 @@ ENGINE_MODULES = {
     "services": {"services": []},
     "secrets": {"secrets": []},
     "configs": {"configs": []},
-    "probe": {"facts": {}},
-    "images": {"images": []},
-    "image_references": {"images": []},
+    "_probe": {"facts": {}},
+    "_images": {"images": []},
+    "_image_references": {"images": []},
 }
 EACH_ENGINE_MODULE = pytest.mark.parametrize(("name", "options"), ENGINE_MODULES.items())
 

@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
-STUBBED = ("images", "stacks")
+STUBBED = ("_images", "stacks")
 READING = (
     "_answers",
     "_drain_impact",
@@ -32,8 +32,8 @@ READING = (
     "_paths",
     "_status",
     "cluster_info",
-    "host_plan",
-    "preflight_host",
+    "_host_plan",
+    "_preflight_host",
     "stat",
     "find",
 )
@@ -65,7 +65,7 @@ def run(name, options):
         ports = [port] if options["request"]["ports"] else []
         results = {{"answers": ports, "remote_checks": [], "fingerprints": {{"web": "1"}}, "warnings": []}}
         answer = {{"check_results": {{**results, "verified": all(port["state"] == "passed" for port in ports)}}}}
-    if name == "host_plan" and "failed" not in answer:
+    if name == "_host_plan" and "failed" not in answer:
         empty = {{"steps": [], "problems": [], "warnings": [], "pending": [], "results": {{}}, "diff": []}}
         answer = {{"plans": {{entry["name"]: {{**empty, **answer.get(entry["name"], answer["*"])}} for entry in options["plans"]}}}}
     if "_swarm" in answers:
@@ -245,8 +245,8 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
             "_install": {},
         },
         "cluster": {"membership": membership, "steps": []},
-        "image_references": {"images": [IMAGE], "used": []},
-        "images": {**CHANGED, "missing": node.missing, "layers": [], "free": 0},
+        "_image_references": {"images": [IMAGE], "used": []},
+        "_images": {**CHANGED, "missing": node.missing, "layers": [], "free": 0},
         "nodes": {"steps": []},
         "_drain_impact": {"downtimes": [], "problems": [], "remaining": {}},
         "_status": {
@@ -272,7 +272,7 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "_upgrade": {"work": "reboot", "action": "", "engine_version": ""},
         "firewall": {"backend": "nftables"},
         "ping": {"ping": "pong"},
-        "host_plan": {"*": CHANGED, "job_timers": {}, **with_effects({**plans.get("*", {}), **plans.get(name, {})})},
+        "_host_plan": {"*": CHANGED, "job_timers": {}, **with_effects({**plans.get("*", {}), **plans.get(name, {})})},
         **node.results,
         node.refusing: {"failed": True, "msg": "The host has refused."},
     }

@@ -19,7 +19,7 @@ def serve(options, run):
 
 
 def _plan(options, run):
-    result = run("host_plan", options)
+    result = run("_host_plan", options)
     plans = result.get("plans", {}).values()
     has_steps = any(plan["steps"] for plan in plans)
     result["locked"] = has_steps and "_run" in options

@@ -112,10 +112,10 @@ def test_the_engine_calls_and_the_files_are_the_same(play, run_module, monkeypat
         monkeypatch.setattr(read_plans, "reading_engine", lambda _options: engine)
         asked = play("site", nodes, "--check", *arguments, **world, **variables)
         assert asked.returncode == 0, asked.output
-        request = asked.of("host_plan")["node1"]
+        request = asked.of("_host_plan")["node1"]
         entries = [entry for entry in request["plans"] if entry["module"] in ON_ENGINE]
         KNOWN.clear()
-        plans = run_module("host_plan", engine, {"plans": entries, "_sensitive": request.get("_sensitive")})["plans"]
+        plans = run_module("_host_plan", engine, {"plans": entries, "_sensitive": request.get("_sensitive")})["plans"]
         plans.update({entry["name"]: CHANGED for entry in request["plans"] if entry["module"] in WITH_FILES})
         done = play("site", nodes, *arguments, plans={"*": {"*": {}, **plans}}, **world, **variables)
         assert done.returncode == 0, done.output

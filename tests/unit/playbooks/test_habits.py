@@ -53,7 +53,7 @@ def gathered(folder: Path) -> list[str]:
 def planned(done: Played, host: str, name: str) -> Any:
     """Return the options with which a host has planned a phase."""
     assert done.returncode == 0, done.output
-    return next(entry["options"] for entry in done.of("host_plan")[host]["plans"] if entry["name"] == name)
+    return next(entry["options"] for entry in done.of("_host_plan")[host]["plans"] if entry["name"] == name)
 
 
 def test_facts_work_in_the_address_and_in_labels(play: Play, tmp_path: Path) -> None:

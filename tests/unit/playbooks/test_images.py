@@ -18,14 +18,14 @@ REFERENCES = {IMAGE["name"]: IMAGE["reference"]}
 
 def changes(done: Played) -> list[tuple[str, list[str]]]:
     """The modules that change something, in their order, each with its hosts."""
-    modules = dict.fromkeys(module for _host, module in done.changes if module != "image_references")
+    modules = dict.fromkeys(module for _host, module in done.changes if module != "_image_references")
     return [(module, sorted({host for host, each in done.changes if each == module})) for module in modules]
 
 
 def test_all_nodes_pull_the_images_before_the_services_change(play: Play) -> None:
     done = play("site", HOSTS, "--tags", "images,services,stacks", swarm_images={}, swarm_services=SERVICES, swarm_stacks=STACKS)
-    assert changes(done) == [("images", ["m1", "w1"]), ("services", ["m1"]), ("stacks", ["m1"])], done.output
-    requested = done.of("image_references")["m1"]["images"]
+    assert changes(done) == [("_images", ["m1", "w1"]), ("services", ["m1"]), ("stacks", ["m1"])], done.output
+    requested = done.of("_image_references")["m1"]["images"]
     assert [(each["name"], each["constraints"]) for each in requested] == [
         ("nginx:1.27", [["node.role==worker"]]),
         ("meshwork-lab:1", [[]]),
@@ -38,10 +38,10 @@ def test_all_nodes_pull_the_images_before_the_services_change(play: Play) -> Non
 def test_the_plan_has_the_images(play: Play, member: bool) -> None:
     nodes = {name: Node(node.role, swarm="swarm1" if member else "") for name, node in HOSTS.items()}
     done = play("site", nodes, "--tags", "services", swarm_images={}, swarm_services=SERVICES, plans={"*": {"*": {}, "images": CHANGED}})
-    planned = {host: [each["name"] for each in call["plans"]] for host, call in done.of("host_plan").items()}
+    planned = {host: [each["name"] for each in call["plans"]] for host, call in done.of("_host_plan").items()}
     images = ["images"] if member else []
     assert planned == {"m1": [*images, "job_timers", "services"], "w1": [*images, "job_timers"]}, done.output
-    assert changes(done) == ([("images", ["m1", "w1"])] if member else []), done.output
+    assert changes(done) == ([("_images", ["m1", "w1"])] if member else []), done.output
 
 
 def test_services_keep_their_references_if_the_images_are_skipped(play: Play) -> None:
@@ -64,5 +64,5 @@ def test_check_mode_does_not_need_the_archive(play: Play) -> None:
 
 def test_a_single_file_uses_the_images_too(play: Play) -> None:
     done = play("stack", HOSTS, stack="shop", file=str(FILE), swarm_images={}, swarm_services=SERVICES)
-    assert changes(done) == [("images", ["m1", "w1"]), ("stacks", ["m1"])], done.output
-    assert [each["name"] for each in done.of("image_references")["m1"]["images"]] == ["meshwork-lab:1"]
+    assert changes(done) == [("_images", ["m1", "w1"]), ("stacks", ["m1"])], done.output
+    assert [each["name"] for each in done.of("_image_references")["m1"]["images"]] == ["meshwork-lab:1"]

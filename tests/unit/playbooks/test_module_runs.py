@@ -18,13 +18,13 @@ HOSTS = {"m1": Node("manager"), "m2": Node("manager"), "w1": Node()}
 ONE_RUN = [("m1", "_deploy")]
 WEB = {"service": "web", "swarm_services": [{"name": "web", "image": "web:1"}]}
 UNCHANGED = {"*": {"*": {}}}
-RELEASE = ["cluster_info", "host_plan", "_answers", "services", "_answers", "_unlock"]
+RELEASE = ["cluster_info", "_host_plan", "_answers", "services", "_answers", "_unlock"]
 
 
 @pytest.fixture
 def shop(tmp_path, monkeypatch):
     """The variables of a stack with two waves. The real action plugin of stacks runs, if this fixture comes before `play`."""
-    monkeypatch.setattr(conftest, "STUBBED", ("images",))
+    monkeypatch.setattr(conftest, "STUBBED", ("_images",))
     web = {"image": "web:${TAG}", "depends_on": {"migrate": {"condition": "service_completed_successfully"}}}
     services = {"migrate": {"image": "migrate:${TAG}"}, "web": web}
     (tmp_path / "compose.yml").write_text(yaml.safe_dump({"services": services}))
@@ -46,7 +46,7 @@ STEPS = {"steps": [{**CHANGED["steps"][0], "item": "service shop_web", "call": "
 def test_a_stack_takes_four_runs_for_all_its_waves(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[shop])
     assert done.returncode == 0, done.output
-    assert modules(done) == ["cluster_info", "host_plan", "_answers", "services", "services", "_answers", "_unlock"]
+    assert modules(done) == ["cluster_info", "_host_plan", "_answers", "services", "services", "_answers", "_unlock"]
     assert done.runs == ONE_RUN * 4
 
 
@@ -59,7 +59,7 @@ def test_an_unchanged_stack_takes_two_runs(shop, play):
 def test_a_variable_of_the_last_deploy_takes_no_further_run(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[{**shop, "keep_env": ["TAG"]}])
     assert done.returncode == 0, done.output
-    assert modules(done).count("host_plan") == 1
+    assert modules(done).count("_host_plan") == 1
     assert done.of("services")["m1"]["services"][0]["image"] == "web:3"
     assert done.runs == ONE_RUN * 4
 
@@ -154,7 +154,7 @@ def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
     answer_with(monkeypatch, _answers=checked)
     done = play("service", HOSTS, plans=UNCHANGED, swarm_checks=[{"service": "web", "port": 80}], **WEB)
     assert done.returncode == 0, done.output
-    assert modules(done) == ["cluster_info", "host_plan", "_answers"]
+    assert modules(done) == ["cluster_info", "_host_plan", "_answers"]
     assert done.runs == ONE_RUN * 2
 
 
@@ -169,7 +169,7 @@ def test_a_release_is_verified_only_after_the_controller_has_asked_its_urls(play
 
 def test_check_mode_takes_two_runs_and_sends_no_check(play):
     done = play("service", HOSTS, "--check", **WEB)
-    assert modules(done) == ["cluster_info", "host_plan"], done.output
+    assert modules(done) == ["cluster_info", "_host_plan"], done.output
     assert done.runs == ONE_RUN * 2
 
 

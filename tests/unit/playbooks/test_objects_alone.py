@@ -80,7 +80,7 @@ NEED_ALL_HOSTS = {
 @pytest.mark.parametrize("case", NEED_ALL_HOSTS)
 def test_all_hosts_are_read_if(play, case):
     done = play("site", HOSTS, *TAGS, "--check", **{"plans": changing(), **OBJECTS, **NEED_ALL_HOSTS[case]})
-    assert set(done.of("host_plan")) >= {"m1", "w1"}, done.output
+    assert set(done.of("_host_plan")) >= {"m1", "w1"}, done.output
 
 
 WRONG_HOSTS = {

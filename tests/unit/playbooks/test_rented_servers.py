@@ -16,7 +16,7 @@ def test_the_plan_has_the_addresses_of_the_hosts_themselves(play: Play, addresse
     done = play("site", {"m1": Node("manager", swarm="", variables=manager), "w1": Node(swarm="", variables=worker)}, "--check")
     assert done.returncode == 0, done.output
     assert "join the swarm as a worker at 10.97.0.12" in done.text
-    options = {plan["name"]: plan["options"] for plan in done.of("host_plan")["m1"]["plans"]}
+    options = {plan["name"]: plan["options"] for plan in done.of("_host_plan")["m1"]["plans"]}
     assert options["cluster"]["advertise_addr"] == "10.97.0.11"
     assert options["firewall"]["peers"] == ["10.97.0.11", "10.97.0.12"]
 

@@ -24,14 +24,14 @@ ROLES = ("engine", "host", "firewall", "cluster", "nodes", "ingress", "networks"
 
 def plans(done: Played, host: str) -> list[str]:
     """The names of the plans that a host has made."""
-    return [str(each["name"]) for each in done.of("host_plan")[host]["plans"]]
+    return [str(each["name"]) for each in done.of("_host_plan")[host]["plans"]]
 
 
 def test_a_converged_site_runs_two_modules_on_each_host(play: Play) -> None:
     done = play("site", SITE, plans=NOTHING, swarm_services=SERVICES)
     assert done.returncode == 0, done.output
     assert "Nothing to do: 3 hosts and the swarm are as defined in the inventory." in done.output.splitlines()
-    assert [call.module for call in done.calls] == ["cluster_info"] * 3 + ["host_plan"] * 3
+    assert [call.module for call in done.calls] == ["cluster_info"] * 3 + ["_host_plan"] * 3
 
 
 def test_no_deprecation_warning_is_ours(play: Play) -> None:
@@ -65,7 +65,7 @@ def test_networks_are_removed_after_their_services(play: Play) -> None:
     first, _services, last = (call.options for call in done.calls if (call.host, call.module) in done.changes)
     assert first["planned_services"] == {"web": ["front"], "old": []}
     assert (last["networks"], last.get("planned_services")) == ([old], None)
-    planned = {each["name"]: each["options"] for each in done.of("host_plan")["m1"]["plans"]}
+    planned = {each["name"]: each["options"] for each in done.of("_host_plan")["m1"]["plans"]}
     assert planned["networks"]["planned_services"] == first["planned_services"]
     late = {"networks": [old], "services_updated_earlier": ["web", "old"], "wait_timeout": 120}
     assert planned["absent_networks"] == {**late, "_site": {"other_tasks": {"is_last": True}}}
@@ -152,7 +152,7 @@ def test_tags_select_what_is_planned_and_applied(play: Play, arguments: tuple[st
     done = play("site", SITE, *arguments, **inventory)
     assert done.returncode == 0, done.output
     assert [name for name in plans(done, "m1") if name in ROLES] == [role for role in ROLES if role in selected]
-    applied = {call.module for call in done.calls if call.module not in ("cluster_info", "host_plan")}
+    applied = {call.module for call in done.calls if call.module not in ("cluster_info", "_host_plan")}
     assert applied == {"_answers", "_lock", *(modules.get(role, role) for role in selected)}, done.output
 
 
@@ -165,7 +165,7 @@ def test_a_run_without_a_manager_leaves_the_swarm_as_it_is(play: Play) -> None:
     done = play("site", SITE, "--limit", "w1", plans=NOTHING, swarm_services=SERVICES)
     assert "No manager is in this run, so the swarm itself does not change. To change it, add m1 to --limit." in done.text
     assert "Nothing to do. Compared only w1." in done.text
-    assert {host for host, calls in done.of("host_plan").items()} == {"w1"}
+    assert {host for host, calls in done.of("_host_plan").items()} == {"w1"}
 
 
 def test_a_host_that_does_not_answer_is_not_part_of_the_plan(play: Play) -> None:
@@ -175,7 +175,7 @@ def test_a_host_that_does_not_answer_is_not_part_of_the_plan(play: Play) -> None
 
 
 def names_of(done: Played) -> list[str]:
-    return sorted(done.of("host_plan"))
+    return sorted(done.of("_host_plan"))
 
 
 TWO_SWARMS = {"m1": Node("manager"), "w1": Node(), "m2": Node("manager", "swarm2", variables={"swarm_services": SERVICES})}
@@ -253,7 +253,7 @@ def test_a_host_that_cannot_be_planned_stops_the_run(play: Play) -> None:
 def test_each_node_gets_its_own_labels(play: Play) -> None:
     nodes = {**SITE, "m1": Node("manager", variables={"swarm_labels": {"zone": "a"}, "swarm_availability": "drain"})}
     done = play("site", nodes, "--check")
-    (plan,) = (each for each in done.of("host_plan")["m1"]["plans"] if each["name"] == "nodes")
+    (plan,) = (each for each in done.of("_host_plan")["m1"]["plans"] if each["name"] == "nodes")
     assert [node.get("labels") for node in plan["options"]["nodes"]] == [{"zone": "a"}, None, None]
     assert [node.get("availability") for node in plan["options"]["nodes"]] == ["drain", None, None]
 
@@ -295,7 +295,7 @@ INVENTORY: dict[str, Any] = {
 def test_secrets_of_the_inventory_are_not_in_the_output(play: Play) -> None:
     nodes = {name: Node(node.role, variables=INVENTORY) for name, node in SITE.items()}
     done = play("site", nodes, "--check", "--diff", "-vvvv")
-    assert SECRET in json.dumps(done.of("host_plan")["m1"]), "the module needs the secrets"
+    assert SECRET in json.dumps(done.of("_host_plan")["m1"]), "the module needs the secrets"
     assert SECRET not in done.output
     assert "Plan for 3 hosts" in done.text
 
@@ -328,12 +328,12 @@ def test_the_plan_has_the_options_that_the_roles_give_to_their_modules(play: Pla
     done = play("site", nodes, str(tmp_path / "roles.yml"), "--check", listing=listing, **INVENTORY)
     assert done.returncode == 0, done.output
     for host in nodes:
-        planned = [compared(each["module"], each["options"], member) for each in done.of("host_plan")[host]["plans"]]
+        planned = [compared(each["module"], each["options"], member) for each in done.of("_host_plan")[host]["plans"]]
         passed = [compared(call.module, call.options, member) for call in done.calls if call.host == host]
         assert len(planned) >= (5 if host == "w1" else 14)
         assert [each for each in planned if each not in passed] == []
         # the comparison of all hosts plans who joins, and preflight changes nothing
-        applied = {module for module, _options in passed} - {"cluster_info", "host_plan", "membership", "preflight_host"}
+        applied = {module for module, _options in passed} - {"cluster_info", "_host_plan", "membership", "_preflight_host"}
         assert applied == {module for module, _options in planned}
 
 
@@ -341,7 +341,7 @@ def test_the_plan_has_the_options_that_the_roles_give_to_their_modules(play: Pla
 def test_the_ports_are_tested_before_a_host_joins(play: Play, arguments: tuple[str, ...], tested: list[str]) -> None:
     done = play("site", {"m1": Node("manager", port=7789), "new": Node(swarm="")}, "--check", *arguments, plans=NOTHING)
     assert done.returncode == 0, done.output
-    assert {host: options["data_path_port"] for host, options in done.of("preflight_host").items()} == dict.fromkeys(tested, 7789)
+    assert {host: options["data_path_port"] for host, options in done.of("_preflight_host").items()} == dict.fromkeys(tested, 7789)
 
 
 def test_no_host_of_another_swarm_joins_if_the_inventory_sets_the_choice(play: Play) -> None:

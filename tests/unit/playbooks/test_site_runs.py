@@ -14,7 +14,7 @@ OBJECTS = {
     "swarm_networks": [{"name": "front"}],
     "swarm_services": [{"name": "web", "image": "nginx:1.27", "networks": ["front"]}],
 }
-OF_EACH_HOST = ["cluster_info", "preflight_host", "host_plan", "host", "firewall"]
+OF_EACH_HOST = ["cluster_info", "_preflight_host", "_host_plan", "host", "firewall"]
 """The modules of a new host before it becomes a member."""
 
 
@@ -77,4 +77,4 @@ def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_ob
     contents = {"swarm_secrets": [{"name": "password", "content": "x"}], "swarm_configs": [{"name": "web", "content": "x"}]}
     done = play("site", nodes, plans={"*": {"*": {}}}, swarm_volumes=[{"name": "data"}], **contents, **OBJECTS)
     assert done.returncode == 0, done.output
-    assert {host: runs(done, host) for host in nodes} == {host: ["cluster_info", "host_plan"] for host in nodes}
+    assert {host: runs(done, host) for host in nodes} == {host: ["cluster_info", "_host_plan"] for host in nodes}

@@ -26,14 +26,14 @@ def test_one_entry_is_deployed_and_only_one_live_manager_runs_modules(play: Play
     done = play("stack", HOSTS, listing=DEPLOYED, stack="shop", swarm_stacks=[BROKEN, SHOP], site_plan_path="plan.json", **others)
     assert [(call.host, call.module) for call in done.calls] == [
         ("m2", "cluster_info"),
-        ("m2", "host_plan"),
+        ("m2", "_host_plan"),
         ("m2", "_answers"),
         ("m2", "stacks"),
         ("m2", "_answers"),
         ("m2", "_unlock"),
     ], done.output
     assert (done.returncode, done.of("stacks")["m2"]["stacks"]) == (0, [SHOP])
-    assert [*done.of("stacks")["m2"]["_plans"]] == [entry["name"] for entry in done.of("host_plan")["m2"]["plans"]]
+    assert [*done.of("stacks")["m2"]["_plans"]] == [entry["name"] for entry in done.of("_host_plan")["m2"]["plans"]]
     assert "Plan for stack shop:" in done.text
     plan = json.loads((tmp_path / "plan.json").read_text())
     assert (plan["status"], plan["outcome"], plan["unplanned"]) == ("changes", "applied", [])

@@ -22,7 +22,9 @@ SHOP = {"name": "shop", "files": [str(FILE)], "env": {"TAG": "{{ shop_tag }}"}, 
 def test_a_restart_changes_only_the_running_services_between_the_checks(play: Play) -> None:
     inventory = {"swarm_stacks": [{**SHOP, "files": ["{{ undefined }}"]}], "swarm_secrets": [{"name": "key", "content": "new"}]}
     done = play("restart", HOSTS, listing=LISTING, stack="shop", services_exclusive=True, **inventory)
-    assert [call.module for call in done.calls] == ["cluster_info", "host_plan", "_answers", "services", "_answers", "_unlock"], done.output
+    assert [call.module for call in done.calls] == ["cluster_info", "_host_plan", "_answers", "services", "_answers", "_unlock"], (
+        done.output
+    )
     assert done.of("services")["m2"]["services"] == [{"name": "shop_web", "stack": "shop", "force": True}]
     assert not done.of("services")["m2"]["exclusive"]
     assert "service shop_db: it is a database" in done.text
@@ -57,7 +59,7 @@ def test_the_inventory_decides_how_the_running_services_are_tested(play: Play, p
     done = play(playbook, {"m1": Node("manager")}, listing=LISTING, service="shop_web,other", swarm_stacks=stacks, swarm_services=services)
     assert done.returncode == 0, done.output
     assert done.runs == [("m1", "_deploy")] * 4
-    (plan,) = done.of("host_plan")["m1"]["plans"]
+    (plan,) = done.of("_host_plan")["m1"]["plans"]
     for entries in (plan["options"]["services"], done.of("services")["m1"]["services"]):
         options = {entry["name"]: (entry.get("failure_timeout"), entry.get("check_image")) for entry in entries}
         assert options == {"shop_web": (180, False), "other": (0, None)}
@@ -94,7 +96,7 @@ def test_a_kept_variable_has_the_value_of_the_last_deploy_unless_the_run_sets_it
     hosts = {"m1": Node("manager", variables={"shop_tag": "2", "swarm_stacks": [SHOP]})}
     arguments = ["--tags", "stacks"] if playbook == "site" else ["-e", "stack=shop"]
     done = play(playbook, hosts, "--check", *arguments, listing=LISTING, **extra)
-    (plan,) = [plan for plan in done.of("host_plan")["m1"]["plans"] if plan["module"] == "services"]
+    (plan,) = [plan for plan in done.of("_host_plan")["m1"]["plans"] if plan["module"] == "services"]
     assert plan["options"]["services"][0]["_deploy"]["values"] == {"TAG": image_tag}, done.output
     assert "this run overrides" not in done.text
 

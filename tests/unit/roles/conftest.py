@@ -36,8 +36,8 @@ LOGGED = ("secrets", "configs", "services_updated_later", "services_updated_earl
 LOGGED_BY_MODULE = {
     "_edge_servers": ("names", "state"),
     "_maintenance_host": ("keep_note",),
-    "probe": ("facts", "limited_ports"),
-    "repair": ("repairs",),
+    "_probe": ("facts", "limited_ports"),
+    "_repair": ("repairs",),
     "firewall": ("peers", "exclusive", "encrypted", "published"),
 }
 """The same for single modules."""
@@ -103,11 +103,11 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
     (collection / "plugins" / "action").mkdir(exist_ok=True)
     for action in (CHECKOUT / "plugins" / "action").glob("*.py"):
         link = collection / "plugins" / "action" / action.name
-        if action.stem != "diagnosis" and not link.exists():
+        if action.stem != "_diagnosis" and not link.exists():
             link.symlink_to(action)
     names = (
-        "cluster_info ingress_network membership nodes gwbridge services daemon_config secrets configs probe firewall "
-        "_upgrade _edge_servers backup evidence diagnosis repair"
+        "cluster_info ingress_network membership nodes gwbridge services daemon_config secrets configs _probe firewall "
+        "_upgrade _edge_servers backup _evidence _diagnosis _repair"
     )
     for name in names.split():
         text = MODULE.format(

@@ -47,7 +47,7 @@ def answers(identity: str, may_interrupt: bool = True) -> dict[str, Any]:
 
 def test_a_repair_that_does_not_help_is_reverted(play: Play) -> None:
     done, output = play(MEND, answers("F63"), cluster_managers_group="swarm")
-    repairs = [line for line in done if line.startswith("repair ")]
+    repairs = [line for line in done if line.startswith("_repair ")]
     assert len(repairs) == 2, output
     assert '"eth9", "up"' in repairs[0]
     assert '"eth9", "down"' in repairs[1]
@@ -59,7 +59,7 @@ def test_a_repair_that_failed_is_not_reverted_twice(play: Play) -> None:
     """The module has reverted it. A rule that is inserted twice would stay after the next repair."""
     failure = "F63 one: eth9: `ip link set eth9 up` failed (status 1): no output"
     done, output = play(MEND, {**answers("F63"), "failures": [failure]}, cluster_managers_group="swarm")
-    assert len([line for line in done if line.startswith("repair ")]) == 1, output
+    assert len([line for line in done if line.startswith("_repair ")]) == 1, output
     assert failure in " ".join(output.split())
 
 
@@ -80,7 +80,7 @@ def test_docker_does_not_restart_if_no_test_fails_on_its_node(play: Play) -> Non
     options = {"cluster_managers_group": "swarm", "mend_allow_interruption": True, "mend_restart": "direct"}
     done, output = play(MEND, answer, **options)
     assert "restart the Engine" not in output
-    assert any(line.startswith("probe") for line in done), output
+    assert any(line.startswith("_probe") for line in done), output
     lost = {"test": "vip", "subject": "web", "from": "one", "to": "", "ok": False, "skipped": False, "detail": "no answer"}
     assert "restart the Engine" in play(MEND, {**answer, "results": [lost]}, **options)[1]
 
@@ -95,6 +95,6 @@ def test_a_restart_counts_as_tried_also_if_the_node_does_not_return(play: Play, 
 def test_check_mode_only_shows_the_plan(play: Play) -> None:
     done, output = play(MEND, answers("F105"), check=True, cluster_managers_group="swarm")
     # the first call of diagnosis looks for checks
-    assert done == ["evidence", "diagnosis", "diagnosis"]
+    assert done == ["_evidence", "_diagnosis", "_diagnosis"]
     assert "F105 one: eth9: run 1 command" in output
     assert "failed=0" in output

@@ -42,7 +42,7 @@ RESTORE = [
     {"debug": {"msg": "Got {{ restore_result.digest }}."}},
 ]
 IMAGES = [
-    {"meshwork.swarm.images": {"images": [], "archive": "{{ restore_archive }}"}, "register": "loaded"},
+    {"meshwork.swarm._images": {"images": [], "archive": "{{ restore_archive }}"}, "register": "loaded"},
     {"debug": {"msg": "Got {{ loaded.digest }}."}},
 ]
 EACH_ARCHIVE = pytest.mark.parametrize("tasks", [RESTORE, IMAGES], ids=["restore", "images"])
@@ -67,7 +67,7 @@ def send(ansible: Ansible, tmp_path: Path) -> Send:
     (collection / "plugins" / "modules").mkdir(parents=True)
     for name in ("meta", "roles", "plugins/action", "plugins/module_utils", "plugins/plugin_utils"):
         (collection / name).symlink_to(CHECKOUT / name)
-    for name in ("_data_manager", "cluster", "cluster_info", "images", "nodes", "restore"):
+    for name in ("_data_manager", "cluster", "cluster_info", "_images", "nodes", "restore"):
         (collection / "plugins" / "modules" / f"{name}.py").write_text(READING)
     (tmp_path / "ssh").write_text(SSH.format(local=tmp_path / "local", found=tmp_path / "found"))
     (tmp_path / "ssh").chmod(0o755)

@@ -25,7 +25,7 @@ def test_hosts_do_not_get_the_options_of_services(play: Play) -> None:
         **dict.fromkeys(("networks", "tasks", "results"), ()),
     }
     done, output = play([{"ansible.builtin.include_role": {"name": "meshwork.swarm.verify"}}], answers, cluster_managers_group="swarm")
-    (sent,) = [line for line in done if line.startswith("probe ")] or [output]
+    (sent,) = [line for line in done if line.startswith("_probe ")] or [output]
     assert "shop" in sent, output
     assert not [line for line in done if "planted" in line]
 

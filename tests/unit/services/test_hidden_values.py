@@ -193,5 +193,5 @@ def test_the_doctor_gets_the_error_of_a_task_without_the_secret():
     task = {"node": "node1", "error": f'exec: "serve {NEW}": executable file not found'}
     action = SimpleNamespace(_execute_module=lambda *_arguments: {"evidence": {"tasks": [task]}})
     with with_known_secrets(action, {}, is_for_user=False):
-        (shown,) = action._execute_module("meshwork.swarm.evidence", {})["evidence"]["tasks"]
+        (shown,) = action._execute_module("meshwork.swarm._evidence", {})["evidence"]["tasks"]
     assert shown == {"node": "node1", "error": 'exec: "serve (hidden)": executable file not found'}

@@ -207,7 +207,7 @@ def test_a_compose_template_can_depend_on_a_fact(check: Check, tmp_path: Path) -
 
 def test_each_module_of_site_is_checked_or_has_a_reason() -> None:
     on_the_controller = {"stacks", "_floating"}
-    need_a_swarm = {"images", "_config_users", "_data_manager"}
+    need_a_swarm = {"_images", "_config_users", "_data_manager"}
     assert {phase.module for phase in PHASES if phase.module} == {*MODULES, *on_the_controller, *need_a_swarm}
 
 

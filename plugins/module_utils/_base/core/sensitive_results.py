@@ -32,7 +32,7 @@ from .stack import IMAGE_LABEL
 from .table import Document, Json
 from .wording import describe_change
 
-MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "host_plan", "_deploy")
+MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "_host_plan", "_deploy")
 """These show the texts of users. The others return the state of a host, on which later tasks act."""
 FOR_LATER_TASKS = frozenset(
     {

@@ -234,5 +234,5 @@ def test_a_deploy_renews_its_ticket_while_an_older_release_has_the_host(deploy: 
 
 
 def test_a_deploy_that_needs_the_planners_of_a_host_queues_too(deploy: Start) -> None:
-    assert deploy("shop", 1).plan("host_plan")["locked"]
-    assert "waits_for" in deploy("shop", 2).plan("host_plan")
+    assert deploy("shop", 1).plan("_host_plan")["locked"]
+    assert "waits_for" in deploy("shop", 2).plan("_host_plan")

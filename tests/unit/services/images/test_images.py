@@ -82,21 +82,21 @@ def test_missing_images_are_pulled_and_loaded_once(run_module: Runner, tmp_path:
     host = Host(images={"shop:1": OLD})
     (tmp_path / "images.tar").write_bytes(b"layers")
     options = {"images": [SHOP, NGINX], "archive": str(tmp_path / "images.tar")}
-    planned = run_module("images", host, options, check=True)
+    planned = run_module("_images", host, options, check=True)
     assert (planned["missing"], planned["layers"], host.archives) == (["shop:1"], ["sha256:base"], [])
     expected = [f"pull nginx:latest@{NEW}", "load shop:1", "tag shop:1 as shop:1-bbbbbbbbbbbb"]
     assert steps(planned) == expected
-    assert steps(run_module("images", host, options)) == expected
+    assert steps(run_module("_images", host, options)) == expected
     assert host.archives == [b"layers"]
-    assert steps(run_module("images", host, options)) == []
+    assert steps(run_module("_images", host, options)) == []
 
 
 def test_the_host_on_which_an_image_was_built_only_tags_it(run_module: Runner) -> None:
-    assert steps(run_module("images", Host(images={"shop:1": NEW}), {"images": [SHOP]})) == ["tag shop:1 as shop:1-bbbbbbbbbbbb"]
+    assert steps(run_module("_images", Host(images={"shop:1": NEW}), {"images": [SHOP]})) == ["tag shop:1 as shop:1-bbbbbbbbbbbb"]
 
 
 def test_an_archive_that_is_missing_is_reported(run_module: Runner) -> None:
-    result = run_module("images", Host(), {"images": [SHOP], "archive": "/missing.tar"})
+    result = run_module("_images", Host(), {"images": [SHOP], "archive": "/missing.tar"})
     assert result["msg"] == (
         "archive: /missing.tar cannot be read (No such file or directory). Set it to an archive of `docker image save` with shop:1."
     )
@@ -106,7 +106,7 @@ def test_a_node_gets_only_the_images_that_it_can_run(run_module: Runner) -> None
     host = Host()
     run_module("cluster", host, {})
     images = [{"name": "web:1", "nodes": [host.node_id]}, {"name": "db:1", "nodes": ["another"]}]
-    assert steps(run_module("images", host, {"images": images})) == ["pull web:1"]
+    assert steps(run_module("_images", host, {"images": images})) == ["pull web:1"]
 
 
 def test_old_versions_are_removed_if_no_container_and_no_service_uses_them(run_module: Runner) -> None:
@@ -122,8 +122,8 @@ def test_old_versions_are_removed_if_no_container_and_no_service_uses_them(run_m
     }
     host = Host(images=images, used=(running,))
     options = {"images": [SHOP], "used": ["shop:previous"]}
-    assert steps(run_module("images", host, options)) == []
-    assert steps(run_module("images", host, {**options, "prune": True})) == ["remove the old image shop:1-aaaaaaaaaaaa"]
+    assert steps(run_module("_images", host, options)) == []
+    assert steps(run_module("_images", host, {**options, "prune": True})) == ["remove the old image shop:1-aaaaaaaaaaaa"]
 
 
 def test_a_build_that_was_never_pushed_stays_in_containerd(run_module: Runner) -> None:
@@ -132,20 +132,20 @@ def test_a_build_that_was_never_pushed_stays_in_containerd(run_module: Runner) -
     images = {"web:3": NEW, "web:2": OLD, f"web@{OLD}": OLD, "web:next": build, f"web@{build}": build}
     info = {"DriverStatus": [["driver-type", "io.containerd.snapshotter.v1"]]}
     options = {"images": [{"name": "web:3"}], "prune": True}
-    assert steps(run_module("images", Host(images=images, info=info), options, check=True)) == [], "the registry does not answer"
+    assert steps(run_module("_images", Host(images=images, info=info), options, check=True)) == [], "the registry does not answer"
     host = Host(images=images, info=info, registry={f"web@{OLD}": OLD})
-    assert steps(run_module("images", host, options, check=True)) == ["remove the old image web:2"]
+    assert steps(run_module("_images", host, options, check=True)) == ["remove the old image web:2"]
 
 
 def test_a_build_with_a_commit_in_its_tag_stays(run_module: Runner) -> None:
     images = {"shop:1": NEW, SHOP["reference"]: NEW, "shop:main-3fa2b1c0d9e8": OLD}
-    assert steps(run_module("images", Host(images=images), {"images": [SHOP], "prune": True})) == []
+    assert steps(run_module("_images", Host(images=images), {"images": [SHOP], "prune": True})) == []
 
 
 def test_old_copies_are_removed_from_a_host_with_the_other_image_store(run_module: Runner) -> None:
     other = f"sha256:{'c' * 64}"
     host = Host(images={"shop:1": other, SHOP["reference"]: other, "shop:1-3fa2b1c0d9e8": OLD})
-    assert steps(run_module("images", host, {"images": [SHOP], "prune": True})) == ["remove the old image shop:1-3fa2b1c0d9e8"]
+    assert steps(run_module("_images", host, {"images": [SHOP], "prune": True})) == ["remove the old image shop:1-3fa2b1c0d9e8"]
 
 
 def test_the_disk_of_containerd_counts(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
@@ -160,16 +160,16 @@ def test_a_copy_for_another_architecture_gets_no_reference(run_module: Runner, t
     (tmp_path / "images.tar").write_bytes(b"layers")
     host, options = Host(built_for="arm64"), {"images": [SHOP], "archive": str(tmp_path / "images.tar")}
     for check in (False, True):
-        assert run_module("images", host, options, check=check)["msg"] == (
+        assert run_module("_images", host, options, check=check)["msg"] == (
             "image shop:1: it is built for arm64, and this host is amd64, so its tasks cannot start here. "
             "Build it with `--platform linux/amd64`, or give its services the constraint `node.platform.arch != x86_64`."
         )
     assert SHOP["reference"] not in host.images
     tag = ["tag shop:1 as shop:1-bbbbbbbbbbbb"]
-    assert steps(run_module("images", host, {"images": [{**SHOP, "constrained": True}]}, check=True)) == tag, "the host has not joined yet"
-    assert steps(run_module("images", Host(images={"shop:1": NEW}, built_for="386"), options)) == tag
+    assert steps(run_module("_images", host, {"images": [{**SHOP, "constrained": True}]}, check=True)) == tag, "the host has not joined yet"
+    assert steps(run_module("_images", Host(images={"shop:1": NEW}, built_for="386"), options)) == tag
     (tmp_path / "qemu-aarch64").touch()
-    assert steps(run_module("images", host, options)) == tag
+    assert steps(run_module("_images", host, options)) == tag
 
 
 def test_a_registry_that_is_down_changes_nothing(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -179,9 +179,9 @@ def test_a_registry_that_is_down_changes_nothing(run_module: Runner, monkeypatch
     host = Host(images={f"nginx@{NEW}": NEW})
     run_module("cluster", host, {})
     run_module("services", host, {"services": [{"name": "web", "image": NGINX["reference"]}]})
-    (image,) = run_module("image_references", host, {"images": [{"name": "nginx"}], "digests": True})["images"]
+    (image,) = run_module("_image_references", host, {"images": [{"name": "nginx"}], "digests": True})["images"]
     assert warnings[0].startswith("image nginx: its digest is unknown, so services keep the digest that they have. ")
-    assert steps(run_module("images", host, {"images": [image]})) == []
+    assert steps(run_module("_images", host, {"images": [image]})) == []
     options = {"services": [{"name": "web", "image": "nginx"}], "image_references": {"nginx": image["reference"]}}
     assert steps(run_module("services", host, options)) == []
 
@@ -196,10 +196,10 @@ def test_tags_get_the_digest_of_the_registry_or_the_id_of_the_source(run_module:
     monkeypatch.setattr(AnsibleModule, "warn", lambda _module, warning: warnings.append(warning))
     host = Host(registry={"nginx:latest": NEW})
     images = [{"name": "nginx"}, {"name": "db:1"}, {key: SHOP[key] for key in ("name", "copied", "id")}]
-    assert references(run_module("image_references", host, {"images": images})) == ["nginx", "db:1", "shop:1-bbbbbbbbbbbb"]
-    resolved = run_module("image_references", host, {"images": images, "digests": True})
+    assert references(run_module("_image_references", host, {"images": images})) == ["nginx", "db:1", "shop:1-bbbbbbbbbbbb"]
+    resolved = run_module("_image_references", host, {"images": images, "digests": True})
     assert references(resolved) == [f"nginx:latest@{NEW}", "db:1", "shop:1-bbbbbbbbbbbb"]
-    assert len(steps(run_module("images", host, {"images": resolved["images"]}, check=True))) == 4
+    assert len(steps(run_module("_images", host, {"images": resolved["images"]}, check=True))) == 4
     assert [warning.partition(".")[0] for warning in warnings] == [
         "image db:1: its digest is unknown, so the nodes can run different versions"
     ]
@@ -209,11 +209,11 @@ def test_services_keep_a_copied_image_that_is_no_longer_on_the_source(run_module
     host = Host()
     run_module("cluster", host, {})
     image = {"name": "shop:1", "copied": True}
-    missing = run_module("image_references", host, {"images": [image]})
+    missing = run_module("_image_references", host, {"images": [image]})
     assert missing["msg"] == "image shop:1: it does not exist on the host from which it is copied. Build it there, or correct its name."
     service = {"services": [{"name": "shop", "image": "shop:1"}], "image_references": {"shop:1": SHOP["reference"]}}
     assert run_module("services", host, service)["changed"]
-    assert references(run_module("image_references", host, {"images": [image]})) == [SHOP["reference"]]
+    assert references(run_module("_image_references", host, {"images": [image]})) == [SHOP["reference"]]
 
 
 @pytest.mark.parametrize(

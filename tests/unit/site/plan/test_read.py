@@ -169,7 +169,7 @@ def test_the_plan_waits_for_a_leader(engine: FakeEngine, run_module: Runner) -> 
     assert engine.swarm
     engine.swarm.electing = 4
     options = {"plans": [entry("networks", networks=[{"name": "back"}])]}
-    result = run_module("host_plan", engine, options)
+    result = run_module("_host_plan", engine, options)
     assert not result["failed"]
     assert len(result["plans"]["networks"]["steps"]) == 1
 

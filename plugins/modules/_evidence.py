@@ -3,14 +3,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `evidence`. Its code is in module_utils/_diagnosis/evidence."""
+"""The module `_evidence`. Its code is in module_utils/_diagnosis/evidence."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: evidence
+module: _evidence
 short_description: "Internal: Read everything that a diagnosis needs from one host"
-version_added: 1.0.0
 description:
   - Reads the Engine, the network namespaces of Docker, VXLAN, IPVS, iptables, IPsec, kernel parameters and known errors in the journal.
   - It also sends a few packets to the other nodes (TCP connections to 7946 and 2377, pings over each overlay network, and one ESP packet).
@@ -42,7 +41,7 @@ notes:
 
 EXAMPLES = r"""
 - name: Read the evidence of this host
-  meshwork.swarm.evidence:
+  meshwork.swarm._evidence:
     reference_clock: "{{ now().timestamp() }}"
   become: true
   register: result

@@ -26,7 +26,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.transfer i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.vault import is_vault_file, plain_content
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
 
-MODULE = "meshwork.swarm.images"
+MODULE = "meshwork.swarm._images"
 COMPRESSION = 1
 """Higher levels need several times as long, for archives that are only a little smaller."""
 

@@ -3,14 +3,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `preflight_host`. Its code is in module_utils/_diagnosis/preflight."""
+"""The module `_preflight_host`. Its code is in module_utils/_diagnosis/preflight."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: preflight_host
+module: _preflight_host
 short_description: "Internal: Read what a host has before it joins a swarm, and send test packets to the other hosts"
-version_added: 1.0.0
 description:
   - Reads the kernel, the addresses, the clock and the installed Docker of this host. Docker can be missing.
   - Sends packets to the ports of the swarm on each other host, and captures their packets. It listens on no port.
@@ -71,7 +70,7 @@ notes:
 
 EXAMPLES = r"""
 - name: Read this host, and send test packets to the others
-  meshwork.swarm.preflight_host:
+  meshwork.swarm._preflight_host:
     own: "{{ inventory_hostname }}"
     peers: "{{ peers }}"
     reference_clock: "{{ now().timestamp() }}"

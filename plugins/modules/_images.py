@@ -3,14 +3,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `images`. Its code is in module_utils/_services/images."""
+"""The module `_images`. Its code is in module_utils/_services/images."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: images
+module: _images
 short_description: "Internal: Pull, load and remove images on a host"
-version_added: 1.0.0
 description:
   - Pulls the images that a host does not have, so that a later update of services does not wait for them. Docker needs no swarm for this.
   - Loads images that are in no registry from an archive on the controller. The archive is copied to the host without the layers that the
@@ -25,7 +24,7 @@ extends_documentation_fragment:
 options:
   images:
     description:
-      - The images. The list can be the return value C(images) of M(meshwork.swarm.image_references).
+      - The images. The list can be the return value C(images) of M(meshwork.swarm._image_references).
     type: list
     elements: dict
     required: true
@@ -84,7 +83,7 @@ options:
     type: bool
     default: false
   used:
-    description: References that O(prune) does not remove, from the return value C(used) of M(meshwork.swarm.image_references).
+    description: References that O(prune) does not remove, from the return value C(used) of M(meshwork.swarm._image_references).
     type: list
     elements: str
     default: []
@@ -92,7 +91,7 @@ options:
 
 EXAMPLES = r"""
 - name: Pull an image before a service needs it
-  meshwork.swarm.images:
+  meshwork.swarm._images:
     images:
       - name: nginx:1.27
 """

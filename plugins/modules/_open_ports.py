@@ -3,14 +3,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `open_ports`. Its code is in module_utils/_firewall."""
+"""The module `_open_ports`. Its code is in module_utils/_firewall."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: open_ports
+module: _open_ports
 short_description: "Internal: Open TCP ports of a host in firewalld or ufw"
-version_added: 1.0.0
 description:
   - Opens TCP ports of programs on the host itself, such as a proxy, for all clients, now and at boot.
   - Closes ports that an earlier run of this module has opened and that are no longer in O(ports). Other rules stay as they are.
@@ -45,11 +44,11 @@ options:
 
 EXAMPLES = r"""
 - name: Open the ports of a web server
-  meshwork.swarm.open_ports:
+  meshwork.swarm._open_ports:
     ports: [80, 443]
 
 - name: Close the ports
-  meshwork.swarm.open_ports:
+  meshwork.swarm._open_ports:
     ports: []
 """
 

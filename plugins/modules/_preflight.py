@@ -8,11 +8,10 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: preflight
+module: _preflight
 short_description: "Internal: Check all hosts before they join a swarm"
-version_added: 1.0.0
 description:
-  - Compares the results of M(meshwork.swarm.preflight_host) of all hosts in the play. They must be in the variable C(preflight_host), or
+  - Compares the results of M(meshwork.swarm._preflight_host) of all hosts in the play. They must be in the variable C(preflight_host), or
     in C(preflight_job) if they are from C(async_status).
   - Shows all checks in one table, and fails if one of them has an error.
   - It runs on the controller. Use C(run_once=true).
@@ -58,7 +57,7 @@ options:
 
 EXAMPLES = r"""
 - name: Check all hosts
-  meshwork.swarm.preflight:
+  meshwork.swarm._preflight:
     peers: "{{ peers }}"
     ignore: [ClockSkew]
   run_once: true

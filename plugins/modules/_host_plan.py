@@ -3,19 +3,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `host_plan`. Its code is in module_utils/_site."""
+"""The module `_host_plan`. Its code is in module_utils/_site."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: host_plan
+module: _host_plan
 short_description: "Internal: Plan all changes of one host in one run"
-version_added: 1.0.0
 description:
   - Plans what the roles of the playbook C(site) would change on a host, and changes nothing. On the manager of the run, it also plans the
     changes of the swarm.
   - The action plugin of this module takes the options from the roles. So tasks do not set any.
-  - M(meshwork.swarm.site_plan) combines the plans of all hosts.
+  - M(meshwork.swarm._site_plan) combines the plans of all hosts.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -31,7 +30,7 @@ options:
 
 EXAMPLES = r"""
 - name: Plan the changes of each host
-  meshwork.swarm.host_plan:
+  meshwork.swarm._host_plan:
   register: site_host_plan
 """
 

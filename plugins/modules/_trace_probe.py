@@ -8,12 +8,11 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: trace_probe
+module: _trace_probe
 short_description: "Internal: Test the paths of a trace with real connections"
-version_added: 1.0.0
 description:
   - Opens TCP connections from network namespaces of this host, and reads how many packets interfaces and IPsec states have processed.
-  - The role P(meshwork.swarm.trace#role) runs it with the plan that M(meshwork.swarm.trace) returns. The connections send no data.
+  - The role P(meshwork.swarm.trace#role) runs it with the plan that M(meshwork.swarm._trace) returns. The connections send no data.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -37,7 +36,7 @@ requirements:
 
 EXAMPLES = r"""
 - name: Test the paths from this host
-  meshwork.swarm.trace_probe:
+  meshwork.swarm._trace_probe:
     counters: "{{ trace_plan.probe[inventory_hostname].counters }}"
     requests: "{{ trace_plan.probe[inventory_hostname].requests }}"
 """

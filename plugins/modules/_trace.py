@@ -8,13 +8,12 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: trace
+module: _trace
 short_description: "Internal: Show the path of a packet through a swarm"
-version_added: 1.0.0
 description:
   - Follows a packet from a container, a host or a client to a service, a task, an address or a published port. Shows each hop with what the
     hosts looked up there, until the packet arrives, or where it ends and why.
-  - Reads the results of M(meshwork.swarm.evidence) of all hosts in the play, which must be in their variable C(doctor_evidence).
+  - Reads the results of M(meshwork.swarm._evidence) of all hosts in the play, which must be in their variable C(doctor_evidence).
   - It runs on the controller. Use C(run_once=true).
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -40,7 +39,7 @@ options:
     required: true
   probe:
     description:
-      - V(plan) shows nothing, and returns what M(meshwork.swarm.trace_probe) must do on each host to test the paths.
+      - V(plan) shows nothing, and returns what M(meshwork.swarm._trace_probe) must do on each host to test the paths.
       - V(results) also shows its results. They must be in the variables C(trace_before), C(trace_answers) and C(trace_after) of the hosts.
     type: str
     choices: [plan, results]
@@ -55,11 +54,11 @@ options:
 
 EXAMPLES = r"""
 - name: Read the evidence of each host
-  meshwork.swarm.evidence:
+  meshwork.swarm._evidence:
   register: doctor_evidence
 
 - name: Show how web.1 reaches the service api
-  meshwork.swarm.trace:
+  meshwork.swarm._trace:
     from: web.1
     to: api:8080
   run_once: true
@@ -98,18 +97,18 @@ paths:
       type: list
       elements: dict
     finding:
-      description: The finding of M(meshwork.swarm.diagnosis) that explains why the packet does not arrive. Null without one.
+      description: The finding of M(meshwork.swarm._diagnosis) that explains why the packet does not arrive. Null without one.
       type: dict
     fix:
       description: How to let the packet arrive. Empty if it does.
       type: str
     hints:
-      description: What M(meshwork.swarm.diagnosis) reports about other connections to the published port, in the form of its notes.
+      description: What M(meshwork.swarm._diagnosis) reports about other connections to the published port, in the form of its notes.
       type: list
       elements: dict
       version_added: 1.11.0
 probe:
-  description: The options of M(meshwork.swarm.trace_probe) for each host.
+  description: The options of M(meshwork.swarm._trace_probe) for each host.
   returned: if O(probe=plan)
   type: dict
 """

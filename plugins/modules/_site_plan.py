@@ -8,11 +8,10 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: site_plan
+module: _site_plan
 short_description: "Internal: Show the planned changes of all hosts as one table"
-version_added: 1.0.0
 description:
-  - Combines the results of M(meshwork.swarm.host_plan) of all hosts in the play, and shows one table with all changes and their impact.
+  - Combines the results of M(meshwork.swarm._host_plan) of all hosts in the play, and shows one table with all changes and their impact.
   - If there is a problem on any host, it lists the problems of all hosts and fails.
   - It reads the variables C(site_plan_markdown_path), C(site_fail_on_changes) and C(site_approved_plan), which docs/deploy/ci.md describes.
   - It runs on the controller. Use C(run_once=true).
@@ -43,7 +42,7 @@ options:
 
 EXAMPLES = r"""
 - name: Show the plan
-  meshwork.swarm.site_plan:
+  meshwork.swarm._site_plan:
     path: plan.json
   register: site_plan
   run_once: true

@@ -3,14 +3,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `probe`. Its code is in module_utils/_networks/connectivity."""
+"""The module `_probe`. Its code is in module_utils/_networks/connectivity."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: probe
+module: _probe
 short_description: "Internal: Test a running swarm with real traffic from this node"
-version_added: 1.0.0
 description:
   - Sends test traffic from the network namespaces of this node's tasks, and from the node itself. At the same time, it captures the packets
     between the nodes.
@@ -73,7 +72,7 @@ EXAMPLES = r"""
   register: cluster
 
 - name: Test the cluster with traffic from every node
-  meshwork.swarm.probe:
+  meshwork.swarm._probe:
     facts: "{{ cluster }}"
     # api publishes no port, but its tasks listen on 8080
     tcp_ports:

@@ -3,14 +3,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `image_references`. Its code is in module_utils/_services/images."""
+"""The module `_image_references`. Its code is in module_utils/_services/images."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: image_references
+module: _image_references
 short_description: "Internal: Resolve the tags of images to digests, and find the nodes that need them"
-version_added: 1.0.0
 description:
   - Returns the reference under which services should use each image, so that all nodes run the same version and a rollback restores the old
     one. Run it on a manager.
@@ -60,7 +59,7 @@ options:
 
 EXAMPLES = r"""
 - name: Read the digest of an image
-  meshwork.swarm.image_references:
+  meshwork.swarm._image_references:
     images:
       - name: nginx:1.27
     digests: true

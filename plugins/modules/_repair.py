@@ -3,16 +3,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `repair`. Its code is in module_utils/_diagnosis/repair."""
+"""The module `_repair`. Its code is in module_utils/_diagnosis/repair."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: repair
+module: _repair
 short_description: "Internal: Run the commands that repair a host"
-version_added: 1.0.0
 description:
-  - Runs the commands of findings of M(meshwork.swarm.diagnosis), all in one module run, without a shell.
+  - Runs the commands of findings of M(meshwork.swarm._diagnosis), all in one module run, without a shell.
   - If a command of a repair fails, the module reverts this repair with its O(repairs[].undo), and continues with the next one.
   - C(join-gossip) with addresses is no program. The module makes Docker call these nodes, through its network diagnostic server.
   - The role P(meshwork.swarm.mend#role) uses this module. It also tests whether a repair helped.
@@ -53,7 +52,7 @@ options:
 
 EXAMPLES = r"""
 - name: Enable forwarding, as the diagnosis proposes
-  meshwork.swarm.repair:
+  meshwork.swarm._repair:
     repairs:
       - name: "F28 node2: net.ipv4.ip_forward"
         commands: [[sysctl, -w, net/ipv4/ip_forward=1]]

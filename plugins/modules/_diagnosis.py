@@ -8,11 +8,10 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: diagnosis
+module: _diagnosis
 short_description: "Internal: Find the causes of problems in the evidence of all hosts"
-version_added: 1.0.0
 description:
-  - Compares the results of M(meshwork.swarm.evidence) of all hosts in the play, which must be in their variable C(doctor_evidence).
+  - Compares the results of M(meshwork.swarm._evidence) of all hosts in the play, which must be in their variable C(doctor_evidence).
   - Shows each cause once, with its impact and its fix. If there is none, it shows one line.
   - It runs on the controller. Use C(run_once=true).
 author:
@@ -58,11 +57,11 @@ options:
 
 EXAMPLES = r"""
 - name: Read the evidence of each host
-  meshwork.swarm.evidence:
+  meshwork.swarm._evidence:
   register: doctor_evidence
 
 - name: Compare the hosts
-  meshwork.swarm.diagnosis:
+  meshwork.swarm._diagnosis:
   register: diagnosis
   run_once: true
 """
