@@ -119,7 +119,6 @@ format: venv ## fix style, imports and old syntax with ruff
 generate: venv ## write all generated files again; read the differences before you commit them
 	@python tests/bin/variable_tables.py
 	@python tests/bin/module_pages.py
-	@python tests/bin/released_names.py
 	@pytest -q --write-plans tests/unit/site/model/test_schema.py::test_the_schema_is_up_to_date \
 	    tests/unit/plans/test_cases.py tests/unit/operations/swarm/test_compare_hosts.py
 

@@ -1,7 +1,7 @@
 ---
 namespace: meshwork
 name: swarm
-version: 1.11.0
+version: 2.0.0
 readme: README.md
 authors:
   - The meshwork.swarm contributors

@@ -32,7 +32,7 @@
       vars:
         playbook: recover.yml
         managers: node1,node5
-        arguments: [-e, recover_host=node1, -e, recover_confirmation='force a new cluster', -e, '{"recover_remove": ["node5"]}']
+        arguments: [-e, recover_node=node1, -e, recover_confirmation='force a new cluster', -e, '{"recover_remove": ["node5"]}']
 
     - name: Add two managers
       ansible.builtin.include_tasks: tasks/playbook.yml

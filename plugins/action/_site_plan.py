@@ -82,8 +82,6 @@ class ActionModule(ActionBase):
             return refusal(self, [f"{error} Nothing was changed."])
         if gate.refusal:
             return refusal(self, [gate.refusal])
-        if gate.warning:
-            Display().warning(gate.warning)
         if gate.note:
             Display().display(gate.note, color="green")
         unlisted = unlisted_nodes(run)

@@ -16,7 +16,6 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.renames import with_old_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
@@ -98,5 +97,5 @@ def merge(result: Mapping[str, Any], confirmation: Mapping[str, Any]) -> dict[st
     """Return the result of the change, with the steps or the error of the confirmation."""
     if not confirmation.get("failed"):
         steps = [*result.get("steps", ()), *confirmation.get("steps", ())]
-        return dict(with_old_results("firewall", {**result, "steps": steps, "confirmation_pending": False}))
+        return {**result, "steps": steps, "confirmation_pending": False}
     return {**result, "failed": True, "msg": confirmation.get("msg", "The change of the firewall could not be confirmed.")}

@@ -22,7 +22,7 @@ extends_documentation_fragment:
   - meshwork.swarm.engine.registries
 options:
   images:
-    description: The images. The filter P(meshwork.swarm.service_images#filter) returns this list.
+    description: The images.
     type: list
     elements: dict
     required: true

@@ -25,7 +25,7 @@ extends_documentation_fragment:
   - meshwork.swarm.engine.reading
 options:
   peers:
-    description: All hosts of the swarm, as the filter P(meshwork.swarm.preflight_peers#filter) returns them.
+    description: All hosts of the swarm, with their addresses.
     type: list
     elements: dict
     required: true

@@ -24,7 +24,7 @@ options:
     type: str
     required: true
   peers:
-    description: All hosts of the swarm, as the filter P(meshwork.swarm.preflight_peers#filter) returns them.
+    description: All hosts of the swarm, with their addresses.
     type: list
     elements: dict
     required: true

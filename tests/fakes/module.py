@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_module, read_controller, reconcile, renames, waiting
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import read_controller, reconcile, waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import packed
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as rollout
@@ -65,7 +65,7 @@ class Clock:
 
 
 class Runner:
-    """Runs modules by name. They use `clock`, unless `real_time` is set. Results have only today's names, until `with_old_names`.
+    """Runs modules by name. They use `clock`, unless `real_time` is set.
 
     `warnings` has those of the last run.
     """
@@ -94,11 +94,6 @@ class Runner:
             monkeypatch.setattr(rollout, "monotonic", lambda: 0.0)
         monkeypatch.setattr(basic.AnsibleModule, "exit_json", _end(failed=False))
         monkeypatch.setattr(basic.AnsibleModule, "fail_json", _end(failed=True))
-        monkeypatch.setattr(apply_module, "with_old_results", lambda _plugin, result: result)
-
-    def with_old_names(self) -> None:
-        """From now on, return the results as Ansible gets them."""
-        self._monkeypatch.setattr(apply_module, "with_old_results", renames.with_old_results)
 
     def __call__(self, name: str, engine: Any, options: Mapping[str, Any], check: bool = False) -> dict[str, Any]:
         """The return values of the module. `failed` is always set."""

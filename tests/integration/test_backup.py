@@ -101,7 +101,7 @@ def test_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive: Pa
 
 
 def test_a_restore_is_refused_if_the_swarm_is_running(cluster: Machines, ansible: Ansible, archive: Path) -> None:
-    where = ("-e", f"restore_host={cluster.workers[0]}", "-e", f"restore_archive={archive}")
+    where = ("-e", f"restore_node={cluster.workers[0]}", "-e", f"restore_archive={archive}")
     assert "managers of a running swarm" in ansible.playbook("restore.yml", *where).refused()
 
 
@@ -112,11 +112,11 @@ def test_the_swarm_is_restored_on_a_new_machine_with_the_same_address(cluster: M
     started = cluster.shell(worker, "docker ps --no-trunc -q --filter label=com.docker.swarm.service.name").split()
     renew(cluster, [manager])
 
-    wrong = ("-e", f"restore_host={manager}", "-e", f"restore_archive={archive}", "-e", f"restore_checksum={'0' * 64}")
+    wrong = ("-e", f"restore_node={manager}", "-e", f"restore_archive={archive}", "-e", f"restore_checksum={'0' * 64}")
     assert "its SHA-256 checksum is " in ansible.playbook("restore.yml", *wrong).refused()
     assert cluster.membership()[manager] == "inactive"
 
-    arguments = ("-e", f"restore_host={manager}", "-e", f"restore_archive={archive}")
+    arguments = ("-e", f"restore_node={manager}", "-e", f"restore_archive={archive}")
     ansible.playbook("restore.yml", *arguments).succeeded()
     ready = dict.fromkeys(cluster.nodes, "Ready")
     eventually(lambda: {name: row[0] for name, row in node_rows(cluster, manager).items()}, ready.__eq__, 120, "the workers are ready")
@@ -151,7 +151,7 @@ def follow_the_documentation(cluster: Machines, ansible: Ansible, host: str, oth
 @pytest.mark.usefixtures("rebuilt")
 def test_the_swarm_is_restored_on_a_machine_with_another_address(cluster: Machines, ansible: Ansible, archive: Path, lost: str) -> None:
     new, other = cluster.workers
-    words = ("-e", f"restore_host={new}", "-e", f"restore_archive={archive}", "--limit", f"!{lost}")
+    words = ("-e", f"restore_node={new}", "-e", f"restore_archive={archive}", "--limit", f"!{lost}")
     ansible.playbook("restore.yml", *words).succeeded()
     assert SECRET in cluster.shell(new, "docker secret ls --format '{{.Name}}'").split()
     assert cluster.shell(new, "docker info --format '{{.Swarm.NodeAddr}}'").strip() == cluster.addresses[new]
@@ -167,14 +167,14 @@ def test_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machi
     ansible.playbook("site.yml", managers=3).succeeded()
     left, dead, back = cluster.nodes
     cluster.shell(left, f"docker node update --label-add story=kept {back}")
-    words = ("-e", f"recover_host={left}", "-e", "{recover_confirmation: force a new cluster}", "-e", "recover_leader_timeout=5")
+    words = ("-e", f"recover_node={left}", "-e", "{recover_confirmation: force a new cluster}", "-e", "recover_leader_timeout=5")
     assert "has a leader" in ansible.playbook("recover.yml", *words, managers=3).refused()
     before = objects(cluster, left)
 
     at_once(cluster, "systemctl stop docker.socket docker.service", [dead, back])
     # the leader needs some seconds to find out that it has no majority
     eventually(lambda: node_rows(cluster, left), {}.__eq__, 60, "the swarm has no leader")
-    assert "Nothing was changed" in ansible.playbook("recover.yml", "-e", f"recover_host={left}", "-e", "recover_confirmation=").refused()
+    assert "Nothing was changed" in ansible.playbook("recover.yml", "-e", f"recover_node={left}", "-e", "recover_confirmation=").refused()
     (playbook, *arguments), _restore, _site = commands("A lost majority", manager1=left, manager2=dead, manager3=dead)
     arguments += words
     ansible.playbook(f"{playbook}.yml", *arguments, managers=3).succeeded()

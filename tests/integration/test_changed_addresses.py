@@ -23,7 +23,7 @@ SITE = {
         {"name": "admin", "image": IMAGE, "networks": ["back"], "placement": {"constraints": ["node.hostname == node1"]}},
     ],
 }
-RECOVER = ("-e", "recover_host=node1", "-e", "{recover_confirmation: force a new cluster}")
+RECOVER = ("-e", "recover_node=node1", "-e", "{recover_confirmation: force a new cluster}")
 
 
 def play(ansible: Ansible, name: str, *arguments: str, managers: int = 1) -> Run:

@@ -207,14 +207,14 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     moved = options(swarm_data_path_addr="eth1")
     story.members, story.message = list(machines.nodes), "second"
     story("site.yml", files["changed"], *moved, *options(swarm_settings={"autolock_managers": False}), managers=2)
-    story("backup.yml", *options(backup_folder=str(archives), backup_manager=first, backup_allow_interruption=True), managers=2)
+    story("backup.yml", *options(backup_folder=str(archives), backup_node=first, backup_allow_interruption=True), managers=2)
     (archive,) = archives.glob("*.tar.gz")
     # a part of the archive as Ansible would print it: 3 bytes are 4 characters in base64
     story.secrets.add(base64.b64encode(archive.read_bytes()[3000:3060]).decode())
     machines.shell(second, "systemctl stop docker.socket docker.service", timeout=180)
     # the leader needs some seconds to find out that it has no majority
     eventually(lambda: machines.shell(first, "docker node ls -q", check=False), "".__eq__, WAIT, "the swarm has no leader")
-    confirmed = options(recover_host=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
+    confirmed = options(recover_node=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
     story.members = [first]
     story("recover.yml", *moved, *confirmed, "--limit", first, managers=2)
     machines.shell(second, "systemctl start docker.service", timeout=180)
@@ -222,7 +222,7 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     story("reset.yml", *options(reset_confirmation="remove the swarm"))
     eventually(lambda: {ask_shop(machines, node) for node in machines.nodes}, {None}.__eq__, WAIT, "no node answers")
     story.members = [first]
-    story("restore.yml", *options(restore_host=first, restore_archive=str(archive)))
+    story("restore.yml", *options(restore_node=first, restore_archive=str(archive)))
 
 
 @pytest.fixture(scope="module")

@@ -107,19 +107,9 @@ def test_site_completes_the_interrupted_work_of_the_release(machines: Machines, 
     assert ansible.playbook("site.yml", "-e", variables).succeeded().plan["changes"] == []
 
 
-@pytest.mark.usefixtures("release")
-def test_old_options_return_values_and_filters_work(machines: Machines, ansible: Ansible) -> None:
-    options = {"only_finish": True, "taken": [{"subnet": "192.0.2.0/24", "by": "a route"}]}
-    done = ansible.module(machines.manager, "ingress_network", options).succeeded()
-    assert done.shows("meshwork.swarm.ingress_network: only_finish was renamed to resume_only.")
-    networks = [{"name": "new", "replace_subnet": "10.20.250.0/24", "labels": {"hosts": "{{ [] | meshwork.swarm.hosts_apart | length }}"}}]
-    (step,) = ansible.module(machines.manager, "networks", {"networks": networks}, check=True).succeeded().only.values["steps"]
-    assert step["says"].startswith("create overlay network new")
-
-
 def test_a_backup_of_the_release_is_restored_with_its_secret(machines: Machines, ansible: Ansible, archive: Path) -> None:
     machines.leave()
-    ansible.playbook("restore.yml", "-e", f"restore_host={machines.manager}", "-e", f"restore_archive={archive}").succeeded()
+    ansible.playbook("restore.yml", "-e", f"restore_node={machines.manager}", "-e", f"restore_archive={archive}").succeeded()
     (secret,) = machines.shell(machines.manager, "docker secret ls --format '{{.Name}}'").split()
     options = f"--detach --no-resolve-image --constraint node.role==manager --secret source={secret},target=restored"
     machines.shell(machines.manager, f"docker service create --name reader {options} meshwork-lab:1")

@@ -174,7 +174,7 @@ def _other_names() -> set[str]:
         *CHECKOUT.glob("plugins/inventory/*.py"),
     ]
     options = {name for file in plugins for name in re.findall(r"^ +(\w+):$", file.read_text(encoding="utf-8"), re.MULTILINE)}
-    filters = {file.stem.removeprefix("deprecated_") for file in CHECKOUT.glob("plugins/filter/*")}
+    filters = {file.stem for file in CHECKOUT.glob("plugins/filter/*")}
     return {
         *PLAYBOOKS,
         *(file.stem for file in CHECKOUT.glob("plugins/*/*")),

@@ -20,7 +20,7 @@ PLUGINS = CHECKOUT / "plugins"
 MODULE_UTILS = PLUGINS / "module_utils"
 
 HOUSE = {
-    "_base": ("core", "system", "kernel", "engine", "timers"),
+    "_base": ("core", "old_formats", "system", "kernel", "engine", "timers"),
     "_hosts": ("daemon", "settings", "haproxy", "floating_addresses"),
     "_cluster": ("membership", "nodes", "archives"),
     "_firewall": ("ruleset", "encryption", "rules", "backends", "guard_service", "removal"),

@@ -12,7 +12,6 @@ from typing import Any
 import pytest
 import yaml
 from ansible.plugins.connection import ssh
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import renames
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import scheduled_unit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, variables_by_role
@@ -60,7 +59,7 @@ def free_text_variables() -> set[str]:
     roles = ["edge", *(tag for task in site["tasks"] for tag in task.get("tags", ()))]
     specs = {**VARIABLES, **{name: spec for role in roles for name, spec in variables_by_role().get(role, {}).items()}}
     free = {name for name, spec in specs.items() if spec.get("type") not in ("bool", "int", "float") and "choices" not in spec}
-    return free - set(renames.VARIABLES)
+    return free
 
 
 def test_each_variable_is_replaced_or_known_to_stay_in_the_test() -> None:

@@ -20,8 +20,8 @@ from typing import Any
 
 from .._base.core.commands import Action, Command, Commands, RemoveFile, WriteFile
 from .._base.core.plan import Plan, Problem, Step
-from .._base.core.renames import stored_names
 from .._base.core.work import Reconciliation
+from .._base.old_formats.names import stored_names
 from .._base.system.host import Host
 from .rules.guard import LOCK
 from .rules.model import Desired

@@ -12,7 +12,6 @@ from typing import Any
 from .._base.core import apply_module, reconcile
 from .._base.core.context import split
 from .._base.core.read_masking import HAS_MASKING, mask_in_output
-from .._base.core.renames import renamed_options
 from .._base.core.table import Document, Json
 from .._base.core.work import Module
 
@@ -41,10 +40,7 @@ class InnerModule(apply_module.AnsibleModule):
         super().__init__(argument_spec=dict(spec), supports_check_mode=True)
 
     def _load_params(self) -> None:
-        options, self._context = split(self._given)
-        self.params, warnings = renamed_options(self._plugin, options)
-        for warning in warnings:
-            self.warn(warning)
+        self.params, self._context = split(self._given)
 
     def exit_json(self, **result: Any) -> None:
         """End this module."""

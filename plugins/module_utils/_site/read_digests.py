@@ -31,9 +31,6 @@ SALTED = (DIGEST_LABEL, LOGIN_LABEL, RUN_LABEL)
 """These labels change between two plans: they get a new salt, or note the last run of a job."""
 CONTENTS = ("Data", "SigningCAKey")
 """The keys in the body of a call whose values no diff shows."""
-UNCOVERED = {"_role": ("allow_equal_ports", "_nftables"), "_bridges": ("overlays",)}
-"""Each field of daemon_config that is newer than 1.10.0 would make saved plans stale. These only decide refusals and shown values."""
-SINCE_1_10 = {"_role": ("allow_incompatible",)}
 Changed = Mapping[str, tuple[Any, Any]]
 """The objects that a plan changes, each before and after."""
 
@@ -50,7 +47,7 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
     registries = options.get("registries") or ()
     unshown: Mapping[str, Any] = {"registries": [_without_password(entry) for entry in registries]}
     if module == "daemon_config":
-        unshown = without_fields(options, UNCOVERED)
+        unshown = options
     found = []
     for step in plan.steps:
         own = {name: changed[name] for name in _names(step) if name in changed}
@@ -60,10 +57,7 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
         hidden = _hides(objects) or _has_content(call) or bool(options.get("registries")) or _text(hide(unshown)) != _text(unshown)
         digests = {"digest": _digest(key, [*values, unshown]), "hidden": hidden}
         if registries:
-            digests["earlier_digest"] = _digest(key, [*values, {"registries": registries}])
             digests["only_credentials"] = isinstance(step.call, NewCredentials) and not step.impact
-        elif "_role" in unshown:
-            digests["earlier_digest"] = _digest(key, [*values, without_fields(unshown, SINCE_1_10)])
         found.append(digests)
     return found
 
@@ -75,13 +69,6 @@ def _digest(key: bytes, values: Any) -> str:
 def _without_password(registry: Mapping[str, Any]) -> dict[str, Any]:
     """Return a registry without its password, since each job of a pipeline can have its own token."""
     return {name: value for name, value in registry.items() if name not in ("password", "identity_token")}
-
-
-def without_fields(options: Mapping[str, Any], fields: Mapping[str, tuple[str, ...]]) -> dict[str, Any]:
-    """Return the options without these fields of their records."""
-    records = {option: options[option] for option in fields if options.get(option)}
-    kept = {option: {name: record[name] for name in record if name not in fields[option]} for option, record in records.items()}
-    return {**options, **kept}
 
 
 def _read_key(engine: Any) -> bytes:

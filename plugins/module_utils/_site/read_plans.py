@@ -19,7 +19,6 @@ from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, Not
 from .._base.core.item import Item
 from .._base.core.plan import Step, planned, returned_effects
 from .._base.core.read_placeholders import with_current_values
-from .._base.core.renames import renamed_options
 from .._base.core.table import write
 from .._base.core.work import Module, Outcome
 from .._base.engine import client
@@ -172,7 +171,6 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
     """Return the plan of one module, as its check mode returns it, and the state after it. An error is a problem of the plan."""
     shown = planned([])
     spec, build = module
-    options, renamed = renamed_options(name, options)
     public, context = split(options)
     validated = ArgumentSpecValidator(spec).validate(public)
     if validated.error_messages:
@@ -200,7 +198,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         **shown,
         "steps": [step.shown() for step in plan.steps],
         "problems": [str(problem) for problem in plan.problems],
-        "warnings": [*renamed, *plan.warnings],
+        "warnings": list(plan.warnings),
         "faults": [str(fault) for fault in plan.faults],
         "summary": work.summary(plan) if name == "firewall" else [],
         "prepared": name == "host" and bool(current.files),

@@ -12,7 +12,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ...module_utils._base.core import renames
 from .ignored_limits import Scope, asks_for_dry_run, asks_for_fewer_hosts, may_ask_for_dry_run, overridden_option
 from .names import meant_variable, one_typo
 from .playbooks import PLAYBOOKS, Playbook
@@ -76,8 +75,8 @@ class Command:
         return self.scope.groups.get("all", ())
 
     def gives(self, name: str) -> bool:
-        """Return whether a variable is among the extra ones, under any of its names."""
-        return any(renames.VARIABLES.get(extra.name, extra.name) == name for extra in self.extras)
+        """Return whether a variable is among the extra ones."""
+        return any(extra.name == name for extra in self.extras)
 
     def is_for_playbook(self, extra: Extra) -> bool:
         """Return false for a file without a variable of this playbook. Many playbooks can share it."""
@@ -93,7 +92,7 @@ def with_job_as_command_line(extras: Sequence[Extra]) -> list[Extra]:
 def find_mistyped(command: Command) -> Iterator[MistypedVariable]:
     """Yield the mistyped variables, by their names alone. The caller knows which of these names the user's own files use."""
     for extra in command.extras:
-        name = renames.VARIABLES.get(extra.name, extra.name)
+        name = extra.name
         if name == LOOSE_WORDS:
             yield _loose_words(command, extra)
         if option := overridden_option(name, extra.value, command.scope):
@@ -166,7 +165,6 @@ def _unknown(command: Command, extra: Extra) -> MistypedVariable | None:
     if command.playbook.deploys and meant not in ("swarm_group", "stack_options", "deploy_queue_timeout"):
         # the plan reports it, together with the misspellings in the inventory
         return None
-    meant = renames.VARIABLES.get(meant, meant)
     close = difflib.SequenceMatcher(None, extra.name.lower(), meant).ratio() > 0.85
     misspelled = MistypedVariable(extra, f"Did you mean {meant}?", meant in command.own or (close and not extra.file))
     return misspelled if meant in command.own else _guessed(command, extra) or misspelled

@@ -13,7 +13,6 @@ from typing import Any, Callable
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 
 from ...module_utils._backups.schedules.model import BACKUPS
-from ...module_utils._base.core import renames
 from ...module_utils._base.core.errors import SwarmError, entry_at, place_of
 from ...module_utils._base.core.table import argument_spec
 from ...module_utils._firewall.rules.model import OPTIONS as FIREWALL
@@ -144,12 +143,7 @@ def parse_variable(
             raise
 
     reader = Reader(evaluate, family, only)
-    old_keys = renames.VARIABLE_KEYS.get(renames.VARIABLES.get(name, name))
-    if old_keys and spec.get("options"):
-        old_options = {old: spec["options"][new] for old, new in old_keys.items()}
-        spec = {**spec, "options": {**spec["options"], **old_options}}
-    value, renamed = renames.renamed_value(name, reader.variable(name, raw, spec))
-    warnings = reader.warnings + [located(where(raw), warning) for warning in renamed]
+    value = reader.variable(name, raw, spec)
     problems = reader.problems
     if family is SECRET:
         learn_contents(value or ())
@@ -157,7 +151,7 @@ def parse_variable(
         problems = problems or _check_problems(name, value or (), raw)
         # no module validates them again before it sends them
         value = None if problems else value
-    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(dict.fromkeys(warnings)), tuple(undefined))
+    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(dict.fromkeys(reader.warnings)), tuple(undefined))
 
 
 def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -> list[str]:

@@ -13,7 +13,6 @@ from typing import Any
 from ansible.errors import AnsibleError
 from jinja2 import Environment, TemplateError, nodes
 
-from ...module_utils._base.core import renames
 from .._inventory.variables import VARIABLES, unknown_variables, where
 from .groups import Groups, find_groups
 from .variables import HINT, OF_INVENTORY, Variables, role_variables
@@ -114,8 +113,8 @@ class Site:
 
 
 def known_variables() -> frozenset[str]:
-    """Return the names of all variables of the inventory and of the roles, with the old ones."""
-    return frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))
+    """Return the names of all variables of the inventory and of the roles."""
+    return frozenset((*VARIABLES, *role_variables()))
 
 
 def _at(host: str, raw: Mapping[str, Any], name: str) -> str:

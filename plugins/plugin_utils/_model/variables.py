@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The variables of one host: parsed, in their long form, with today's names, and with the defaults of the roles."""
+"""The variables of one host: parsed, in their long form, and with the defaults of the roles."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from ansible.errors import AnsibleError
 from ansible.module_utils.common.yaml import yaml_load
 from ansible.template import trust_as_template
 
-from ...module_utils._base.core import renames
 from ...module_utils._base.core.table import Json
 from .._compose.convert import Stack
 from .._inventory.facts import find_fact_use, has_facts
@@ -74,7 +73,6 @@ OF_INVENTORY = {
 }
 """The variables of roles that take their value from a variable of the inventory, unless they are set."""
 ADDRESSES = ("swarm_address", "swarm_data_path_addr", "cluster_advertise_addr", "cluster_data_path_addr")
-OLD_NAMES = {new: old for old, new in renames.VARIABLES.items()}
 
 
 @functools.cache
@@ -217,10 +215,8 @@ class Variables:
         return [problem for source in map(self.source, names) if source in self._parsed for problem in self._parsed[source].problems]
 
     def source(self, name: str) -> str:
-        """Return the name under which a variable is set: its own, its old one, or that of the inventory. "" if it is not set."""
-        names = (SECOND_NAMES.get(name), name, OLD_NAMES.get(name), OF_INVENTORY.get(name), common_default(name))
-        if name in renames.OLD_NAME_WINS and self._is_ours(OLD_NAMES[name]):
-            return OLD_NAMES[name]
+        """Return the name under which a variable is set: its own, or that of the inventory. "" if it is not set."""
+        names = (SECOND_NAMES.get(name), name, OF_INVENTORY.get(name), common_default(name))
         return next((candidate for candidate in names if candidate and self._is_ours(candidate)), "")
 
     def value(self, name: str) -> Any:
@@ -252,9 +248,8 @@ class Variables:
         return {name: value for name, value in values.items() if value is not None}
 
     def defined(self) -> Iterator[str]:
-        """Return today's names of all variables of the inventory and of the roles that are set."""
-        names = (renames.VARIABLES.get(name, name) for name in self.raw if self._is_ours(name))
-        return (name for name in names if name in VARIABLES or name in role_variables())
+        """Return the names of all variables of the inventory and of the roles that are set."""
+        return (name for name in self.raw if self._is_ours(name) and (name in VARIABLES or name in role_variables()))
 
     def _is_ours(self, name: str) -> bool:
         """Return whether a variable is set, and not for another role."""
@@ -269,7 +264,7 @@ class Variables:
         running = [role.removeprefix("meshwork.swarm.") for role in roles]
         problems = []
         for name in sorted(self.ignored.intersection(self.raw)):
-            owners = [role for role, variables in variables_by_role().items() if renames.VARIABLES.get(name, name) in variables]
+            owners = [role for role, variables in variables_by_role().items() if name in variables]
             texts = [ignore_problem(name, role, running) for role in owners]
             problems += [located(where(self.raw, name), text) for text in texts if text]
         return problems
@@ -296,20 +291,17 @@ class Variables:
         template = trust_as_template(str(error.obj)) if isinstance(error.obj, str) else self.raw[source]
         return find_fact_use([template], self.raw).used
 
-    def _parse(self, source: str) -> Parsed:
-        name = renames.VARIABLES.get(source, source)
+    def _parse(self, name: str) -> Parsed:
         spec = VARIABLES.get(name) or role_variables()[name]
         # the argument specs of the roles do not repeat the options of the entries
         if name in OF_INVENTORY and spec.get("type") in ("list", "dict"):
             spec = VARIABLES[OF_INVENTORY[name]]
-        parsed = parse_variable(source, self.raw[source], self.template, spec, self.only(name))
+        parsed = parse_variable(name, self.raw[name], self.template, spec, self.only(name))
         # a boolean or a null has no place of its own
-        problems = [located(where(self.raw, source), text) if text.startswith(source) else text for text in parsed.problems]
+        problems = [located(where(self.raw, name), text) if text.startswith(name) else text for text in parsed.problems]
         if problems:
-            problems = self._with_cause(source, parsed, problems)
-        old = OLD_NAMES.get(name, "")
-        renamed = [renames.warning(where(self.raw, old), old, name, ignored=source != old)] if self._is_ours(old) else []
-        return Parsed(parsed.value, tuple(problems), (*renamed, *parsed.warnings))
+            problems = self._with_cause(name, parsed, problems)
+        return Parsed(parsed.value, tuple(problems), parsed.warnings)
 
 
 def ignore_problem(name: str, role: str, running: Collection[str]) -> str:

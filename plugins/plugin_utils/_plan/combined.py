@@ -37,7 +37,7 @@ class Change:
     has an action and a description.
     The `digest` stands for all values that the change writes. `hidden` is true if no output shows some of them.
     `options` decide how the change ends, such as "on_failure=rollback".
-    `earlier_digest` is the one that earlier versions wrote. `only_credentials` is true if the change only renews a registry login.
+    `only_credentials` is true if the change only renews a registry login.
     """
 
     phase: str
@@ -50,7 +50,6 @@ class Change:
     digest: str = field(default="", compare=False)
     hidden: bool = field(default=False, compare=False)
     options: Sequence[str] = field(default=(), compare=False)
-    earlier_digest: str = field(default="", compare=False)
     only_credentials: bool = field(default=False, compare=False)
 
     @property
@@ -169,7 +168,6 @@ def _merged(same: Sequence[Change]) -> Change:
         same[0],
         where=tuple(dict.fromkeys(place for change in same for place in change.where)),
         digest=_one_digest([change.digest for change in same]),
-        earlier_digest=_one_digest([change.earlier_digest for change in same]),
         hidden=any(change.hidden for change in same),
         options=sorted({option for change in same for option in change.options}),
     )

@@ -33,17 +33,6 @@ class Key(NamedTuple):
         return f"{self.description}{impact}, on {places_text(self.where, 0)}"
 
 
-class Comparison(NamedTuple):
-    """The plan is the approved one if there are no `differences`. `unsigned` is true if only descriptions could be compared.
-
-    `uncompared` are the options of the new plan, if the approved one is of a version that did not write them.
-    """
-
-    differences: list[str]
-    unsigned: bool
-    uncompared: list[str]
-
-
 def parse_plan(text: str, where: str) -> Json:
     """Return a plan of this or of an earlier version. Raises SwarmError."""
     try:
@@ -69,65 +58,33 @@ def _is_change(value: Any) -> bool:
     return _are_texts(value.get("where")) and _are_texts(value.get("options", [])) and _are_texts(texts)
 
 
-def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
+def compare_plans(approved: Json, plan: SitePlan) -> list[str]:
     """Return the differences, one for each line. Their order does not count, since Docker lists its objects in any order."""
-    approved = _with_todays_digests(approved, plan)
-    # the outcome and the options are in all plans after 1.2.1
     shown = plan.shown()
-    earlier = "outcome" not in approved
-    old = _digests(_reworded(approved, shown) if earlier else approved)
-    new = _digests(shown)
+    old, new = _digests(approved), _digests(shown)
     old_options, new_options = _options(approved), _options(shown)
     hidden = {_key({**vars(change), "role": change.role}) for change in plan.changes if change.hidden}
     found = [f"only in the approved plan: {key}" for key in old if key not in new]
     # each job of a pipeline can have its own token, and the plan has tested it
     renewals = {_key({**vars(change), "role": change.role}) for change in plan.changes if change.only_credentials}
     found += [f"only in the new plan: {key}" for key in new if key not in old and key not in renewals]
-    unsigned = False
     for key in (key for key in new if key in old):
         if key in hidden and (old[key][""] or new[key][""]):
             found.append(f"with hidden values, and a plan has no digest of them: {key}")
-        elif old[key] != new[key] and set(old[key]) == {""}:
-            unsigned = True
         elif old[key] != new[key]:
             found.append(f"with other values{', which can be hidden ones' if key in hidden else ''}: {key}")
-        if not earlier and old_options[key] != new_options[key]:
+        if old_options[key] != new_options[key]:
             before = _options_text(old_options[key] - new_options[key])
             after = _options_text(new_options[key] - old_options[key])
             found.append(f"approved with {before}, but planned with {after}: {key}")
     missing = set(approved.get("unplanned", ()))
     found += [f"{host} has a plan only in the new one" for host in sorted(missing.difference(plan.unplanned))]
     found += [f"{host} is unreachable or has failed, so it has no plan" for host in plan.unplanned if host not in missing]
-    uncompared = {option for key in new for option in new_options[key]} if earlier else set()
-    return Comparison(found, unsigned, sorted(uncompared))
+    return found
 
 
 def _options_text(options: set[str]) -> str:
     return ", ".join(sorted(options)) or "the default options"
-
-
-def _with_todays_digests(approved: Json, plan: SitePlan) -> Json:
-    """Return an approved plan with today's digests. Before 1.4.0, they covered passwords, and before 1.10.0 one option less."""
-    today = {change.earlier_digest: change.digest for change in plan.changes if change.earlier_digest}
-    changes = []
-    for change in approved["changes"]:
-        digest = change.get("digest", "")
-        changes.append({**change, "digest": today.get(digest, digest)})
-    return {**approved, "changes": changes}
-
-
-def _reworded(approved: Json, plan: Json) -> Json:
-    """Return the plan of an earlier version in today's words. Changes with the same digest write the same values to the same object."""
-    today = {change["digest"]: change["description"] for change in plan["changes"] if change.get("digest")}
-    described = {(change.get("digest"), change["description"]) for change in plan["changes"]}
-    changes = []
-    for change in approved["changes"]:
-        digest = change.get("digest")
-        if digest in today and (digest, change.get("description")) not in described:
-            changes.append({**change, "description": today[digest]})
-        else:
-            changes.append(change)
-    return {**approved, "changes": changes}
 
 
 def _options(plan: Json) -> dict[Key, set[str]]:

@@ -38,9 +38,6 @@ from .markdown import markdown
 MAX_PLAN_MIB = 100
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
 ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
-DRAINING = {"maintenance", "drain"}
-"""These roles do the restarts for the others."""
-UNSIGNED = "The approved plan has no digests, as those of earlier versions. Only the descriptions of its changes were compared."
 
 
 @dataclass(frozen=True)
@@ -163,7 +160,8 @@ def _with_variables(run: Run, changes: Sequence[Change]) -> Iterator[Change]:
     for change in changes:
         roles = {change.role}
         if change.action in ("restart", "replace", "repair") and change.where != (SWARM,):
-            roles |= DRAINING
+            # this role does the restarts for the others
+            roles.add("maintenance")
         found = {option for host in change.where for role in roles for option in options(host, role)}
         yield replace(change, options=sorted({*change.options, *found}))
 
@@ -210,26 +208,20 @@ class Gate:
     refusal: str = ""
     status: str = ""
     note: str = ""
-    warning: str = ""
 
 
 def judge(review: Review, plan: SitePlan) -> Gate:
     """Return whether the run can continue with a plan that has no problems."""
     gate = Gate()
     if review.approved is not None:
-        found = compare_plans(review.approved, plan)
-        if found.differences:
+        differences = compare_plans(review.approved, plan)
+        if differences:
             first = f"Stale plan: the new plan differs from {review.approved_path}. Nothing was changed. Review a new plan."
-            return Gate("\n".join([first, *(f"  - {text}" for text in found.differences)]), "stale")
+            return Gate("\n".join([first, *(f"  - {text}" for text in differences)]), "stale")
         if plan.assumed and plan.changes:
             reason = "Docker does not answer on the managers, so the plan lacks the changes of the swarm"
             return Gate(f"site_approved_plan: {reason}. Nothing was changed. Start Docker, and review a new plan.", "error")
-        warning = ""
-        if found.unsigned:
-            warning = UNSIGNED
-        elif found.uncompared:
-            warning = f"The approved plan is of an earlier version, so these options were not compared: {', '.join(found.uncompared)}."
-        gate = Gate(note=f"The plan equals {review.approved_path}.", warning=warning)
+        gate = Gate(note=f"The plan equals {review.approved_path}.")
     if review.fail_on_changes and plan.unplanned:
         return Gate(f"{', '.join(plan.unplanned)}: unreachable or failed, so the plan is incomplete. Nothing was changed.")
     if review.fail_on_changes and plan.changes:

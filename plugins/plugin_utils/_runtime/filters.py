@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the released filters have in common: their old names, their errors, and their class for Ansible."""
+"""What the released filters have in common: their errors and their class for Ansible."""
 
 from __future__ import annotations
 
@@ -11,16 +11,14 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible.utils.display import Display
 
 from ...module_utils._base.core.errors import SwarmError
-from ...module_utils._base.core.renames import renamed_options, with_old_results
 
 Filter = Callable[..., Any]
 
 
 def plumbing(source: str = "") -> Callable[[Filter], Filter]:
-    """Decorate a filter, so that it has its old arguments and keys. `source` names the modules that give its input."""
+    """Decorate a filter, so that it raises the errors of Ansible. `source` names the modules that give its input."""
     wrong_input = (KeyError, TypeError, ValueError) if source else ()
 
     def decorate(function: Filter) -> Filter:
@@ -28,11 +26,8 @@ def plumbing(source: str = "") -> Callable[[Filter], Filter]:
 
         @functools.wraps(function)
         def call(value: Any, /, *positional: Any, **named: Any) -> Any:
-            options, warnings = renamed_options(name, {"_input": value, **named})
-            for warning in warnings:
-                Display().warning(warning)
             try:
-                return with_old_results(name, function(options.pop("_input"), *positional, **options))
+                return function(value, *positional, **named)
             except SwarmError as error:
                 raise AnsibleFilterError(f"{name}: {error}") from error
             except wrong_input as error:

@@ -15,7 +15,6 @@ from ansible.inventory.manager import InventoryManager
 from ansible.parsing.vault import is_encrypted
 from ansible.vars.manager import VariableManager
 
-from ...module_utils._base.core import renames
 from ...module_utils._base.core.errors import SwarmError
 from .._inventory.extra_variables import LOOSE_WORDS, Command, Extra, MistypedVariable, find_mistyped, with_job_as_command_line
 from .._inventory.ignored_limits import Scope, leaves_out_hosts
@@ -38,7 +37,7 @@ def describe_command(name: str, extras: Sequence[Extra], scope: Scope) -> Comman
     own = [*of_playbooks.get(name, ()), *variables_by_role().get(playbook.role or name, ())]
     if playbook.deploys and name != "site":
         own += of_playbooks["site"]
-    known = frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))
+    known = frozenset((*VARIABLES, *role_variables()))
     for variables in of_playbooks.values():
         known = known.union(variables)
     return Command(playbook, own, known, with_job_as_command_line(extras), scope)

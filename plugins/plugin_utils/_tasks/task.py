@@ -44,7 +44,6 @@ PHASE = "_phase"
 WITH_SERIAL = (
     "attachments",
     "containers",
-    "drain",
     "edge",
     "firewall",
     "host",

@@ -16,7 +16,6 @@ from ...module_utils._backups.schedules.model import parse_backups
 from ...module_utils._base.core.context import split
 from ...module_utils._base.core.errors import EntryPlace, SwarmError, place_of
 from ...module_utils._base.core.plan import Plan
-from ...module_utils._base.core.renames import renamed_options
 from ...module_utils._base.core.table import Json, parse
 from ...module_utils._base.engine.client import OPEN_ENGINE
 from ...module_utils._cluster.membership.apply_manager import ASSUMED
@@ -86,7 +85,6 @@ class Messages(NamedTuple):
 def module_messages(module: str, options: Json, current: Any = None) -> Messages:
     """Return what one of the MODULES would report on any new host, or for the `current` state."""
     spec, build = site_module(module)
-    options, _warnings = renamed_options(module, options)
     public, context = split(options)
     validated = ArgumentSpecValidator(spec).validate(public)
     if validated.error_messages:

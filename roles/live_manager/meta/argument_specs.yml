@@ -9,7 +9,7 @@ argument_specs:
       - Reads the swarm of each host in the play, and of managers outside the play. It changes nothing.
       - C(live_manager_info) is the result of M(meshwork.swarm.cluster_info) on each host.
       - C(live_manager_host) is the first live manager. It is empty if there is none.
-      - C(live_manager_view) is the result of the filter P(meshwork.swarm.swarm_view#filter).
+      - C(live_manager_view) says which managers and hosts the run sees.
       - Fails if the hosts of the play are in different swarms, or if a requirement in O(live_manager_needs) is not met.
     options:
       live_manager_gather:

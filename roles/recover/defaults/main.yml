@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# meta/argument_specs.yml also has the variables that have an old name, and those whose defaults follow from the inventory.
+# meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 recover_confirmation: ""
 recover_remove: []
 recover_unlock_key: ""

@@ -2,6 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+restore_node: ""
 restore_archive: ""
 restore_checksum: ""
 # the role live_manager chooses an address for a host that has only a name

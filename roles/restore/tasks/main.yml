@@ -4,7 +4,7 @@
 ---
 - name: Check the host and the archive
   ansible.builtin.assert:
-    that: __restore_node in ansible_play_hosts and restore_archive | length > 0 and restore_replace in ['', __restore_node]
+    that: restore_node in ansible_play_hosts and restore_archive | length > 0 and restore_replace in ['', restore_node]
     fail_msg: >-
       Set a host that answers and an archive, for example -e restore_node=manager1 -e restore_archive=swarm-backups/ID-TIME.tar.gz.
       To replace the state of another swarm on this host, add -e restore_replace=manager1. Nothing was changed.
@@ -15,7 +15,7 @@
   ansible.builtin.systemd_service:
     name: docker.service
     state: started
-  when: inventory_hostname == __restore_node
+  when: inventory_hostname == restore_node
 
 - name: Find live managers, also outside of --limit
   ansible.builtin.include_role:
@@ -23,7 +23,7 @@
   vars:
     # the hosts can still have the state of the lost swarm
     live_manager_needs: []
-    __live_manager_may_be_lost: "{{ inventory_hostname != __restore_node }}"
+    __live_manager_may_be_lost: "{{ inventory_hostname != restore_node }}"
 
 - name: Check that no other swarm is running
   ansible.builtin.assert:
@@ -33,7 +33,7 @@
       To return to the state of the archive, remove the running swarm first with the playbook reset. Nothing was changed.
     quiet: true
   vars:
-    __restore_running: "{{ live_manager_view.all_managers | reject('equalto', __restore_node) }}"
+    __restore_running: "{{ live_manager_view.all_managers | reject('equalto', restore_node) }}"
   run_once: true
 
 - name: Install the libraries that decrypt the swarm state
@@ -43,13 +43,13 @@
   vars:
     maintenance_packages: "{{ restore_packages }}"
   when:
-    - inventory_hostname == __restore_node
+    - inventory_hostname == restore_node
     - restore_install | bool
     - restore_unlock_key | length > 0
 
 - name: Restore the swarm state
   ansible.builtin.include_tasks: state.yml
   when:
-    - inventory_hostname == __restore_node
+    - inventory_hostname == restore_node
     # in check mode, the libraries can be missing
     - not ansible_check_mode or maintenance_installed | default({}) is not changed

@@ -50,7 +50,7 @@
         _isolation:
           note: "{{ restore_noted.note | default({}) }}"
           data_path_port: "{{ (cluster_settings | default(swarm_settings)).data_path_port | default(4789, true) }}"
-        replace: "{{ restore_replace == __restore_node }}"
+        replace: "{{ restore_replace == restore_node }}"
         unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
         wait_timeout: "{{ restore_wait_timeout }}"
       register: restore_result

@@ -44,7 +44,7 @@ def mistakes(command, file="", **options):
         ("restore_volume retsore_snapshot=1a", "restore_volume_snapshot?"),
         ("restore_volume drill_snapshot=1a", "restore_volume_snapshot?"),
         ("restore_volume restore_volume_host=w2", "restore_volume_node?"),
-        ("restore_volume restore_host=w2", "restore_volume_node?"),
+        ("restore_volume restore_node=w2", "restore_volume_node?"),
         ("restore_volume target=w2", "restore_volume_node?"),
         ("restore_volume restore_volume_carefully=true", "Its variables are"),
         ("restore_volume _raw_params=restore_volume_test", "-e restore_volume_test=VALUE"),
@@ -114,9 +114,9 @@ def test_a_name_in_doubt_is_not_certain(command):
         "site site_name=shop site_url=a host=a.org version=2",
         "restore_volume restore_volume_backup=db restic_password=x ticket=7 vault_restore_test=1 awx_job_id=1 ansible_host=w1",
         "reboot rebalance_wait_timeout=5 swarm_wait_timeout=5 engine_version=28 env=prod target=production",
-        "recover recover_host=m1 recover_patience=0",
-        "restore restore_host=m1",
-        "backup backup_manager=m1",
+        "recover recover_node=m1 recover_leader_timeout=0",
+        "restore restore_node=m1",
+        "backup backup_node=m1",
     ],
 )
 def test_other_variables_pass(command):

@@ -107,8 +107,7 @@ def test_a_wrong_short_form_gets_one_message(options: str, message: str) -> None
     assert problem.startswith(f"all.yml:2: swarm_services[0].{message}")
 
 
-@pytest.mark.parametrize("name", ["swarm_networks", "networks_wanted"])
-def test_the_old_name_of_an_option_works_with_a_warning(name: str) -> None:
-    parsed = parse(f"{name}: [{{name: a, replace_subnet: 10.0.9.0/24}}]", name, VARIABLES["swarm_networks"])
-    assert (parsed.value, parsed.problems) == ([{"name": "a", "parallel_subnet": "10.0.9.0/24"}], ())
-    assert parsed.warnings == (f"all.yml:1: {name}: replace_subnet was renamed to parallel_subnet. The old name still works.",)
+def test_the_old_name_of_an_option_is_refused() -> None:
+    parsed = parse("swarm_networks: [{name: a, replace_subnet: 10.0.9.0/24}]", "swarm_networks", VARIABLES["swarm_networks"])
+    (problem,) = parsed.problems
+    assert problem.startswith("all.yml:1: swarm_networks[0]") and "replace_subnet" in problem

@@ -9,10 +9,10 @@ import ipaddress
 from typing import Any
 
 import pytest
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_host_addresses import host_addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.records import Entry
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.address_plan import collect_host_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.capacity import (
     Listing,
     NetworkSpace,
@@ -47,7 +47,7 @@ def host(name: str, **changed: Any) -> dict[str, Any]:
 
 
 def by_subnet(*hosts: dict[str, Any]) -> dict[str, str]:
-    return {each["subnet"]: each["used_by"] for each in host_addresses(hosts)["used_subnets"]}
+    return {each["subnet"]: each["used_by"] for each in collect_host_addresses(hosts)["used_subnets"]}
 
 
 def test_each_subnet_is_listed_once_with_its_hosts() -> None:
@@ -72,7 +72,7 @@ def test_an_address_without_a_route_is_listed() -> None:
 
 
 def test_a_host_without_addresses_is_left_out() -> None:
-    assert host_addresses([{"inventory_hostname": "a"}, {"inventory_hostname": "b", "live_manager_info": {"membership": {}}}]) == {
+    assert collect_host_addresses([{"inventory_hostname": "a"}, {"inventory_hostname": "b", "live_manager_info": {"membership": {}}}]) == {
         "used_subnets": [],
         "taken": [],
         "underlay": [],
@@ -80,8 +80,8 @@ def test_a_host_without_addresses_is_left_out() -> None:
 
 
 def test_invalid_live_manager_info_is_an_error() -> None:
-    with pytest.raises(AnsibleFilterError, match="not a result of cluster_info"):
-        host_addresses([{"inventory_hostname": "a", "live_manager_info": {"addresses": {"routes": []}}}])
+    with pytest.raises(SwarmError, match="not a result of cluster_info"):
+        collect_host_addresses([{"inventory_hostname": "a", "live_manager_info": {"addresses": {"routes": []}}}])
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ def test_the_underlay_is_the_interface_of_the_data_path(variables: dict[str, Any
         mtus={"eth0": 1500, "eth1": 1400},
     )
     one["live_manager_info"]["membership"] = variables.pop("membership", {})
-    found = host_addresses([{**one, **variables}])["underlay"]
+    found = collect_host_addresses([{**one, **variables}])["underlay"]
     assert [(each["interface"], each["mtu"]) for each in found] == ([expected] if expected else [])
     assert any(each.get("ipv6") for each in found) == (variables.get("swarm_address") == "fd97::b")
 

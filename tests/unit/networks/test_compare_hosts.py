@@ -8,10 +8,20 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_local_network_problems import local_network_problems
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members import local_networks
 
 LAN = {"name": "lan", "driver": "macvlan", "config_from": "lan-config"}
+
+
+def local_network_problems(hosts, networks=(), others=()):
+    """`others` are the variables of the hosts that the run has not read."""
+    read = [local_networks.parse_host(host["name"], host["requested"], host["info"], host["drained"]) for host in hosts]
+    not_read = []
+    for host in others:
+        requested = [*host.get("swarm_local_networks", ()), *host.get("swarm_host_local_networks", ())]
+        not_read.append(local_networks.parse_host(host["inventory_hostname"], requested, {"local_networks": (), "interfaces": {}}, False))
+    return local_networks.local_network_problems(read, networks, not_read)
 
 
 def config(ip_range: str, parent: str = "eth1", **pool: Any) -> dict[str, Any]:
@@ -95,7 +105,5 @@ def test_bridge_networks_of_hosts_can_have_the_same_subnet() -> None:
 
 
 def test_an_invalid_option_is_reported_with_its_host() -> None:
-    with pytest.raises(
-        AnsibleFilterError, match=r"node2: swarm_local_networks\[0\] \(lan-config\).subnets\[0\].gateway: .* Use an address inside"
-    ):
+    with pytest.raises(SwarmError, match=r"node2: swarm_local_networks\[0\] \(lan-config\).subnets\[0\].gateway: .* Use an address inside"):
         local_network_problems([host("node1", []), host("node2", [config("", gateway="192.0.3.1")])])

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.recover_role
 from fakes.site import report, run_of
 
 PENDING, NO_LEADER = {"state": "pending"}, {"error": "The swarm does not have a leader", "live_manager": False}
-RECOVER = {"recover_host": "m1", "recover_confirmation": "force a new cluster"}
+RECOVER = {"recover_node": "m1", "recover_confirmation": "force a new cluster"}
 
 
 def swarm(names: str, changes: dict[str, dict[str, Any]], options: dict[str, Any] | None = None, **variables: Any) -> Run:

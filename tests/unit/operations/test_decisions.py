@@ -96,10 +96,8 @@ def test_a_manager_outside_the_inventory_must_be_named_as_lost(removed: Any, ref
     assert bool(plan["problems"]) is refused
 
 
-def test_the_old_name_of_the_timeout_works_with_one_warning() -> None:
-    task = run(recover_patience="31", **RECOVERY)
-    assert confirm_recovery(task)["attempts"] == 8
-    assert ["recover_leader_timeout" in warning for warning in task.site.warnings] == [True]
+def test_the_timeout_of_the_leader_decides_the_attempts() -> None:
+    assert confirm_recovery(run(recover_leader_timeout="31", **RECOVERY))["attempts"] == 8
 
 
 LISTED = {"nodes": [node("m1"), node("m2", "down"), node("w1", "down")]}
@@ -133,7 +131,7 @@ def test_the_variables_of_a_role_replace_the_addresses_of_the_inventory(variable
     assert requested_addresses(run(**variables), "m1", "recover") == addresses
 
 
-@pytest.mark.parametrize("allow", ["", "readdress_allow_unencrypted", "readdress_allow_encrypted_apart"])
+@pytest.mark.parametrize("allow", ["", "readdress_allow_unencrypted"])
 def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str) -> None:
     manager = {**info("m1"), "networks": [{"name": "back", "encrypted": True}]}
     worker = {**info("w1", data_path_addr="10.0.0.13"), "interfaces": {"eth0": ["10.0.0.13"], "eth1": ["10.1.0.13"]}}
@@ -142,7 +140,6 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
     plan = plan_address_moves(task)
     assert ["would not encrypt these networks: back" in problem for problem in plan["problems"]] == [True] * (not allow)
     assert [move["old_nodes"] for move in plan["moves"]] == [[{"id": "id-w1", "state": "absent", "_away": "rejoin"}]] * bool(allow)
-    assert len(task.site.warnings) == allow.endswith("apart")
 
 
 @pytest.mark.parametrize(("autolock", "key", "refused"), [(True, "", True), (True, "SWMKEY-1-x", False), (False, "", False)])
@@ -154,14 +151,7 @@ def test_the_plan_asks_for_the_unlock_key_of_the_only_manager(autolock: bool, ke
     assert [problem.startswith("m1: ") and "Set swarm_unlock_key" in problem for problem in plan["problems"]] == [True] * refused
 
 
-@pytest.mark.parametrize(("text", "warnings"), [("remove the swarm", 0), ("end the swarm", 1)])
-def test_a_reset_is_confirmed_with_the_text_of_any_release(text: str, warnings: int) -> None:
-    task = run(reset_confirmation=text)
-    confirm_reset(task)
-    assert len(task.site.warnings) == warnings
-
-
-@pytest.mark.parametrize("variables", [{}, {"reset_confirmation": "yes"}])
+@pytest.mark.parametrize("variables", [{}, {"reset_confirmation": "yes"}, {"reset_confirmation": "end the swarm"}])
 def test_a_reset_needs_the_confirmation(variables: dict[str, str]) -> None:
     with pytest.raises(SwarmError, match="type: remove the swarm"):
         confirm_reset(run(**variables))

@@ -26,7 +26,6 @@ from typing import Any
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_readdress_plan import readdress_plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import split
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError, place_of
@@ -36,6 +35,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as apply_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation import apply as apply_secrets
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import Move
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import running_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import plan_readdress, read_members, show_moves
 from fakes.module import simulate_host
 
 from .observed import read_observed
@@ -53,6 +54,10 @@ OBJECTS = {
     "configs": ("configs", "ConfigsWork"),
     "attachments": ("attachments", "AttachmentsWork"),
 }
+
+
+def readdress_plan(hosts, nodes, services=(), encrypted=()):
+    return {**show_moves(plan_readdress(read_members(hosts), nodes, encrypted)), "running_services": running_services(services)}
 
 
 class StoredEngine:

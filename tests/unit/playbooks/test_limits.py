@@ -108,7 +108,7 @@ def test_a_swarm_is_removed_without_a_lost_node(play: Play) -> None:
     assert {("m1", "membership"), ("w1", "membership")} <= set(done.changes)
 
 
-RECOVERY = {"recover_host": "m1", "recover_confirmation": "force a new cluster", "recover_leader_timeout": 0}
+RECOVERY = {"recover_node": "m1", "recover_confirmation": "force a new cluster", "recover_leader_timeout": 0}
 
 
 @pytest.mark.parametrize(
@@ -166,7 +166,7 @@ def test_an_inventory_without_hosts_is_an_error(play: Play) -> None:
 
 
 def test_no_backup_is_restored_if_the_swarm_has_a_leader(play: Play) -> None:
-    done = play("restore", {**THREE, "new": NEW}, "--limit", "new", restore_host="new", restore_archive="x.tar.gz")
+    done = play("restore", {**THREE, "new": NEW}, "--limit", "new", restore_node="new", restore_archive="x.tar.gz")
     assert "m1, m2, m3: managers of a running swarm" in done.text
     assert [module for _host, module in done.changes] == ["systemd_service"]
 

@@ -14,21 +14,21 @@ def test_an_interrupted_move_is_completed(play: Play) -> None:
     hosts = {"m1": Node("manager"), "w1": Node()}
     nodes = [listed(name, node, hosts) for name, node in hosts.items()]
     old = {**nodes[1], "id": "old", "state": "down", "labels": {"io.meshwork.swarm.readdress": "w1 worker pause - -", "disk": "ssd"}}
-    done = play("readdress", hosts, listing={"nodes": [*nodes, old]}, readdress_firewall=False, readdress_allow_encrypted_apart=True)
+    done = play("readdress", hosts, listing={"nodes": [*nodes, old]}, readdress_firewall=False, readdress_allow_unencrypted=True)
     assert [call.options["nodes"] for call in done.calls if call.module == "nodes"] == [
         [{"id": "id-w1", "name": "w1", "role": "worker", "availability": "pause", "labels": {"disk": "ssd"}}],
         [{"id": "old", "state": "absent", "_away": "rejoin"}],
     ], done.output
-    assert done.text.count("readdress_allow_encrypted_apart was renamed") == 1
 
 
 def test_a_recovery_removes_the_named_node(play: Play) -> None:
     hosts = {"m1": Node("manager"), "w1": Node(up=False)}
-    done = play("recover", hosts, recover_host="m1", recover_confirmation="force a new cluster", recover_patience=0, recover_remove="w1")
+    done = play(
+        "recover", hosts, recover_node="m1", recover_confirmation="force a new cluster", recover_leader_timeout=0, recover_remove="w1"
+    )
     assert done.changes == [("m1", "cluster"), ("m1", "nodes")], done.output
     assert done.of("cluster")["m1"]["advertise_addr"] == "10.97.0.11"
     assert done.of("nodes")["m1"]["nodes"] == [{"id": "id-w1", "state": "absent"}]
-    assert done.text.count("recover_patience was renamed") == 1
 
 
 @pytest.mark.parametrize(
@@ -47,10 +47,10 @@ def test_the_only_manager_calls_the_nodes_that_have_forgotten_it(play: Play, pla
 
 
 def test_hosts_without_a_live_manager_are_reset(play: Play) -> None:
-    done = play("reset", {"m1": Node("manager", leader=False), "w1": Node()}, reset_confirmation="end the swarm", reset_firewall=False)
+    done = play("reset", {"m1": Node("manager", leader=False), "w1": Node()}, reset_confirmation="remove the swarm", reset_firewall=False)
     assert (done.returncode, done.changes[:2]) == (0, [("w1", "membership"), ("m1", "membership")]), done.output
     assert sorted(done.changes[2:]) == [("m1", "file"), ("w1", "file")]
-    assert done.text.count("[WARNING]") == done.text.count("end the swarm") == 1, done.output
+    assert "[WARNING]" not in done.text, done.output
 
 
 def test_a_lost_manager_outside_of_the_limit_does_not_end_a_reboot_without_a_word(play: Play) -> None:

@@ -32,7 +32,7 @@ def quiet(monkeypatch):
         ("upgrade --check -e swarm_allow_interruption=true", "Nothing was changed, because of --check."),
         ("remove_node -e removal_node=w1", "Removed w1 from the swarm."),
         ("remove_node -e removal_node=w1", "The firewall rules and their guard stay on its host"),
-        ("backup -e backup_manager=m1 -e swarm_allow_interruption=true", "contains the state of swarm swarm1"),
+        ("backup -e backup_node=m1 -e swarm_allow_interruption=true", "contains the state of swarm swarm1"),
         ("reset", "These hosts are in no swarm: m1, w1."),
     ],
 )
@@ -47,10 +47,9 @@ def test_a_playbook_ends_with_its_result(play, command, result):
 def test_recover_has_one_line_for_each_lost_host_and_a_result(play):
     lost = Node("manager", up=False)
     nodes = {"m1": lost, "m2": Node("manager", leader=False, answering=[]), "m3": lost}
-    done = play("recover", nodes, recover_host="m2", recover_confirmation="force a new cluster", recover_leader_timeout=0)
+    done = play("recover", nodes, recover_node="m2", recover_confirmation="force a new cluster", recover_leader_timeout=0)
     assert (done.returncode, done.changes) == (0, [("m2", "cluster")]), done.output
     assert done.output.count("Connection refused") == 2 and "fatal" not in done.output
-    assert done.output.count("recover_host was renamed to recover_node") == 1, "a warning of an unchanged task is visible"
     assert "Result: m2 is the only manager" in done.output and "Left out: m1, m3" in done.output
     assert "ansible-playbook -i hosts.json meshwork.swarm.site" in done.output
 

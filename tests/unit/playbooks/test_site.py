@@ -203,10 +203,9 @@ def test_a_variable_of_the_swarm_on_the_workers_is_a_problem(play: Play) -> None
     assert (done.returncode, "Origin" in done.text) == (2, False), "Ansible shows no lines of our playbook below the problems"
 
 
-def test_an_old_variable_has_its_effect_and_one_warning(play: Play) -> None:
+def test_an_old_variable_is_refused(play: Play) -> None:
     done = play("site", SITE, "--tags", "firewall", firewall_guard=False)
-    assert [options["block_others"] for options in done.of("firewall").values()] == [False] * 3, done.output
-    assert done.text.count("firewall_guard was renamed to firewall_block_others") == 1
+    assert (done.returncode, done.changes, "firewall_guard" in done.text) == (2, [], True), done.output
 
 
 @pytest.mark.parametrize(

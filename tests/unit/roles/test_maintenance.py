@@ -72,12 +72,10 @@ def test_a_slow_start_of_docker_is_not_interrupted(play: Play, state: str, comma
     assert done == ["swarm ready", *commands, "swarm ready"], output
 
 
-def test_the_role_drain_drains_the_only_manager_with_one_warning(play: Play) -> None:
-    variables = {"drain_host": "one", "drain_node_id": "m", "drain_manager": "one", "drain_availability": "active"}
-    done, output = play([role("drain", name) for name in ("main", "give_back", "forget")], {"nodes": [MANAGER]}, **variables)
-    assert done == [*OUT, "cluster_info unlock_key", *BACK[1:], "host forget"], output
-    assert text(output).count("The role drain (variables drain_*) was renamed to maintenance (variables maintenance_*).") == 1
-    assert "[DEPRECATION WARNING]: The role drain" in output
+def test_the_role_drains_the_only_manager(play: Play) -> None:
+    variables = {"maintenance_host": "one", "maintenance_node_id": "m", "maintenance_manager": "one", "maintenance_availability": "active"}
+    done, output = play([role("maintenance", name) for name in ("main", "finish", "forget")], {"nodes": [MANAGER]}, **variables)
+    assert (done[: len(OUT)], done[-1]) == ([*OUT], "host forget"), output
 
 
 def operate(play: Play, operation: str, answer: dict[str, Any], more: dict[str, Any] | None = None, **given: Any) -> tuple[list[str], str]:

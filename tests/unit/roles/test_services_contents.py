@@ -13,7 +13,10 @@ import pytest
 
 Play = Callable[..., tuple[list[str], str]]
 ROLE = Path(__file__).resolve().parents[3] / "roles" / "services"
-TASKS = [{"ansible.builtin.import_tasks": str(ROLE / "tasks" / "services.yml")}]
+TASKS = [
+    {"ansible.builtin.import_tasks": str(ROLE / "tasks" / f"{name}.yml")}
+    for name in ("contents", "update", "old_contents", "absent_contents")
+]
 FILES = (ROLE / "defaults" / "main.yml",)
 SERVICES = [
     {"name": "api", "image": "shop:2", "secrets": [{"source": "db"}]},

@@ -86,7 +86,6 @@ def test_a_run_that_does_not_know_the_secret_hides_it(deploy, run_module, engine
 
 @pytest.mark.parametrize("options", FREE + OTHERS)
 def test_the_controller_hides_a_secret_that_the_module_has_only_read(deploy, run_module, options):
-    run_module.with_old_names()
     deploy(options, NEW, known=False)
     result = deploy(options, OLD, known=False)
     learn([NEW])

@@ -161,18 +161,6 @@ def test_env_in_the_options_of_a_task_stays_as_it_was_typed(engine: FakeEngine, 
     assert (container["Image"], container["Env"]) == ("web:1.10", ["COUNTRY=NO", "DEBUG=true", "UMASK=022"])
 
 
-def test_stacks_of_a_variable_are_loaded_with_only_the_deprecation_of_the_filter(ansible: Ansible, tmp_path: Path) -> None:
-    (tmp_path / "compose.yml").write_text("services: {web: {image: web}}")
-    task = {"ansible.builtin.debug": {"msg": "{{ requested | meshwork.swarm.stack_networks }}"}}
-    requested = [{"name": "shop", "files": ["compose.yml"], "env": {"TAG": "1"}}]
-    play = {"hosts": "localhost", "gather_facts": False, "vars": {"requested": requested}, "tasks": [task]}
-    (tmp_path / "play.yml").write_text(json.dumps([play]))
-    done = ansible.play([str(tmp_path / "play.yml")], tmp_path, {"ANSIBLE_COLLECTIONS_PATH": str(COLLECTIONS)})
-    assert "shop_default" in done.output
-    assert done.output.count("DEPRECATION") == 1
-    assert '[DEPRECATION WARNING]: Filter "meshwork.swarm.stack_networks"' in done.output
-
-
 def test_the_warning_of_a_module_is_shown_and_fails_nothing(engine: FakeEngine, ansible: Ansible, tmp_path: Path) -> None:
     (tmp_path / "compose.yml").write_text("services: {web: {image: 'web:1'}}")
     hosts = {"used_subnets": [{"subnet": "10.0.0.0/8", "used_by": "route on eth0 of node1"}], "underlay": []}

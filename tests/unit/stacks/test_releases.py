@@ -363,17 +363,18 @@ def test_approved_plan_holds_for_a_new_token_but_not_for_another_user(shop: Shop
     shop.login["password"] = reviewed_with
     approved = shop.plan("2").shown()
     shop.login["password"] = "third"
-    assert compare_plans(approved, shop.plan("2")).differences == []
+    assert compare_plans(approved, shop.plan("2")) == []
     shop.login["username"] = "admin"
-    assert compare_plans(approved, shop.plan("2")).differences
+    assert compare_plans(approved, shop.plan("2"))
 
 
-def test_approved_plan_whose_digests_cover_the_password_still_holds(shop: Shop) -> None:
+def test_approved_plan_with_the_digests_of_another_version_needs_a_new_review(shop: Shop) -> None:
     shop.deploy()
     plan = shop.plan("2")
     approved = plan.shown()
-    approved["changes"][0]["digest"] = plan.changes[0].earlier_digest
-    assert approved != plan.shown() and compare_plans(approved, plan).differences == []
+    approved["changes"][0]["digest"] = "0" * 64
+    (difference,) = compare_plans(approved, plan)
+    assert difference.startswith("with other values")
 
 
 def test_rollback_after_a_moved_tag_starts_the_earlier_build(shop: Shop) -> None:

@@ -17,14 +17,13 @@ from .context import OPTION, Context, split
 from .errors import Naming, SwarmError
 from .private import hide
 from .read_inventory import set_hosts
-from .renames import renamed_options, with_old_results
 from .sensitive_results import MODULES, censored, logged_options, with_censored_messages
 from .venv import use_venv
 from .waiting import despite_elections
 
 
 class AnsibleModule(basic.AnsibleModule):
-    """Ansible's module class. It hides possible credentials in the journal and in the return values, and applies the table of renames."""
+    """Ansible's module class. It hides possible credentials in the journal and in the return values."""
 
     params: dict[str, Any]
     _plugin = ""
@@ -36,7 +35,7 @@ class AnsibleModule(basic.AnsibleModule):
         self.params.update(self._context)
 
     def _load_params(self) -> None:
-        """Take the context out, and give old options today's names, before Ansible validates and logs the options."""
+        """Take the context out, before Ansible validates and logs the options."""
         super()._load_params()
         self._context = self.params.pop(OPTION, {})
         context = Context.of(self._context)
@@ -44,9 +43,6 @@ class AnsibleModule(basic.AnsibleModule):
         Naming.by_name = context.by_name
         sensitive.KNOWN.update(context.sensitive)
         self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]
-        self.params, warnings = renamed_options(self._plugin, self.params)
-        for warning in warnings:
-            self.warn(warning)
 
     def exit_json(self, **result: Any) -> None:
         """End the module."""
@@ -67,9 +63,8 @@ class AnsibleModule(basic.AnsibleModule):
     def _returned(self, result: Mapping[str, Any]) -> dict[str, Any]:
         censor = censored if self._plugin in MODULES else with_censored_messages
         options, _context = split(self.params)
-        shown = censor(hide({"invocation": {"module_args": options}, **result}))
-        found: dict[str, Any] = with_old_results(self._plugin, shown)
-        return found
+        shown: dict[str, Any] = censor(hide({"invocation": {"module_args": options}, **result}))
+        return shown
 
     def _log_invocation(self) -> None:
         """Write the options of the module to the journal, as Ansible does for each module."""

@@ -193,9 +193,7 @@ def _step(step: Document, reworded: Callable[[str], str]) -> Json:
         return {name: reworded(text) for name, text in step.items()}
     action, item, changes = step["description"].partition(step["item"] or " ")
     description = reworded(action) + item + reworded(changes)
-    # the description also has its old name
-    texts = {step["description"]: description, step["impact"]: reworded(step["impact"])}
-    return {name: texts.get(text, text) for name, text in step.items()}
+    return {**step, "description": description, "impact": reworded(step["impact"])}
 
 
 def _wordings(before: Any, after: Any, prefix: str = "") -> Iterator[tuple[str, str]]:

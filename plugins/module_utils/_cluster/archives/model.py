@@ -13,7 +13,7 @@ from typing import Any
 from ..._base.core.errors import SwarmError
 from ..._base.core.formats import readable
 from ..._base.core.item import Item
-from ..._base.core.renames import MANIFEST, renamed
+from ..._base.old_formats.archives import upgraded_manifest
 from ..membership.model import Membership
 from ..nodes.model import hostname, manager
 
@@ -78,8 +78,7 @@ def show_manifest(manifest: Manifest) -> dict[str, Any]:
 def read_manifest(document: Any, path: str) -> Manifest:
     """Return the manifest from the JSON in the archive at `path`, of this or an earlier version. Raises SwarmError."""
     try:
-        current_format, _old_names = renamed(readable("backup", document, path), MANIFEST)
-        values = _known(Manifest, {"availability": "", **current_format})
+        values = _known(Manifest, upgraded_manifest(readable("backup", document, path)))
         values["nodes"] = tuple(ArchivedNode(**_known(ArchivedNode, node)) for node in values["nodes"])
         return Manifest(**values)
     except (TypeError, KeyError, AttributeError):

@@ -15,7 +15,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from ..._base.core.renames import stored_names
+from ..._base.old_formats.names import stored_names
 from ..._base.system.host import Host
 from ..rules.model import Layer
 from .apply_iptables_boot import FOLDER, NOTE, UNITS

@@ -15,7 +15,7 @@ from typing import Any, Callable, NoReturn
 from ..._base.core.commands import Command, RemoveFile, WriteFile
 from ..._base.core.errors import CommandFailed, SwarmError, sentence
 from ..._base.core.private import mask
-from ..._base.core.renames import stored_name, stored_names
+from ..._base.old_formats.names import stored_name, stored_names
 from ..._base.system.host import Host
 from .config_file import read_settings
 from .model import changes, same_settings

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from ..._base.core.formats import read_words
-from ..._base.core.renames import stored_name
+from ..._base.old_formats.names import stored_name
 from ..._base.system.host import Host
 
 FILE = "/var/lib/meshwork-swarm/availability"

@@ -344,11 +344,7 @@ def _limits(host: Host, address: str, peers: set[str]) -> Iterator[tuple[str, in
 
 
 def _interface(address: str, report: Mapping[str, Any]) -> str:
-    """Return the interface with an address. The report of an earlier version, from a fact cache, shows it only by a route."""
+    """Return the interface with an address."""
     if not is_address(address):
         return address if address in report["mtus"] else ""
-    if "_interfaces" in report or address not in report["addresses"]:
-        return next((name for name, own in report.get("_interfaces", {}).items() if address in own), "")
-    routes = [(ipaddress.ip_network(route["subnet"], strict=False), str(route["interface"])) for route in report["routes"]]
-    covering = [(subnet.prefixlen, name) for subnet, name in routes if subnet.prefixlen > 1 and ipaddress.ip_address(address) in subnet]
-    return max(covering, default=(0, ""))[1]
+    return next((name for name, own in report.get("_interfaces", {}).items() if address in own), "")

@@ -20,13 +20,13 @@ from ..._base.core.commands import RemoveFile, WriteFile
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
 from ..._base.core.formats import read_json, write_json, write_words
 from ..._base.core.plan import Call
-from ..._base.core.renames import stored_names
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine, connect
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import routing
 from ..._base.kernel.host_network import interfaces, source_address
+from ..._base.old_formats.names import stored_names
 from ..._base.system.host import Host
 from ..._firewall.rules import guard
 from ..._hosts.daemon.read_next_start import installed_version, read_configuration, read_trust, read_zones

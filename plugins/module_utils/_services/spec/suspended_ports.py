@@ -14,8 +14,8 @@ from typing import Any
 
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.item import OUR_LABELS
-from ..._base.core.renames import stored_name, stored_names
 from ..._base.core.table import Json, dig
+from ..._base.old_formats.names import stored_name, stored_names
 
 SUSPENDED_PORTS_LABEL = OUR_LABELS + "suspended-ports"
 """The label of a service that holds its EndpointSpec as JSON."""

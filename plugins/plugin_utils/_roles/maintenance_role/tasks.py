@@ -11,7 +11,6 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ....module_utils._base.core import renames
 from ....module_utils._base.core.table import Json
 from ..._members.rolling_restart import why_not_now
 from ..._model.run import Run
@@ -72,11 +71,3 @@ def _entry(node: Node, availability: str) -> dict[str, str]:
     if availability:
         entry["availability"] = availability
     return entry
-
-
-@decision(in_any_play=True)
-def deprecate_drain(_run: Run) -> Json:
-    """Return the deprecation of the role drain, which Ansible prints. meta/runtime.yml has no entries for roles."""
-    new = renames.ROLES["drain"]
-    message = renames.warning("", "The role drain (variables drain_*)", f"{new} (variables {new}_*)")
-    return {"deprecations": [{"msg": message, "version": "2.0.0", "collection_name": "meshwork.swarm"}]}

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# roles/maintenance/README.md and roles/drain/README.md
+# roles/maintenance/README.md
 - hosts: swarm
   become: true
   vars:
@@ -17,6 +17,3 @@
         maintenance_reason: a kernel update
         maintenance_availability: active
     - {include_role: {name: meshwork.swarm.maintenance, tasks_from: finish}, vars: *maintenance}
-    - include_role: {name: meshwork.swarm.drain}
-      vars: &drain {drain_host: node2, drain_node_id: "{{ node_id }}", drain_manager: node1, drain_availability: pause}
-    - {include_role: {name: meshwork.swarm.drain, tasks_from: give_back}, vars: *drain}

@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - {import_role: {name: meshwork.swarm.images, tasks_from: references}, tags: [all_at_once]}
-- {import_role: {name: meshwork.swarm.containers, tasks_from: role}}
-- {import_role: {name: meshwork.swarm.networks, tasks_from: role}, vars: {networks_services_follow: true}, tags: [all_at_once]}
-- {import_role: {name: meshwork.swarm.services, tasks_from: role}}
+- {import_role: {name: meshwork.swarm.containers}}
+- {import_role: {name: meshwork.swarm.networks}, vars: {networks_services_follow: true}, tags: [all_at_once]}
+- {import_role: {name: meshwork.swarm.services}}
 - {import_role: {name: meshwork.swarm.networks, tasks_from: removed}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.maintenance, tasks_from: forget}, vars: {maintenance_host: node1}}
-- {import_role: {name: meshwork.swarm.drain, tasks_from: forget}, vars: {drain_host: node1}}

@@ -4,9 +4,9 @@
 ---
 - meshwork.swarm.networks: {scope: local, networks: [{name: legacy, driver: bridge, subnet: 172.30.9.0/24}]}
 - {import_role: {name: meshwork.swarm.images, tasks_from: references}}
-- {import_role: {name: meshwork.swarm.networks, tasks_from: role}}
-- {import_role: {name: meshwork.swarm.containers, tasks_from: role}}
-- {import_role: {name: meshwork.swarm.services, tasks_from: role}}
-- {import_role: {name: meshwork.swarm.stacks, tasks_from: role}}
+- {import_role: {name: meshwork.swarm.networks}}
+- {import_role: {name: meshwork.swarm.containers}}
+- {import_role: {name: meshwork.swarm.services}}
+- {import_role: {name: meshwork.swarm.stacks}}
 - import_role: {name: meshwork.swarm.networks, tasks_from: removed}
   vars: {networks_list: [{name: back, state: absent}], networks_local: "{{ retired_networks }}"}

@@ -5,11 +5,7 @@
 # All hosts run these tasks, and each names other nodes. Only the packages are installed on each host.
 - {import_role: {name: meshwork.swarm.live_manager}}
 - {import_role: {name: meshwork.swarm.maintenance, tasks_from: packages}}
-- {import_role: {name: meshwork.swarm.drain}}
-- {import_role: {name: meshwork.swarm.drain, tasks_from: give_back}}
 - {import_role: {name: meshwork.swarm.maintenance}}
 - {import_role: {name: meshwork.swarm.maintenance, tasks_from: finish}}
 - {import_role: {name: meshwork.swarm.maintenance}}
 - {import_role: {name: meshwork.swarm.maintenance, tasks_from: forget}}
-- {import_role: {name: meshwork.swarm.drain}}
-- {import_role: {name: meshwork.swarm.drain, tasks_from: forget}}

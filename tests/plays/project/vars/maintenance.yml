@@ -6,8 +6,6 @@ ansible_package_use: tests.plays.package
 maintenance_manager: node1
 maintenance_reason: a kernel update
 maintenance_node_id: "{{ hostvars[maintenance_host].live_manager_info.membership.node_id }}"
-drain_manager: node1
-drain_node_id: "{{ hostvars[drain_host].live_manager_info.membership.node_id }}"
 hosts:
-  node1: {maintenance_host: node2, maintenance_availability: active, maintenance_packages: [chrony], drain_host: node1, drain_availability: active}
-  node2: {maintenance_host: node1, maintenance_availability: pause, maintenance_packages: [nfs-common], drain_host: node2, drain_availability: pause}
+  node1: {maintenance_host: node2, maintenance_availability: active, maintenance_packages: [chrony]}
+  node2: {maintenance_host: node1, maintenance_availability: pause, maintenance_packages: [nfs-common]}

@@ -8,9 +8,20 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_restart_plan import restart_plan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import (
+    DRAINED,
+    plan_restarts,
+    read_hosts,
+    running_services,
+    show_restarts,
+)
 from hypothesis import given
 from hypothesis import strategies as st
+
+
+def restart_plan(hosts, nodes, services=(), method=DRAINED, allow_interruption=False, managers=()):
+    plan = plan_restarts(read_hosts(hosts), nodes, method, allow_interruption, managers)
+    return {**show_restarts(plan), "running_services": running_services(services)}
 
 
 def node(name: str, role: str = "manager", leader: bool = False, **other: str) -> dict[str, Any]:

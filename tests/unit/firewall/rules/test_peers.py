@@ -8,10 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_hosts_with_separate_data_path import hosts_with_separate_data_path
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_peer_addresses import peer_addresses
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_swarm_members import swarm_members
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.peers import members, peers, with_separate_data_path
 from fakes.site import report, run_of
 
 
@@ -31,16 +29,16 @@ def test_the_order_of_the_address_variables() -> None:
         host("b", swarm_address=["10.0.0.2", "fd00::2"], ansible_host="192.0.2.2"),
         host("10.0.0.3"),
     ]
-    assert peer_addresses(hosts) == ["10.0.0.1", "10.0.0.2", "fd00::2", "10.0.0.3"]
+    assert peers(hosts) == ["10.0.0.1", "10.0.0.2", "fd00::2", "10.0.0.3"]
 
 
 def test_a_host_that_can_join_needs_an_address() -> None:
     """Firewalls do not resolve names. The swarm knows the address of a node, also while its host is down."""
     down, joined = host("down.example.com"), member("b", "10.0.0.2", "", ansible_host="b.example.com")
-    assert peer_addresses([down, joined]) == ["10.0.0.2"]
+    assert peers([down, joined]) == ["10.0.0.2"]
     new = {"live_manager_info": {"membership": {"state": "inactive"}}}
-    with pytest.raises(AnsibleFilterError, match=r"new: new.example.com is a name, and firewalls need an address. Set swarm_address"):
-        peer_addresses([host("new", ansible_host="new.example.com", **new)])
+    with pytest.raises(SwarmError, match=r"new: new.example.com is a name, and firewalls need an address. Set swarm_address"):
+        peers([host("new", ansible_host="new.example.com", **new)])
 
 
 def test_the_data_path_address_is_included_once() -> None:
@@ -50,7 +48,7 @@ def test_the_data_path_address_is_included_once() -> None:
         host("b", ansible_host="10.0.0.2", swarm_data_path_addr="eth0", live_manager_info=read(eth0=["10.0.0.2", "fe80::2"])),
         host("c", swarm_address="eth0", swarm_data_path_addr="eth1", live_manager_info=both),
     ]
-    assert peer_addresses(hosts) == ["10.0.0.1", "10.1.0.1", "10.0.0.2", "10.0.0.3", "fd01::3"]
+    assert peers(hosts) == ["10.0.0.1", "10.1.0.1", "10.0.0.2", "10.0.0.3", "fd01::3"]
 
 
 @pytest.mark.parametrize(
@@ -61,8 +59,8 @@ def test_the_data_path_address_is_included_once() -> None:
     ],
 )
 def test_an_interface_without_a_known_address_is_an_error(more: dict[str, Any], known: str) -> None:
-    with pytest.raises(AnsibleFilterError) as raised:
-        peer_addresses([host("a", ansible_host="10.0.0.1", swarm_data_path_addr="eth1", **more)])
+    with pytest.raises(SwarmError) as raised:
+        peers([host("a", ansible_host="10.0.0.1", swarm_data_path_addr="eth1", **more)])
     assert "a: eth1 is not an address, and no interface with this name" in str(raised.value)
     assert known in str(raised.value)
 
@@ -83,7 +81,7 @@ def member(name: str, node_addr: str, data_path_addr: str, **variables: Any) -> 
 
 def test_the_addresses_of_a_node_in_the_swarm_are_included_until_it_moves() -> None:
     hosts = [member("a", "10.0.0.1", "10.1.0.1", swarm_address="10.2.0.1"), member("b", "", "", ansible_host="10.0.0.2")]
-    assert peer_addresses(hosts) == ["10.2.0.1", "10.0.0.1", "10.1.0.1", "10.0.0.2"]
+    assert peers(hosts) == ["10.2.0.1", "10.0.0.1", "10.1.0.1", "10.0.0.2"]
 
 
 def test_hosts_with_a_separate_data_path_address() -> None:
@@ -95,7 +93,7 @@ def test_hosts_with_a_separate_data_path_address() -> None:
         host("plain", ansible_host="10.0.0.5", swarm_data_path_addr="10.0.0.5"),
         host("simple", ansible_host="10.0.0.6"),
     ]
-    assert hosts_with_separate_data_path(hosts) == ["apart", "coming"]
+    assert with_separate_data_path(hosts) == ["apart", "coming"]
 
 
 def node(identity: str, address: str, role: str = "worker") -> dict[str, str]:
@@ -117,7 +115,7 @@ def test_members_come_from_managers_and_from_nodes() -> None:
         host("two", ansible_host="192.0.2.2", **engine("b", overlays={"peers": [], "encrypted": ["deep"]})),
         host("away", ansible_host="10.0.0.4"),
     ]
-    assert swarm_members(hosts) == {
+    assert members(hosts) == {
         "addresses": ["10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4", "10.1.0.3", "fd00::3"],
         "unlisted": ["host-c (manager, 10.0.0.3)"],
         "encrypted": ["back", "deep"],
@@ -128,4 +126,4 @@ def test_members_come_from_managers_and_from_nodes() -> None:
 @pytest.mark.parametrize(("state", "complete"), [("inactive", True), ("active", False), ("locked", False), ("pending", False)])
 def test_the_list_of_members_is_not_complete_without_a_live_manager(state: str, complete: bool) -> None:
     hosts = [host("new", ansible_host="10.0.0.9"), host("one", **engine("a", state))]
-    assert swarm_members(hosts)["complete"] is complete
+    assert members(hosts)["complete"] is complete

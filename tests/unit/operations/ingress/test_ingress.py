@@ -283,7 +283,7 @@ def test_a_replacement_of_the_first_release_is_completed(run_module: Runner) -> 
     labels = {**web["Spec"]["Labels"], "io.meshwork.swarm.parked": json.dumps(web["Spec"]["EndpointSpec"])}
     spec = {**web["Spec"], "Labels": labels, "EndpointSpec": {"Mode": "vip", "Ports": [HOST]}}
     engine.do(Call("POST", f"/services/{web['ID']}/update", {"version": web["Version"]["Index"]}, spec))
-    result = run_module("ingress_network", engine, {"only_finish": True})
+    result = run_module("ingress_network", engine, {"resume_only": True})
     assert [step["description"] for step in result["steps"]] == ["update service web: publish 8080->80/tcp again"], result
     assert specs(engine) == before
 

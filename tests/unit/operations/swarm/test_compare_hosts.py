@@ -16,10 +16,10 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_swarm_states import swarm_states
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.certificate import Certificate, read_certificate
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import read_membership, show_membership
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.states import compare_states
 
 from ...plans.test_cases import dump
 
@@ -103,7 +103,7 @@ def compared(case: dict[str, Any]) -> dict[str, Any]:
     manager = str(case.get("manager", "node1"))
     if manager:
         next(host for host in hosts if host["name"] == manager)["info"]["nodes"] = nodes
-    result = swarm_states(hosts, manager, case.get("ignored") or (), bool(case.get("unlock_key")))
+    result = compare_states(hosts, manager, case.get("ignored") or (), bool(case.get("unlock_key")))
     return {key: json.loads(json.dumps(result[key])) for key in RESULTS if result[key]}
 
 
@@ -141,13 +141,8 @@ def test_every_state_has_a_case() -> None:
 
 
 def test_only_some_states_can_be_ignored() -> None:
-    with pytest.raises(AnsibleFilterError, match=r"cloned_identity cannot be ignored\. Use only clock_skewed, "):
-        swarm_states([], "", ["cloned_identity"])
-
-
-def test_input_without_a_result_of_cluster_info_is_an_error() -> None:
-    with pytest.raises(AnsibleFilterError, match="the input is not a result of cluster_info: KeyError"):
-        swarm_states([{"name": "node1", "info": {}, "advertise_addr": "", "manager": True}], "")
+    with pytest.raises(SwarmError, match=r"cloned_identity cannot be ignored\. Use only clock_skewed, "):
+        compare_states([], "", ["cloned_identity"])
 
 
 PEM = """-----BEGIN CERTIFICATE-----

@@ -9,12 +9,16 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.filter.deprecated_swarm_view import swarm_view
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.visibility import read_view, show_view
 from fakes.growth import assert_growth
 
 from .test_compare_hosts import healthy, listed
 
 REQUIREMENTS = ("swarm", "members", "manager", "managers", "join", "firewalls", "nodes", "networks")
+
+
+def swarm_view(inventory, run, targeted, managers, networks=()):
+    return show_view(read_view(inventory, run, targeted, managers, networks))
 
 
 def host(number: int, **membership: Any) -> dict[str, Any]:

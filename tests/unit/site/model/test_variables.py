@@ -8,7 +8,6 @@ from __future__ import annotations
 import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import renames
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.names import common_default
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, ROLES, Variables, role_variables
@@ -49,24 +48,9 @@ def test_text_of_the_command_line_is_converted():
     assert variables.problems == []
 
 
-def test_an_old_name_works_with_one_warning():
-    variables = own(firewall_guard=False, services_wanted=WEB)
-    assert (variables.value("firewall_block_others"), variables.services_list, variables.services_list) == (False, WEB, WEB)
-    assert [warning.partition(".")[0] for warning in variables.warnings] == [
-        "firewall_guard was renamed to firewall_block_others",
-        "services_wanted was renamed to services_list",
-    ]
-
-
-def test_the_new_name_wins_over_the_old_one():
-    variables = own(firewall_guard=False, firewall_block_others=True)
-    assert variables.value("firewall_block_others") is True
-    assert "Both are set, so firewall_guard is ignored" in variables.warnings[0]
-
-
-def test_no_default_of_a_role_hides_an_old_name_or_a_variable_of_the_inventory():
+def test_no_default_of_a_role_hides_a_variable_of_the_inventory():
     defaults = {name for path in ROLES.glob("*/defaults/main.yml") for name in yaml.safe_load(path.read_text()) or ()}
-    assert defaults & {*renames.VARIABLES.values(), *OF_INVENTORY} == set()
+    assert defaults & set(OF_INVENTORY) == set()
 
 
 def test_each_constant_default_is_that_of_the_argument_spec():
@@ -139,7 +123,3 @@ def test_the_defaults_of_all_roles_follow_the_common_ones():
 
 def test_a_timeout_of_the_user_is_no_misspelling_of_the_common_one():
     assert site({"m1": {"swarm_join_timeout": 5, "swarm_init_timeout": 5}}).unknown_variables(["m1"]) == []
-
-
-def test_the_released_name_of_a_node_wins_over_a_variable_of_the_user():
-    assert own(recover_host="m2", recover_node="m1").value("recover_node") == "m2"

@@ -71,7 +71,7 @@ def test_no_kind_of_network_is_encrypted_only_in_name(stack, phase, encrypted, s
         "swarm_ingress": {"encrypted": str(encrypted).lower()},
         "swarm_networks": [{"name": "back", "encrypted": str(encrypted).lower()}],
         "swarm_stacks": stack("driver_opts: {encrypted: ''}" if encrypted else ""),
-        "networks_allow_encrypted_apart": skipped,
+        "networks_skip_encryption_check": skipped,
     }
     problems = BY_NAME[phase].options.problems(run_of({"m1": MANAGER, "w1": {**NEW, "swarm_data_path_addr": "10.0.1.2"}}, common=common))
     assert ["because the hosts w1 have a separate address" in problem for problem in problems] == [True] * refused

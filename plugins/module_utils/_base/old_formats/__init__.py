@@ -1,6 +1,5 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
----
-# restore_host is its earlier name
-__restore_node: "{{ restore_host | default(restore_node) | default('') }}"
+
+"""Reads what earlier versions stored into today's form. Each function is pure, and is applied on reading."""
