@@ -58,8 +58,7 @@ def free_text_variables() -> set[str]:
     (site,) = load(CHECKOUT / "playbooks" / "site.yml")
     roles = ["edge", *(tag for task in site["tasks"] for tag in task.get("tags", ()))]
     specs = {**VARIABLES, **{name: spec for role in roles for name, spec in variables_by_role().get(role, {}).items()}}
-    free = {name for name, spec in specs.items() if spec.get("type") not in ("bool", "int", "float") and "choices" not in spec}
-    return free
+    return {name for name, spec in specs.items() if spec.get("type") not in ("bool", "int", "float") and "choices" not in spec}
 
 
 def test_each_variable_is_replaced_or_known_to_stay_in_the_test() -> None:

@@ -199,7 +199,7 @@ def planned_readdress(_name: str, folder: Path, _check: bool, _monkeypatch: pyte
         {"host": host, **desired[host], **found, "membership": {**defaults, **found["membership"]}}
         for host, found in observed["hosts"].items()
     ]
-    shown = readdress_plan.__wrapped__(hosts, observed["nodes"], observed["services"], observed.get("encrypted", []))
+    shown = readdress_plan(hosts, observed["nodes"], observed["services"], observed.get("encrypted", []))
     return {name: value for name, value in json.loads(json.dumps(shown)).items() if value}
 
 
