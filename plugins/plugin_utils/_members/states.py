@@ -41,8 +41,6 @@ ISOLATED = "isolated"
 CLOCK_SKEWED = "clock_skewed"
 DOWN_DUPLICATE = "down_duplicate"
 ADDRESS_DIFFERS, ADDRESS_UNREACHABLE, ADDRESS_GONE = address_states.DIFFERS, address_states.UNREACHABLE, address_states.GONE
-IGNORABLE = (CLOCK_SKEWED, ADDRESS_DIFFERS, ADDRESS_UNREACHABLE, ADDRESS_GONE)
-"""States that can be correct, for example if a router translates the addresses."""
 
 CLOCK_LIMIT = BACKDATED
 """Seconds of difference for an error. A new certificate is valid from one hour before its creation. On a host that is further behind, it is

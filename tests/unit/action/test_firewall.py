@@ -81,8 +81,8 @@ class Runs:
 
 def test_a_change_is_confirmed_over_a_new_connection(monkeypatch: pytest.MonkeyPatch) -> None:
     runs = Runs(monkeypatch, [CHANGED])
-    steps = ["rollback", "rules", {**CONFIRM.shown(), "says": CONFIRM.description, "costs": CONFIRM.impact}]
-    assert runs() == {"changed": True, "steps": steps, "confirmation_pending": False, "confirmation_awaited": False}
+    steps = ["rollback", "rules", CONFIRM.shown()]
+    assert runs() == {"changed": True, "steps": steps, "confirmation_pending": False}
     assert runs.calls == [("present", "-o ProxyJump=door")]
     # Other SSH arguments of the user stay in use.
     assert runs.commands == [(CONFIRM_COMMAND, f"{NEW_CONNECTION} -o ProxyJump=door")]

@@ -66,7 +66,7 @@ def test_the_pending_rollback_of_the_first_release_prevents_a_change(file: str, 
 
 def test_the_guard_of_1_5_0_is_updated_in_its_place(host: Any, options: dict[str, Any]) -> None:
     stored = yaml.safe_load((HERE.parent / "released/version_1_5_0.yml").read_text())["guard"]
-    upgraded(host, "iptables", SAMPLES["1.5.0"]["iptables"], options)
+    upgraded(host, "iptables", SAMPLES["1.4.0-beta1"]["iptables"], options)
     host.files[guard.UNIT_FILE] = stored["unit"]
     host.files.update({f"{stored['folder']}/{name}": "# 1.5.0" for name in stored["program"]})
     host.paths.update((guard.WANTED_LINK, guard.RUNNING))

@@ -9,7 +9,6 @@ import ipaddress
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.records import Entry
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.address_plan import collect_host_addresses
@@ -39,6 +38,7 @@ def host(name: str, **changed: Any) -> dict[str, Any]:
         ],
         "addresses": ["127.0.0.1", "10.97.0.11", "172.18.0.1", "fe80::1"],
         "nameservers": ["127.0.0.53", "10.97.0.1", "10.97.0.999"],
+        "_interfaces": {"eth0": ["10.97.0.11"]},
         "mtus": {"lo": 65536, "eth0": 1500, "docker_gwbridge": 1500},
         "networks": [{"name": "docker_gwbridge", "interface": "docker_gwbridge", "subnets": ["172.18.0.0/16"]}],
     }
@@ -74,14 +74,8 @@ def test_an_address_without_a_route_is_listed() -> None:
 def test_a_host_without_addresses_is_left_out() -> None:
     assert collect_host_addresses([{"inventory_hostname": "a"}, {"inventory_hostname": "b", "live_manager_info": {"membership": {}}}]) == {
         "used_subnets": [],
-        "taken": [],
         "underlay": [],
     }
-
-
-def test_invalid_live_manager_info_is_an_error() -> None:
-    with pytest.raises(SwarmError, match="not a result of cluster_info"):
-        collect_host_addresses([{"inventory_hostname": "a", "live_manager_info": {"addresses": {"routes": []}}}])
 
 
 @pytest.mark.parametrize(
@@ -102,6 +96,7 @@ def test_the_underlay_is_the_interface_of_the_data_path(variables: dict[str, Any
         routes=[{"subnet": subnet, "interface": interface} for subnet, interface in routes],
         addresses=["10.97.0.11", "10.97.1.11", "fd97::b"],
         mtus={"eth0": 1500, "eth1": 1400},
+        _interfaces={"eth0": ["10.97.0.11"], "eth1": ["10.97.1.11", "fd97::b"]},
     )
     one["live_manager_info"]["membership"] = variables.pop("membership", {})
     found = collect_host_addresses([{**one, **variables}])["underlay"]

@@ -4,7 +4,8 @@
 
 """Today's code reads what each release has stored, accepts unknown keys, and refuses a newer format.
 
-stored/ has one file for each release. tests/unit/firewall/test_earlier_releases.py reads its firewall rules.
+stored/ has one file for each distinct set of formats, with the name of the first release that wrote it.
+tests/unit/firewall/test_earlier_releases.py reads its firewall rules.
 """
 
 from __future__ import annotations
@@ -52,7 +53,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_ro
 
 FOLDER = Path(__file__).parent / "stored"
 SAMPLES = {path.stem: yaml.safe_load(path.read_text()) for path in sorted(FOLDER.glob("*.yml"))}
-VERSION = yaml.safe_load((FOLDER.parents[3] / "galaxy.yml").read_text())["version"]
+NEWEST = "1.6.0-beta2"
 EACH = pytest.mark.parametrize("stored", SAMPLES.values(), ids=SAMPLES)
 MANIFEST = Manifest(
     "c1", "n1", "node1", "10.0.0.11", "26.1.5", False, "2026-11-20T15:28:42Z", (ArchivedNode("n1", "node1", "manager", "10.0.0.11"),)
@@ -106,10 +107,6 @@ def record(text: str) -> Record | None:
 
 def marker(files: dict[str, str]) -> Any:
     return DaemonWork._read_marker(SimpleNamespace(_host=Files(files)))
-
-
-def test_this_release_has_its_samples() -> None:
-    assert {"81e35ac9", "b4eac633", VERSION} <= set(SAMPLES)
 
 
 @EACH
@@ -189,11 +186,11 @@ def test_a_new_backup_has_its_version(tmp_path: Path) -> None:
     (tmp_path / "state").mkdir()
     write_archive(str(tmp_path / "archive"), str(tmp_path / "state"), MANIFEST)
     with tarfile.open(tmp_path / "archive") as archive:
-        assert json.load(archive.extractfile("manifest.json")) == json.loads(SAMPLES[VERSION]["manifest"])
+        assert json.load(archive.extractfile("manifest.json")) == json.loads(SAMPLES[NEWEST]["manifest"])
 
 
 def test_unknown_keys_are_accepted(tmp_path: Path) -> None:
-    document = json.loads(SAMPLES[VERSION]["manifest"])
+    document = json.loads(SAMPLES[NEWEST]["manifest"])
     document["nodes"][0]["zone"] = document["operator"] = "new"
     assert manifest_of(json.dumps(document), tmp_path) == MANIFEST
     assert with_ports({SUSPENDED_PORTS_LABEL: json.dumps({**ENDPOINT, "new": 1})})["EndpointSpec"]["Ports"] == ENDPOINT["Ports"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What version 1.5.0 (0ec0ab07) stores beside stored/1.5.0.yml. Its code wrote this on simulated hosts; the IDs are placeholders.
+# What version 1.5.0 (0ec0ab07) stores beside stored/1.4.0-beta1.yml. Its code wrote this on simulated hosts; the IDs are placeholders.
 # Never edit this file.
 # yamllint disable rule:line-length
 ---

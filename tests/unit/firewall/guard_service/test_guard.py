@@ -371,9 +371,8 @@ def test_a_removed_peer_stays_out_until_a_run_adds_it(guarded: Any, options: dic
     assert sorted(members) == ["10.9.0.11", "10.9.0.12"]
 
 
-@pytest.mark.parametrize("sample", ["1.4.0", "1.5.0"])
-def test_the_guard_repairs_from_the_files_of_an_earlier_version(host: Any, sample: str) -> None:
-    stored = yaml.safe_load((Path(__file__).parents[2] / f"released/stored/{sample}.yml").read_text())["firewall"]["iptables"]
+def test_the_guard_repairs_from_the_files_of_an_earlier_version(host: Any) -> None:
+    stored = yaml.safe_load((Path(__file__).parents[2] / "released/stored/1.4.0-beta1.yml").read_text())["firewall"]["iptables"]
     host.paths.discard("/proc/net/if_inet6")
     host.paths.add(WANTED_LINK)
     host.files.update(stored["files"])

@@ -115,15 +115,12 @@ def test_members_come_from_managers_and_from_nodes() -> None:
         host("two", ansible_host="192.0.2.2", **engine("b", overlays={"peers": [], "encrypted": ["deep"]})),
         host("away", ansible_host="10.0.0.4"),
     ]
-    assert members(hosts) == {
-        "addresses": ["10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4", "10.1.0.3", "fd00::3"],
-        "unlisted": ["host-c (manager, 10.0.0.3)"],
-        "encrypted": ["back", "deep"],
-        "complete": True,
-    }
+    found = members(hosts)
+    assert found.addresses == ("10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4", "10.1.0.3", "fd00::3")
+    assert (found.unlisted, found.encrypted, found.complete) == (("host-c (manager, 10.0.0.3)",), ("back", "deep"), True)
 
 
 @pytest.mark.parametrize(("state", "complete"), [("inactive", True), ("active", False), ("locked", False), ("pending", False)])
 def test_the_list_of_members_is_not_complete_without_a_live_manager(state: str, complete: bool) -> None:
     hosts = [host("new", ansible_host="10.0.0.9"), host("one", **engine("a", state))]
-    assert members(hosts)["complete"] is complete
+    assert members(hosts).complete is complete

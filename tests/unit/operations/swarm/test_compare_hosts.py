@@ -16,7 +16,6 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.certificate import Certificate, read_certificate
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import read_membership, show_membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.states import compare_states
@@ -138,11 +137,6 @@ def test_every_state_has_a_case() -> None:
         "address_unreachable",
         "address_gone",
     }
-
-
-def test_only_some_states_can_be_ignored() -> None:
-    with pytest.raises(SwarmError, match=r"cloned_identity cannot be ignored\. Use only clock_skewed, "):
-        compare_states([], "", ["cloned_identity"])
 
 
 PEM = """-----BEGIN CERTIFICATE-----

@@ -158,10 +158,9 @@ def released(plan: SitePlan, version: dict[str, int]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("version", [{}, {"format_version": 1}])
-def test_a_plan_of_an_earlier_release_is_applied_unless_it_has_hidden_values(plan: Planner, version: dict[str, int]) -> None:
+def test_a_plan_without_digests_opens_and_needs_a_new_review(plan: Planner, version: dict[str, int]) -> None:
     found = verdict(released(plan(SCALE), version), plan(SCALE))
-    assert (found.refusal, "Only the descriptions" in found.warning) == ("", True)
-    assert verdict(released(plan(OPTIONS), version), plan(OPTIONS)).refusal.count("a plan has no digest of them") == 5
+    assert (found.status, "update service web" in found.refusal) == ("stale", True)
 
 
 def test_a_plan_without_its_rollback_is_stale(plan: Planner) -> None:
@@ -182,7 +181,7 @@ def test_the_variables_of_a_role_are_part_of_its_changes(plan: Planner, monkeypa
     assert "engine_allow_interruption=true: restart Docker" in verdict(reviewed(), reviewed(engine_allow_interruption=True)).refusal
 
 
-def test_a_plan_of_1_2_1_is_applied_although_its_words_differ(plan: Planner) -> None:
+def test_a_plan_of_1_2_1_opens_and_needs_a_new_review(plan: Planner) -> None:
     def labeled(value: str) -> SitePlan:
         return plan({"services": {"services": [{**WEB, "labels": {"x": value}, "on_failure": "rollback"}]}})
 
@@ -190,8 +189,7 @@ def test_a_plan_of_1_2_1_is_applied_although_its_words_differ(plan: Planner) -> 
     change = {name: change[name] for name in ("role", "where", "action", "call", "digest")}
     change["description"] = "update service web: labels from {} to {'x': '1'}"
     stored = {"format_version": 1, "status": "changes", "changes": [change], "problems": [], "unplanned": []}
-    found = verdict(stored, labeled("1"))
-    assert (found.refusal, found.warning.endswith("these options were not compared: on_failure=rollback.")) == ("", True)
+    assert verdict(stored, labeled("1")).status == "stale"
     assert verdict(stored, labeled("2")).status == "stale"
 
 
