@@ -48,12 +48,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible import context
-from ansible.errors import AnsibleLookupError
+from ansible.errors import AnsibleTemplatePluginError
 from ansible.inventory.manager import InventoryManager
 from ansible.plugins.lookup import LookupBase
 from ansible.utils.display import Display
 from ansible.vars.manager import VariableManager
-from ansible_collections.meshwork.swarm.plugins.filter.swarm_group import WITHOUT_A_RUN, swarm_group
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model import groups as names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.facts import hosts_without_facts
@@ -72,17 +71,31 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_invent
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.unknown import is_only_playbook, skip_locked_files
 
 
+def _runs_nothing() -> bool:
+    """Return whether ansible-playbook only checks or lists. Many inventories are missing then, as in an editor."""
+    return any(context.CLIARGS.get(option) for option in ("syntax", "listhosts", "listtasks", "listtags"))
+
+
+def _edge_group(groups: Mapping[str, Sequence[str]]) -> str:
+    """Return the group of the edge. Raises SwarmError if it has no hosts, since Ansible would end with success."""
+    if groups.get("edge") or _runs_nothing():
+        return "edge"
+    if not set(groups["all"]) - {"localhost"}:
+        raise SwarmError("The inventory has no hosts. Set its path with -i.")
+    raise SwarmError("The inventory has no hosts in the group edge. Add your hosts to this group.")
+
+
 class LookupModule(LookupBase):
     """Finds the groups of the swarm."""
 
     def run(self, terms: Sequence[str], variables: Mapping[str, Any], **kwargs: Any) -> list[str]:
-        """Return the names. A wrong extra variable, or a playbook without hosts, ends the run. For a role, it raises AnsibleLookupError."""
+        """Return the names. A wrong extra variable, or a playbook without hosts, ends the run. For a role, the template fails."""
         playbook = kwargs.get("playbook")
-        if not playbook or any(context.CLIARGS.get(option) for option in WITHOUT_A_RUN):
+        if not playbook or _runs_nothing():
             try:
                 return self._hosts(terms, variables)
             except SwarmError as error:
-                raise AnsibleLookupError(f"{error} Nothing was changed.") from None
+                raise AnsibleTemplatePluginError(f"{error} Nothing was changed.") from None
         if playbook == "validate" and is_only_playbook():
             skip_locked_files(self._loader)
         try:
@@ -110,7 +123,7 @@ class LookupModule(LookupBase):
         if "all" in terms:
             return ["all"]
         if "edge" in terms:
-            return [swarm_group(variables["groups"], "edge")]
+            return [_edge_group(variables["groups"])]
         own = Variables(variables if "inventory_hostname" in variables else self._with_inventory(variables), self._templar.template)
         groups = names.find_groups(variables["groups"], own.text, "live_manager_group")
         if "without_facts" in terms:
@@ -122,7 +135,7 @@ class LookupModule(LookupBase):
             inside = set(targeted_hosts(variables)) if terms[0] == "outside" else ()
             return [host for host in groups.managers if host not in inside]
         problem = next(iter(groups.problems), "") or ("" if groups.hosts else names.no_hosts(variables["groups"], own.text))
-        if problem and not any(context.CLIARGS.get(option) for option in WITHOUT_A_RUN):
+        if problem and not _runs_nothing():
             raise SwarmError(problem + ("" if groups.hosts else _ignored_configuration()))
         hosts = list(groups.hosts)
         if "managers_first" in terms:

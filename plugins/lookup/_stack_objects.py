@@ -31,7 +31,7 @@ _raw:
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleLookupError
+from ansible.errors import AnsibleTemplatePluginError
 from ansible.plugins.lookup import LookupBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack
@@ -48,13 +48,13 @@ class LookupModule(LookupBase):
     """Loads the Compose files as a deploy does."""
 
     def run(self, terms: Sequence[str], variables: Mapping[str, Any], **kwargs: Any) -> list[Json]:
-        """Return the stacks. Raises AnsibleLookupError for one that cannot be read, whose tests would otherwise be missing."""
+        """Return the stacks. The template fails for one that cannot be read, whose tests would otherwise be missing."""
         own = Variables(variables, self._templar.template)
         request = load_stacks({"stacks": own.stacks_list}, own.template)
         problems = [*own.problems_of("stacks_list"), *map(str, request.problems)]
         if problems:
             learn_variables(variables)
-            raise AnsibleLookupError(censored_message("\n".join(problems)))
+            raise AnsibleTemplatePluginError(censored_message("\n".join(problems)))
         return [_objects(stack) for stack in request.stacks]
 
 

@@ -45,7 +45,7 @@ def is_internal(plugin: Path) -> bool:
 
 
 def public_plugins() -> list[Path]:
-    found = [path for kind in ("modules", "filter", "lookup", "inventory") for path in CHECKOUT.glob(f"plugins/{kind}/*.py")]
+    found = [path for kind in ("modules", "lookup", "inventory") for path in CHECKOUT.glob(f"plugins/{kind}/*.py")]
     return sorted(path for path in found if not is_internal(path))
 
 

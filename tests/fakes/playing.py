@@ -99,7 +99,7 @@ def prepare() -> None:
     read = _collection_finder._meta_yml_to_dict = functools.cache(_collection_finder._meta_yml_to_dict)
     moved = Path(playbook.__file__).parents[1] / "config" / "ansible_builtin_runtime.yml"
     read(moved.read_bytes(), ("ansible.builtin", "runtime.yml"))
-    import_filters()
+    import_decisions()
     compile_modules()
 
 
@@ -119,11 +119,9 @@ def compile_modules() -> None:
     module_common._add_module_to_zip = add_bytecode
 
 
-def import_filters() -> None:
-    """Import the filters and the decisions of the collection, which all test copies of the collection share."""
+def import_decisions() -> None:
+    """Import the decisions of the collection, which all test copies of the collection share."""
     sys.path.insert(0, str(CHECKOUT / ".build" / "collections"))
-    for file in (CHECKOUT / "plugins" / "filter").glob("*.py"):
-        importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.filter.{file.stem}")
     for name in ("_tasks.by_name", "_tasks.task"):
         importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.plugin_utils.{name}")
     del sys.path[0]

@@ -174,7 +174,6 @@ def _other_names() -> set[str]:
         *CHECKOUT.glob("plugins/inventory/*.py"),
     ]
     options = {name for file in plugins for name in re.findall(r"^ +(\w+):$", file.read_text(encoding="utf-8"), re.MULTILINE)}
-    filters = {file.stem for file in CHECKOUT.glob("plugins/filter/*")}
     return {
         *PLAYBOOKS,
         *(file.stem for file in CHECKOUT.glob("plugins/*/*")),
@@ -182,7 +181,6 @@ def _other_names() -> set[str]:
         "swarm_managers",
         "swarm_workers",
         "host_vars",
-        *filters,
     }
 
 

@@ -184,7 +184,6 @@ def test_a_private_plugin_has_no_version():
         ("inventory/nodes", True),
         ("modules/_probe", False),
         ("modules/_decide", False),
-        ("filter/repair_plan", False),
     ],
 )
 def test_the_reference_has_only_public_plugins(plugin, public):

@@ -10,13 +10,14 @@ from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
 from .._results.diagnosis import DOCTOR_DIAGNOSIS
-from .mend import mend_state
+from .mend import check_repairs, mend_state, plan_repairs
 
 
 @decision(in_any_play=True)
 def collect_findings(run: Run) -> Json:
-    """Return the state from the findings alone."""
-    return {"state": mend_state(run.result(DOCTOR_DIAGNOSIS)["findings"])}
+    """Return the state from the findings alone, and the plan of their repairs."""
+    findings = run.result(DOCTOR_DIAGNOSIS)["findings"]
+    return {"state": mend_state(findings), "plan": plan_repairs(findings)}
 
 
 @decision(in_any_play=True)
@@ -24,6 +25,12 @@ def combine_mend_results(run: Run) -> Json:
     """Return the state with the tests and the repairs of all hosts."""
     hosts = {name: run.site[name].raw for name in run.variable("ansible_play_hosts")}
     return {"state": mend_state(run.result(DOCTOR_DIAGNOSIS)["findings"], hosts)}
+
+
+@decision(in_any_play=True)
+def judge_repairs(run: Run) -> Json:
+    """Return which repairs have helped, which to revert, and where a restart of Docker can help."""
+    return check_repairs(run.variable("mend_before"), run.variable("mend_state"), run.variable("mend_plan")["repairs"])
 
 
 @last_lines()

@@ -14,7 +14,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._firewall.rules.model import is_address, parse_published
-from ...module_utils._networks.connectivity.model import CHECKS, CLOSED_PORTS, Result, parse, skip
+from ...module_utils._networks.connectivity.model import CHECKS, CLOSED_PORTS, Result, only_used, parse, skip
 from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer, describe, read_answers
 from .._model.node_names import named_nodes
 from .._model.run import Run
@@ -50,6 +50,8 @@ def plan_isolation_tests(run: Run) -> Json:
         texts[name] = f"[{keys}]"
     return {
         "attempts": texts,
+        # Ansible writes the options of a module to the journal of each host
+        "facts": only_used(run.info_of(run.live_manager)),
         "limited_ports": {name: limited_ports(run.site[name].value("swarm_published")) for name in run.active},
         "outside": [name for name in outsiders if name in planned],
         "problems": run.own.problems_of(VARIABLE),

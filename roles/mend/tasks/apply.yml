@@ -11,7 +11,7 @@
 - name: Plan the repairs
   ansible.builtin.set_fact:
     mend_state: "{{ __mend_collected.state }}"
-    mend_plan: "{{ doctor_diagnosis.findings | meshwork.swarm.repair_plan }}"
+    mend_plan: "{{ __mend_collected.plan }}"
   run_once: true
 
 - name: Show the plan

@@ -28,8 +28,9 @@
   ansible.builtin.include_tasks: check.yml
 
 - name: Find out which repairs helped, and plan the rest
-  ansible.builtin.set_fact:
-    mend_plan: "{{ mend_before | meshwork.swarm.repair_results(mend_state, mend_plan.repairs) }}"
+  meshwork.swarm._decide:
+    what: judge_repairs
+  register: mend_plan
   run_once: true
 
 - name: Show which repairs helped

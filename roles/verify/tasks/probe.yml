@@ -18,7 +18,7 @@
 
 - name: Test the swarm with traffic from every host
   meshwork.swarm._probe:
-    facts: "{{ hostvars[live_manager_host].live_manager_info | meshwork.swarm.verify_facts }}"
+    facts: "{{ __verify_plan.facts }}"
     tcp_ports: "{{ verify_tcp_ports }}"
     limited_ports: "{{ __verify_plan.limited_ports[inventory_hostname] }}"
     retry_for: "{{ verify_retry_for }}"

@@ -310,7 +310,7 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
     (collection / "plugins" / "action").mkdir()
     for action in (CHECKOUT / "plugins" / "action").glob("*.py"):
         (collection / "plugins" / "action" / action.name).symlink_to(action.with_stem("run") if action.stem in STUBBED else action)
-    linked = ("filter", "lookup", "module_utils", "plugin_utils")
+    linked = ("lookup", "module_utils", "plugin_utils")
     for name in ("meta", "roles", "playbooks", *(f"plugins/{each}" for each in linked)):
         (collection / name).symlink_to(CHECKOUT / name)
     for module in (CHECKOUT / "plugins" / "modules").glob("*.py"):

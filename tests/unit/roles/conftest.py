@@ -96,7 +96,7 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
     collection = folder / "ansible_collections" / "meshwork" / "swarm"
     modules = collection / "plugins" / "modules"
     modules.mkdir(parents=True, exist_ok=True)
-    for name in ("meta", "roles", *(f"plugins/{each}" for each in ("filter", "lookup", "module_utils", "plugin_utils"))):
+    for name in ("meta", "roles", *(f"plugins/{each}" for each in ("lookup", "module_utils", "plugin_utils"))):
         if not (collection / name).exists():
             (collection / name).symlink_to(ROLES.parent / name)
     # the module diagnosis gives its prepared answer, in place of its action plugin
