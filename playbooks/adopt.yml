@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# ansible-playbook -i manager1, playbooks/adopt.yml -e adopt_path=inventories/production
+# ansible-playbook -i manager1, playbooks/adopt.yml -e adopt_path=inventories/production --ask-vault-pass
 # One manager is enough. Add the other nodes for their containers, volumes and local networks.
 - name: Check the inventory
   hosts: localhost
@@ -40,4 +40,5 @@
     - name: Write the inventory
       meshwork.swarm._adopt:
         path: "{{ adopt_path | default(omit) }}"
+        encrypt: "{{ adopt_encrypt | default(true) | bool }}"
       run_once: true

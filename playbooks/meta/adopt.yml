@@ -7,3 +7,7 @@ options:
     description: The folder on the controller for the new inventory.
     type: str
     required: true
+  adopt_encrypt:
+    description: Encrypt the credentials with the vault password of the run, and refuse without one. V(false) writes them in cleartext.
+    type: bool
+    default: true

@@ -20,7 +20,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import ADOPT_CONNECTED, ADOPT_READ
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import has_vault_password
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import refusal
 
@@ -29,7 +28,7 @@ class ActionModule(ActionBase):
     """Makes files of the results of `_engine_documents`."""
 
     _requires_connection = False
-    _VALID_ARGS = frozenset(("path",))
+    _VALID_ARGS = frozenset(("path", "encrypt"))
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
@@ -41,7 +40,7 @@ class ActionModule(ActionBase):
         folder = Path(path).expanduser()
         try:
             adopted = adopt([_host(name, variables["hostvars"][name]) for name in variables["ansible_play_hosts_all"]])
-            new = write_files(folder, adopted.files, VAULT, bool(self._task.check_mode))
+            new = write_files(folder, adopted.files, VAULT, bool(self._task.check_mode), self._task.args.get("encrypt", True))
         except SwarmError as error:
             return refusal(self, [str(error)])
         verb = "Would write" if self._task.check_mode else "Wrote"
@@ -50,9 +49,6 @@ class ActionModule(ActionBase):
         for title, notes in (("Not in the inventory", adopted.notes), (REVIEW, adopted.review)):
             if notes:
                 Display().display("\n".join([f"{title}:", *(f"- {note}" for note in notes)]), color="yellow")
-        if VAULT in new and not has_vault_password():
-            quoted = shlex.quote(str(folder / VAULT))
-            Display().warning(f"{folder / VAULT} has credentials in cleartext. Before you commit it, run `ansible-vault encrypt {quoted}`.")
         if not self._task.check_mode:
             Display().display(f"Show the plan: ansible-playbook -i {shlex.quote(str(folder / HOSTS))} meshwork.swarm.site --check")
         return {"changed": bool(new), "files": list(adopted.files), "left_out": list(adopted.notes), "_ansible_verbose_override": True}

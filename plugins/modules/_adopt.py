@@ -26,6 +26,10 @@ options:
   path:
     description: The folder for the inventory on the controller.
     type: path
+  encrypt:
+    description: Whether the file with credentials must be in Ansible Vault.
+    type: bool
+    default: true
 """
 
 EXAMPLES = r"""

@@ -14,6 +14,7 @@ version_added: 1.0.0
 description:
   - Stops the Engine of a manager, writes its swarm state to an archive, and starts the Engine again, even if the backup fails.
   - The archive contains the services, networks, secrets and configs of the swarm, and the key of its CA. Only root can read it.
+  - Without autolock, this file is not encrypted. The role C(backup) moves it into Ansible Vault on the controller.
   - With autolock, the module unlocks the manager after the start. The unlock key is neither in the archive nor in any output.
   - While the Engine is stopped, the tasks of this host do not run, and the swarm has one manager fewer. The module fails without any change
     if the swarm would lose its majority.

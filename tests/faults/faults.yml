@@ -1559,7 +1559,7 @@ F102-raft-log-damaged:
   mixed: true
   says: [WAL, playbook restore, -e restore_node=node1 -e restore_replace=node1 -e restore_archive=]
   inject: |
-    ansible-playbook meshwork.swarm.backup -e backup_folder=$LAB_FOLDER/backups -e backup_allow_interruption=true -e backup_drain=false
+    ansible-playbook meshwork.swarm.backup -e backup_folder=$LAB_FOLDER/backups -e backup_allow_interruption=true -e backup_drain=false -e backup_encrypt=false
     on node1 'systemctl stop docker.socket docker; cd /var/lib/docker; cp -a swarm swarm.saved
       dd if=/dev/urandom of=$(ls swarm/raft/wal-v3-encrypted/*.wal | tail -1) bs=512 seek=40 count=1 conv=notrunc; systemctl start docker'
   by_hand: |

@@ -41,7 +41,7 @@ class Adopted:
 
     def adopt(self) -> Run:
         ssh = f"-F {self.lab['ssh_config']} -o ControlPath={self.lab['folder']}/ansible-%h"
-        variables = {"adopt_path": str(self.folder), "ansible_user": "root", "ansible_ssh_common_args": ssh}
+        variables = {"adopt_path": str(self.folder), "adopt_encrypt": False, "ansible_user": "root", "ansible_ssh_common_args": ssh}
         return self._play("adopt", "node1,", "-vvvv", "-e", json.dumps(variables))
 
     def site(self, *arguments: str) -> Run:

@@ -72,7 +72,7 @@ def archive(cluster: Machines, ansible: Ansible, tmp_path_factory: pytest.TempPa
     """The archive of the only manager, with a secret in the swarm."""
     folder = tmp_path_factory.mktemp("backups")
     cluster.shell(cluster.manager, f"echo secret | docker secret create {SECRET} -")
-    arguments = ("-e", f"backup_folder={folder}", "-e", "backup_allow_interruption=true")
+    arguments = ("-e", f"backup_folder={folder}", "-e", "backup_allow_interruption=true", "-e", "backup_encrypt=false")
     ansible.playbook("backup.yml", *arguments).succeeded()
     (found,) = folder.glob("*.tar.gz")
     return found

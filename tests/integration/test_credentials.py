@@ -174,7 +174,7 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     eventually(lambda: machines.curl(through_edge) or "", lambda answer: answer.endswith("first"), WAIT, "story-shop answers on the edge")
     story("report.yml", files["inventory"], *options(report_path=files["page"], report_verify=False))
     story.page = Path(files["page"]).read_text()
-    story("adopt.yml", *options(adopt_path=files["adopted"]))
+    story("adopt.yml", *options(adopt_path=files["adopted"], adopt_encrypt=False))
     story("rebalance.yml")
     story("upgrade.yml", files["inventory"])
     story.before_reboot = machines.shell(machines.manager, f"{JOURNAL}; {PROCESSES}", timeout=180)
@@ -207,7 +207,11 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     moved = options(swarm_data_path_addr="eth1")
     story.members, story.message = list(machines.nodes), "second"
     story("site.yml", files["changed"], *moved, *options(swarm_settings={"autolock_managers": False}), managers=2)
-    story("backup.yml", *options(backup_folder=str(archives), backup_node=first, backup_allow_interruption=True), managers=2)
+    story(
+        "backup.yml",
+        *options(backup_folder=str(archives), backup_node=first, backup_allow_interruption=True, backup_encrypt=False),
+        managers=2,
+    )
     (archive,) = archives.glob("*.tar.gz")
     # a part of the archive as Ansible would print it: 3 bytes are 4 characters in base64
     story.secrets.add(base64.b64encode(archive.read_bytes()[3000:3060]).decode())

@@ -137,7 +137,7 @@ def test_nothing_goes_during_an_ingress_replacement(swarm: Machines, ansible: An
     swarm.shell(swarm.manager, "docker network create -d overlay --label io.meshwork.swarm.journal.ingress-bypass=true bypass")
     try:
         before = swarm.swarm_objects()
-        options = ("-e", f"backup_folder={tmp_path}", "-e", "backup_allow_interruption=true")
+        options = ("-e", f"backup_folder={tmp_path}", "-e", "backup_allow_interruption=true", "-e", "backup_encrypt=false")
         assert "site --tags ingress" in ansible.playbook("backup.yml", *options).refused()
         assert swarm.swarm_objects() == before
     finally:

@@ -60,7 +60,7 @@ def test_a_rolling_restart_loses_no_request(swarm: Machines, play: Ansible, figu
 
 def test_a_backup_loses_no_request(swarm: Machines, play: Ansible, figures: list[str], tmp_path: Path) -> None:
     (node,) = swarm.tasks("single").values()
-    words = ("backup.yml", "-e", f"backup_folder={tmp_path}", "-e", f"backup_node={node}")
+    words = ("backup.yml", "-e", f"backup_folder={tmp_path}", "-e", f"backup_node={node}", "-e", "backup_encrypt=false")
     with counted(swarm, EDGE_PORT) as traffic:
         killed = play.playbook(*words, managers=3, kill_when=lambda: bool(traffic.drained()))
         second = play.playbook(*words, managers=3).succeeded()

@@ -138,7 +138,7 @@ def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines
         eventually(partial(cluster.shell, node, line, check=False), "2\n".__eq__, 120, "all managers are reachable")
     assert ansible.playbook("site.yml").succeeded().shows("restart Docker on one worker")
 
-    backup = ("backup.yml", "-e", json.dumps({"backup_folder": str(tmp_path), "backup_allow_interruption": True}))
+    backup = ("backup.yml", "-e", json.dumps({"backup_folder": str(tmp_path), "backup_allow_interruption": True, "backup_encrypt": False}))
     ansible.playbook(*backup, timeout=600).succeeded()
     assert peers() == set(cluster.addresses.values())
 

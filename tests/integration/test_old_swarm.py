@@ -82,7 +82,9 @@ def no_loss(client):
 def test_adopt_writes_one_host_for_each_machine(swarm, no_loss):
     hosts = swarm.folder / "first.yml"
     hosts.write_text(run([str(LAB), "--name", NAME, "inventory"]).stdout)
-    swarm.command(["ansible-playbook", "-i", str(hosts), "meshwork.swarm.adopt", "-e", f"adopt_path={swarm.inventory}"]).succeeded()
+    swarm.command(
+        ["ansible-playbook", "-i", str(hosts), "meshwork.swarm.adopt", "-e", f"adopt_path={swarm.inventory} adopt_encrypt=false"]
+    ).succeeded()
     groups = yaml.safe_load((swarm.inventory / "hosts.yml").read_text())["swarm"]["children"]
     assert [list(group["hosts"]) for group in groups.values()] == [["node1", "node3"], ["node2"]]
     notes = (swarm.inventory / "NOT-ADOPTED.md").read_text()
@@ -196,7 +198,7 @@ def test_reboot_and_upgrade_of_a_locked_manager(swarm):
 
 
 def test_backup_and_what_would_replace_the_swarm(swarm):
-    swarm.play("backup", backup_folder=str(swarm.folder), backup_node="node3", swarm_allow_interruption=True)
+    swarm.play("backup", backup_folder=str(swarm.folder), backup_node="node3", backup_encrypt=False, swarm_allow_interruption=True)
     archive = max(swarm.folder.glob("*.tar.gz"))
     key = swarm.docker("swarm unlock-key -q")
     assert "node1" in swarm.refusal("restore", restore_node="node3", restore_archive=str(archive), restore_unlock_key=key)

@@ -119,6 +119,8 @@ def test_a_backup_of_the_release_is_restored_with_its_secret(machines: Machines,
 
 @pytest.mark.usefixtures("release")
 def test_the_next_backup_has_a_format_version(ansible: Ansible, tmp_path: Path) -> None:
-    ansible.playbook("backup.yml", "-e", f"backup_folder={tmp_path}", "-e", "backup_allow_interruption=true").succeeded()
+    ansible.playbook(
+        "backup.yml", "-e", f"backup_folder={tmp_path}", "-e", "backup_allow_interruption=true backup_encrypt=false"
+    ).succeeded()
     (found,) = tmp_path.glob("*.tar.gz")
     assert manifest(found)["format_version"] == 1

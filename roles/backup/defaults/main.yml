@@ -5,6 +5,6 @@
 backup_folder: "{{ lookup('ansible.builtin.env', 'PWD') }}/swarm-backups"
 backup_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 backup_drain: true
-backup_require_autolock: false
+backup_encrypt: true
 backup_host_path: /root/.meshwork-swarm-backup.tar.gz
 backup_wait_timeout: "{{ swarm_wait_timeout | default(180) }}"

@@ -6,7 +6,7 @@ argument_specs:
   main:
     short_description: Back up the state of the swarm to the controller
     description:
-      - Stops Docker on one manager, writes its swarm state to an archive, starts Docker again, and fetches the archive with its checksum.
+      - Stops Docker on one manager, writes its swarm state to an archive, starts Docker again, and stores the archive in Ansible Vault.
       - Run the role for all hosts of the swarm.
     options:
       backup_folder:
@@ -26,10 +26,12 @@ argument_specs:
         description: Move the tasks of the manager to other nodes first. With V(false), they stop with Docker.
         type: bool
         default: true
-      backup_require_autolock:
-        description: Refuse the backup if autolock is off, since the archive is not encrypted then.
+      backup_encrypt:
+        description:
+          - Encrypt the archive with the vault password of the run. Without a password and without autolock, the role refuses the backup.
+          - V(false) accepts an archive with the secrets and the CA key in cleartext.
         type: bool
-        default: false
+        default: true
       backup_host_path:
         description: The path of the archive on the host until the role has fetched it.
         type: str

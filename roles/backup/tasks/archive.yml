@@ -11,20 +11,20 @@
         wait_timeout: "{{ backup_wait_timeout }}"
       register: backup_result
 
-    - name: Fetch and verify the archive
+    - name: Fetch the archive
       ansible.builtin.include_tasks: fetch.yml
   always:
-    # the module starts Docker itself, unless it was killed
-    - name: Start Docker
-      ansible.builtin.systemd_service:
-        name: docker.service
-        state: started
-
     - name: Delete the archive on the host
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
       loop: ["{{ backup_host_path }}", "{{ backup_host_path }}.part"]
+
+    # the module starts Docker itself, unless it was killed
+    - name: Start Docker
+      ansible.builtin.systemd_service:
+        name: docker.service
+        state: started
 
 - name: Wait for the routing mesh of this manager
   meshwork.swarm.cluster_info:

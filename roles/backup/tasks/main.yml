@@ -43,13 +43,10 @@
   run_once: true
   when: backup_host not in ansible_play_hosts
 
-- name: Check that autolock encrypts the archive
-  meshwork.swarm._show:
-    error: >-
-      backup_require_autolock is true, but autolock is off, so the archive would contain the CA key and all secrets without encryption.
-      Set autolock_managers: true in swarm_settings, run site, and save the unlock key. Nothing was changed.
+- name: Check that the archive will be encrypted
+  meshwork.swarm._decide:
+    what: check_backup_encryption
   run_once: true
-  when: backup_require_autolock | bool and not hostvars[live_manager_host].live_manager_info.swarm.autolock_managers
 
 # before the drain: the module refuses a backup that costs the majority
 - name: Check that Docker can stop on the manager

@@ -10,6 +10,8 @@
   register: __restore_source
 
 - name: Restore the swarm state
+  vars:
+    __restore_checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source.path ~ '.sha256').lstrip('\uFEFF').split() | first }}"
   block:
     # other users could read a new file before it gets its mode
     - name: Create a file that only its owner can read
@@ -31,9 +33,12 @@
       when: not __restore_source.is_vault
 
     - name: Decrypt the archive, and copy it to the host
-      meshwork.swarm._decrypt:
+      meshwork.swarm._archive:
+        step: send
         src: "{{ __restore_source.path }}"
         dest: "{{ restore_host_path }}"
+        checksum: "{{ __restore_checksum }}"
+      register: __restore_decrypted
       check_mode: false
       diff: false
       when: __restore_source.is_vault
@@ -46,7 +51,7 @@
     - name: Restore the archive
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
-        checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source.path ~ '.sha256').lstrip('\uFEFF').split() | first }}"
+        checksum: "{{ __restore_decrypted.checksum | default(__restore_checksum) }}"
         _isolation:
           note: "{{ restore_noted.note | default({}) }}"
           data_path_port: "{{ (cluster_settings | default(swarm_settings)).data_path_port | default(4789, true) }}"

@@ -33,7 +33,7 @@ class RoundTrip:
 
     def __init__(self, engine: RecordedEngine, folder: Path) -> None:
         self.adopted: Adopted = adopt([host(engine)])
-        write_files(folder, self.adopted.files, VAULT, False)
+        write_files(folder, self.adopted.files, VAULT, False, False)
         loader = DataLoader()
         raw = {"inventory_dir": str(folder)}
         for path in (*sorted(folder.glob("group_vars/swarm/*.yml")), folder / "host_vars/node1.yml"):

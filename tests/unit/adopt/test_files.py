@@ -22,7 +22,7 @@ FILES = {"hosts.yml": b"a", "vars/vault.yml": b"b", "stacks/shop.yml": b"c"}
 
 
 def write(folder: Path, checking: bool = False) -> list[str]:
-    return write_files(folder, FILES, "vars/vault.yml", checking)
+    return write_files(folder, FILES, "vars/vault.yml", checking, encrypt=False)
 
 
 def files(folder: Path) -> list[str]:
@@ -48,6 +48,13 @@ def test_another_file_stops_all(link: bool, tmp_path: Path) -> None:
     with pytest.raises(SwarmError, match=r"overwrites no file, and these have another content: stacks/shop\.yml"):
         write(tmp_path)
     assert files(tmp_path) == ["shop.yml"]
+
+
+def test_without_a_vault_password_only_credentials_stop_it(tmp_path: Path) -> None:
+    with pytest.raises(SwarmError, match=r"vault\.yml would have credentials in cleartext.*adopt_encrypt=false"):
+        write_files(tmp_path, FILES, "vars/vault.yml", checking=False, encrypt=True)
+    assert files(tmp_path) == []
+    assert write_files(tmp_path, {"hosts.yml": b"a"}, "vars/vault.yml", checking=False, encrypt=True) == ["hosts.yml"]
 
 
 def test_an_error_leaves_no_half_inventory(tmp_path: Path) -> None:

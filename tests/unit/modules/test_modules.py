@@ -41,8 +41,8 @@ ALL = sorted(path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py
 EACH = pytest.mark.parametrize("name", ALL)
 ON_CONTROLLER = (
     "_adopt",
+    "_archive",
     "_decide",
-    "_decrypt",
     "_edge_routes",
     "_report",
     "_show",

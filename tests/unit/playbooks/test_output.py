@@ -32,7 +32,7 @@ def quiet(monkeypatch):
         ("upgrade --check -e swarm_allow_interruption=true", "Nothing was changed, because of --check."),
         ("remove_node -e removal_node=w1", "Removed w1 from the swarm."),
         ("remove_node -e removal_node=w1", "The firewall rules and their guard stay on its host"),
-        ("backup -e backup_node=m1 -e swarm_allow_interruption=true", "contains the state of swarm swarm1"),
+        ("backup -e backup_node=m1 -e backup_encrypt=false -e swarm_allow_interruption=true", "contains the state of swarm swarm1"),
         ("reset", "These hosts are in no swarm: m1, w1."),
     ],
 )
@@ -75,8 +75,15 @@ def test_a_huge_approved_plan_is_refused_with_a_message(play, tmp_path):
 
 
 def test_a_backup_server_in_the_inventory_is_not_the_manager_of_the_backup(play):
-    done = play("backup", {"m1": Node("manager", variables={"backup_node": "nas"})}, "--check", swarm_allow_interruption=True)
+    done = play(
+        "backup", {"m1": Node("manager", variables={"backup_node": "nas"})}, "--check", swarm_allow_interruption=True, backup_encrypt=False
+    )
     assert done.returncode == 0 and "so the backup is made on m1" in done.text, done.output
+
+
+def test_a_backup_that_nothing_would_encrypt_is_refused_before_the_drain(play):
+    done = play("backup", {"m1": Node("manager")}, swarm_allow_interruption=True)
+    assert done.returncode != 0 and "`-e backup_encrypt=false`" in done.text and done.changes == [], done.output
 
 
 @pytest.mark.parametrize(("warnings", "ending"), [([], []), (["One.", "Two."], ["Warnings: 2, see above."])])

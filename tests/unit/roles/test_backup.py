@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.tasks import lost_with_the_job
 
 Play = Callable[..., tuple[list[str], str]]
@@ -19,10 +21,7 @@ SSH = """#!/bin/sh
 for last; do :; done
 exec /bin/sh -c "$last"
 """
-# deletes the file "away" before the second module runs, which is fetch
 SUDO = """#!/bin/sh
-[ -e $0.ran ] && rm -f {away}
-touch $0.ran
 while [ "$1" != /bin/sh ]; do shift; done
 exec "$@"
 """
@@ -40,8 +39,9 @@ print(json.dumps({"content": content, "checksum": options.get("checksum"), "mani
 def fetch(play: Play, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., str]:
     """Fetches an archive with -vvvv, and returns the output of Ansible."""
     monkeypatch.setenv("ANSIBLE_VERBOSITY", "4")
+    (tmp_path / "source").write_bytes(CONTENT)
     programs = {name: tmp_path / name for name in ("ssh", "sudo")}
-    for name, text in (("ssh", SSH), ("sudo", SUDO.format(away=tmp_path / "away"))):
+    for name, text in (("ssh", SSH), ("sudo", SUDO)):
         programs[name].write_text(text)
         programs[name].chmod(0o755)
     host = {
@@ -53,7 +53,6 @@ def fetch(play: Play, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callab
     }
 
     def run(source: Path) -> str:
-        source.write_bytes(CONTENT)
         manifest: dict[str, Any] = {"cluster_id": "../x1", "created": "2026-01-02T03:04:05Z", "hostname": "one", "autolock": False}
         variables = {"backup_host_path": str(source), "backup_folder": str(tmp_path / "archives"), "backup_result": {"manifest": manifest}}
         tasks = [{"ansible.builtin.import_role": {"name": "meshwork.swarm.backup", "tasks_from": "fetch"}}]
@@ -76,9 +75,26 @@ def test_the_archive_is_not_printed_and_the_host_does_not_choose_the_folder(
     assert base64.b64encode(CONTENT).decode() not in output
 
 
+@pytest.fixture
+def vault(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> VaultLib:
+    """Gives the run a vault password."""
+    (tmp_path / "password").write_text("test")
+    monkeypatch.setenv("ANSIBLE_VAULT_PASSWORD_FILE", str(tmp_path / "password"))
+    return VaultLib([("default", VaultSecret(b"test"))])
+
+
+def test_the_archive_is_in_the_vault_and_has_the_checksum_of_its_file(fetch: Callable[..., str], vault: VaultLib, tmp_path: Path) -> None:
+    output = fetch(tmp_path / "source")
+    archive, checksum = sorted((tmp_path / "archives").iterdir())
+    assert vault.decrypt(archive.read_bytes()) == CONTENT
+    assert checksum.read_text() == f"{hashlib.sha256(archive.read_bytes()).hexdigest()}  {archive.name}\n"
+    assert base64.b64encode(CONTENT).decode() not in output
+
+
 def test_a_failed_fetch_is_reported_with_its_reason(fetch: Callable[..., str], tmp_path: Path) -> None:
     output = fetch(tmp_path / "away")
-    assert "this file differs from the archive on one (the remote file does not exist" in output
+    assert "one: the backup has failed: file not found" in output.lower()
+    assert not (tmp_path / "archives").exists()
 
 
 @pytest.mark.parametrize(
@@ -110,10 +126,15 @@ def test_only_folders_of_the_job_are_refused_and_only_under_awx(folder: str, los
     assert not lost_with_the_job(folder, "/project", "", "")
 
 
-def test_a_restore_reads_a_relative_path_and_shows_the_command_for_the_old_address(play: Play, tmp_path: Path) -> None:
+@pytest.mark.parametrize("encrypted_by", [None, "its owner", "backup"])
+def test_a_restore_reads_a_relative_path_and_shows_the_command_for_the_old_address(
+    encrypted_by: str | None, play: Play, vault: VaultLib, tmp_path: Path
+) -> None:
+    stored = vault.encrypt(CONTENT) if encrypted_by else CONTENT
+    checksum = hashlib.sha256(stored if encrypted_by == "backup" else CONTENT).hexdigest()
     (tmp_path / "archives").mkdir()
-    (tmp_path / "archives" / "old.tar.gz").write_bytes(CONTENT)
-    (tmp_path / "archives" / "old.tar.gz.sha256").write_text("0123abc  old.tar.gz\n")
+    (tmp_path / "archives" / "old.tar.gz").write_bytes(stored)
+    (tmp_path / "archives" / "old.tar.gz.sha256").write_text(f"{checksum}  old.tar.gz\n")
     modules = tmp_path / "ansible_collections" / "meshwork" / "swarm" / "plugins" / "modules"
     modules.mkdir(parents=True)
     for name in ("_data_manager", "cluster", "restore"):
@@ -125,7 +146,7 @@ def test_a_restore_reads_a_relative_path_and_shows_the_command_for_the_old_addre
     answer = {"host": {"manager_addr": "10.0.0.11:2377", "manager_addr_here": False}}
     variables = {"restore_archive": "archives/old.tar.gz", "restore_host_path": str(tmp_path / "copy"), "swarm_settings": {}}
     output = play(tasks, answer, restore_advertise_addr="10.0.0.12", **variables)[1]
-    assert f"Restored {CONTENT.decode()} with 0123abc." in output
+    assert f"Restored {CONTENT.decode()} with {hashlib.sha256(CONTENT).hexdigest()}." in output
     assert "of one, 10.0.0.11:2377. Run the playbook readdress" in output
 
 

@@ -21,11 +21,7 @@ from .model import Manifest
 
 BACKUP = "backup"
 RESTORE = "restore"
-NOT_ENCRYPTED = (
-    "Autolock is off, so the archive is not encrypted. Anyone who can read it has the secrets and the CA key of the swarm, "
-    "and can join as a manager. Protect the archive, or set autolock_managers: true."
-)
-
+NOT_ENCRYPTED = "this file on the host has the secrets and the CA key in cleartext"
 ALREADY_THIS_NODE = (
     "This host is already node {} of the archive, so nothing was restored. If its services are not those of the archive, remove the swarm "
     "first with the playbook reset, and run again."
@@ -76,13 +72,14 @@ def plan_backup(path: str, allow_interruption: bool, found: Source) -> Plan[Sour
         impact += ", and the managers elect another leader"
     steps = [
         Step("stop", BACKUP, "stop the Engine on this host", STOP, impact),
-        Step("archive", BACKUP, f"write the swarm state to {path}", Work(f"write {path}")),
+        Step(
+            "archive", BACKUP, f"write the swarm state to {path}", Work(f"write {path}"), "" if found.manifest.autolock else NOT_ENCRYPTED
+        ),
         Step("start", BACKUP, "start the Engine", START),
     ]
     if found.manifest.autolock:
         steps.append(Step("unlock", BACKUP, "unlock this manager", Call("POST", "/swarm/unlock")))
-    warnings = () if found.manifest.autolock else (NOT_ENCRYPTED,)
-    return Plan(found, replace(found, archived=True), tuple(steps), problems, warnings)
+    return Plan(found, replace(found, archived=True), tuple(steps), problems)
 
 
 def _majority_lost(nodes: Sequence[Item]) -> str:

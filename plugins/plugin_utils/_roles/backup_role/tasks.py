@@ -17,7 +17,8 @@ from ..._members.rolling_restart import DRAINED
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
 from ..._results.operations import BACKUP_RESULT, BACKUP_SWARM
-from ..._runtime.ansible_internals import extra_variables
+from ..._runtime.ansible_internals import extra_variables, has_vault_password
+from ..._runtime.encryption import encryption_problem
 from ..maintenance_role.turns import Operation, plan_turns, reason_for_each_host
 
 DEFAULT_FOLDER = "swarm-backups"
@@ -29,8 +30,8 @@ def backup_outcome(run: Run) -> Outcome:
     host = run.own.text("backup_host")
     file, manifest = run.site[host].text("backup_file"), run.site[host].result(BACKUP_RESULT)["manifest"]
     done = [f"{file} contains the state of swarm {manifest['cluster_id']} at {manifest['created']}, from {host}."]
-    if manifest["autolock"]:
-        done.append("To restore it, you need the unlock key.")
+    keys = [key for key, is_needed in (("the vault password", _encrypts(run)), ("the unlock key", manifest["autolock"])) if is_needed]
+    done.append(f"To restore it, you need {' and '.join(keys)}." if keys else "It has the secrets and the CA key in cleartext.")
     restore = f"restore -e restore_node={host} -e restore_archive={shlex.quote(file)}"
     return Outcome(done, ["The data in volumes, which swarm_backups saves."], [next_command("After a total loss", restore)])
 
@@ -47,13 +48,28 @@ def check_backup_folder(run: Run) -> Json:
     return {"problems": [f"{problem} {fix} Nothing was changed."]}
 
 
+def _encrypts(run: Run) -> bool:
+    return bool(run.own.value("backup_encrypt")) and has_vault_password()
+
+
+@decision()
+def check_backup_encryption(run: Run) -> Json:
+    """Return a problem if nothing would protect the secrets in the archive."""
+    if not run.own.value("backup_encrypt"):
+        return {}
+    if not has_vault_password() and run.info_of(run.live_manager).get("swarm", {}).get("autolock_managers"):
+        return {}
+    problem = encryption_problem("The archive would have all secrets and the CA key of the swarm", "backup_encrypt")
+    return {"problems": [f"{problem} Nothing was changed."] if problem else []}
+
+
 @decision(in_any_play=True)
 def name_archive(run: Run) -> Json:
     """Return the path of a new archive. The host reports the parts of its name, so these must not lead to another directory."""
     folder = controller_path(run.variable("backup_folder"), run.variable("__backup_current"))
     manifest = run.result(BACKUP_RESULT)["manifest"]
     name = re.sub("[^A-Za-z0-9-]", "", f"{manifest['cluster_id']}-{manifest['created']}")
-    return {"path": f"{folder}/{name}.tar.gz"}
+    return {"path": f"{folder}/{name}.tar.gz", "encrypt": _encrypts(run)}
 
 
 def lost_with_the_job(folder: str, current: str, awx_job: object, awx_folder: str) -> bool:

@@ -4,6 +4,8 @@
 ---
 # The only manager loses its state, and gets it back from the archive.
 - import_playbook: meshwork.swarm.backup
+  vars:
+    backup_encrypt: false
 
 - hosts: node1
   become: true

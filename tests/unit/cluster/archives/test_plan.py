@@ -59,12 +59,12 @@ def test_a_backup_costs_the_majority_only_if_that_is_allowed(states: list[str], 
     assert [step.action for step in plan.steps] == ["stop", "archive", "start"]
 
 
-def test_with_autolock_the_manager_is_unlocked_and_without_it_there_is_a_warning() -> None:
+def test_with_autolock_the_manager_is_unlocked_and_without_it_the_step_names_the_cleartext() -> None:
     three = nodes("reachable", "leader", "reachable")
     locked = plan_backup("/root/a", False, Source(LIVE, manifest(True), three))  # type: ignore[arg-type]
     assert [step.action for step in locked.steps] == ["stop", "archive", "start", "unlock"]
     assert not locked.warnings
-    assert "Autolock is off" in plan_backup("/root/a", False, Source(LIVE, manifest(), three)).warnings[0]  # type: ignore[arg-type]
+    assert "in cleartext" in plan_backup("/root/a", False, Source(LIVE, manifest(), three)).steps[1].impact  # type: ignore[arg-type]
 
 
 def test_a_worker_cannot_be_backed_up() -> None:
