@@ -53,9 +53,15 @@ export ANSIBLE_CONFIG := $(CURDIR)/ansible.cfg
 # Each lab has its own SSH control sockets, since different labs use the same addresses.
 export ANSIBLE_SSH_CONTROL_PATH_DIR = $(HOME)/.ansible/cp/$(LAB_NAME)
 
+DAILY := demo test test-quick format generate lab-up lab-down check
+describe = for target in $(1); do printf '  make %-16s %s\n' $$target "$$(sed -n "s/^$$target:.*\#\# //p" Makefile)"; done
+
 .PHONY: help
 help: ## show this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@echo "For daily work:"
+	@$(call describe,$(DAILY))
+	@echo "Others:"
+	@$(call describe,$(filter-out $(DAILY),$(shell sed -n 's/^\([a-z-]*\):.*## .*/\1/p' Makefile)))
 
 # --- requirements of the other targets ---------------------------------------------------------------
 
@@ -152,12 +158,12 @@ unit-playbooks: venv ## run the other tests of playbooks and roles, the complete
 	@pytest $(IN_PARALLEL) --dist worksteal tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
 
 .PHONY: plays
-plays: venv ## run the plays of tests/plays on simulated hosts, and compare what they do with the recorded releases
+plays: venv ## run the plays of tests/plays on simulated hosts, and compare what they do with the last release
 	@hash nft iptables-nft ipset restic 2>/dev/null || tests/bin/debian-packages.sh nftables iptables ipset restic
 	@pytest $(IN_PARALLEL) --dist worksteal tests/plays --junitxml=$(RESULTS)/plays.xml
 
 .PHONY: record-plays
-record-plays: venv ## record what the plays do with the new release in HEAD, or what PLAYS do with each earlier one
+record-plays: venv ## record what the plays do with the new release in HEAD, or what PLAYS do with the last one
 	@PYTHONPATH=tests:.build/collections python -m plays.record $(if $(COMMIT),--commit $(COMMIT)) $(PLAYS)
 
 .PHONY: unit-newest

@@ -17,44 +17,24 @@ import yaml
 from .catalog import HERE, load
 from .observe import Record
 
-RECORDS = HERE / "records"
+RECORD = HERE / "record.yml"
 HEADER = """# yamllint disable-file
 # What the plays did with commit {}. `make record-plays` writes this file; never edit it.
-# A play or a subject with the value `same` is as in the release before.
 ---
 """
-SAME = "same"
 ROW_NAME = re.compile(r"\w+")
 ROW_FIELD = re.compile(r", (\w+)[\w.]*=.*?(?=, [\w.]+=|$)")
 
 
-def versions() -> list[str]:
-    """Return the recorded releases, the oldest first."""
-    return sorted((path.stem for path in RECORDS.glob("*.yml")), key=_numbers)
-
-
-def commit_of(version: str) -> str:
-    """Return the commit with which a release was recorded."""
-    return re.findall(r"with commit (\w+)", (RECORDS / f"{version}.yml").read_text())[0]
-
-
-def _numbers(version: str) -> list[int]:
-    return [int(number) for number in version.split(".")]
-
-
-def _previous(version: str) -> Mapping[str, Record]:
-    earlier = [other for other in versions() if _numbers(other) < _numbers(version)]
-    return records_of(earlier[-1]) if earlier else {}
+def recorded_commit() -> str:
+    """Return the commit of the last release."""
+    return re.findall(r"with commit (\w+)", RECORD.read_text())[0]
 
 
 @cache
-def records_of(version: str) -> Mapping[str, Record]:
-    """Return what each play did with a release."""
-    previous, records = _previous(version), {}
-    for play, stored in yaml.load((RECORDS / f"{version}.yml").read_text(), yaml.CSafeLoader).items():
-        subjects = previous[play] if stored == SAME else stored
-        records[play] = {subject: previous[play][subject] if lines == SAME else lines for subject, lines in subjects.items()}
-    return records
+def recorded() -> Mapping[str, Record]:
+    """Return what each play did with the last release."""
+    return yaml.load(RECORD.read_text(), yaml.CSafeLoader)
 
 
 class _Dumper(yaml.SafeDumper):
@@ -67,26 +47,15 @@ class _Dumper(yaml.SafeDumper):
 _Dumper.add_representer(list, _Dumper.represent_list)
 
 
-def store(version: str, commit: str, records: Mapping[str, Record]) -> None:
+def store(commit: str, records: Mapping[str, Record]) -> None:
     """Write the records of a release. Equal lists stand only once, with an anchor."""
-    previous = _previous(version)
-    later = {other: records_of(other) for other in versions() if _numbers(other) > _numbers(version)}
     lists: dict[tuple[str, ...], list[str]] = {}
 
-    def short(lines: list[str], before: list[str] | None) -> list[str] | str:
-        if lines == before:
-            return SAME
+    def short(lines: list[str]) -> list[str]:
         return lists.setdefault(tuple(lines), lines) if len("".join(lines)) > 80 else list(lines)
 
-    stored = {}
-    for play, record in records.items():
-        before = previous.get(play, {})
-        stored[play] = SAME if record == before else {subject: short(lines, before.get(subject)) for subject, lines in record.items()}
-    (RECORDS / f"{version}.yml").write_text(HEADER.format(commit) + yaml.dump(stored, Dumper=_Dumper, width=10_000, sort_keys=False))
-    records_of.cache_clear()
-    # they refer to this one
-    for other, theirs in later.items():
-        store(other, commit_of(other), theirs)
+    stored = {play: {subject: short(lines) for subject, lines in record.items()} for play, record in records.items()}
+    RECORD.write_text(HEADER.format(commit) + yaml.dump(stored, Dumper=_Dumper, width=10_000, sort_keys=False))
 
 
 class Difference(NamedTuple):
@@ -136,18 +105,16 @@ class Row:
     """A row of differences.yml, which explains the fields."""
 
     changelog: str
-    releases: list[str]
     plays: list[str]
     lines: list[str]
 
-    def explains(self, version: str, difference: Difference) -> bool:
-        is_of_play = version in self.releases and difference.play in self.plays
-        return is_of_play and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
+    def explains(self, difference: Difference) -> bool:
+        return difference.play in self.plays and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
 
 
 ROWS = [Row(**row) for row in load(HERE / "differences.yml")]
 
 
-def unlisted(version: str, found: Iterable[Difference]) -> list[Difference]:
-    """Return the differences from a release that no row explains."""
-    return [difference for difference in found if not any(row.explains(version, difference) for row in ROWS)]
+def unlisted(found: Iterable[Difference]) -> list[Difference]:
+    """Return the differences from the last release that no row explains."""
+    return [difference for difference in found if not any(row.explains(difference) for row in ROWS)]

@@ -10,8 +10,11 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
+
+import yaml
 
 from .catalog import FACTS, RESULTS
 from .hosts import Host, Swarm, Write
@@ -19,9 +22,8 @@ from .hosts import Host, Swarm, Write
 Record = dict[str, list[str]]
 LOCK = "meshwork.swarm.lock"
 FOLDERS = ("etc", "kernel", "opt", "root", "srv", "usr/local", "var/lib/docker/volumes", "var/lib/meshwork-swarm", "var/log")
-NAMES = Path(__file__).resolve().parents[1] / "unit" / "released" / "names.txt"
-DOCUMENTED = frozenset(re.findall(r"^return (\S+)", NAMES.read_text(), re.MULTILINE))
-UNCOMPARED = ("description", "says", "impact", "costs", "call", "msg", "why", "what", "said", "clock", "clock_offset", "kernel", "python")
+MODULES = Path(__file__).resolve().parents[2] / "plugins" / "modules"
+UNCOMPARED = ("description", "impact", "call", "msg", "why", "what", "said", "clock", "clock_offset", "kernel", "python")
 """Results that are sentences, or that depend on the machine."""
 VARYING = (
     (re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:[\d.]+(Z|\+00:00| UTC)?|\b1(?!\d{3}0{6})\d{9}(\.\d+)?\b"), "TIME"),
@@ -148,13 +150,24 @@ def _writes(writes: Sequence[Write], first: int, names: Mapping[str, str]) -> Re
     return record
 
 
-def _documented(value: Any, path: str) -> Any:
+def _returned(module: str) -> Mapping[str, Any]:
+    texts = [re.search(r'^RETURN = r"""(.*?)"""', path.read_text(), re.MULTILINE | re.DOTALL) for path in MODULES.glob(f"{module}.py")]
+    return yaml.load(texts[0][1], yaml.CSafeLoader) if texts else {}
+
+
+@cache
+def _documentation(module: str) -> Mapping[str, Any]:
+    """Return the return values of a module. Only the module services describes the fields of a step."""
+    returned = _returned(module)
+    return {**returned, "steps": _returned("services")["steps"]} if "steps" in returned else returned
+
+
+def _documented(value: Any, fields: Mapping[str, Any] | None) -> Any:
     if isinstance(value, list):
-        return [_documented(inner, path) for inner in value]
-    if not isinstance(value, Mapping) or not any(name.startswith(f"{path}.") for name in DOCUMENTED):
+        return [_documented(inner, fields) for inner in value]
+    if not isinstance(value, Mapping) or not fields:
         return value
-    keys = [key for key in value if f"{path}.{key}" in DOCUMENTED and key not in UNCOMPARED]
-    return {key: _documented(value[key], f"{path}.{key}") for key in keys}
+    return {key: _documented(value[key], fields[key].get("contains")) for key in value if key in fields and key not in UNCOMPARED}
 
 
 def _results(output: str) -> Record:
@@ -166,7 +179,7 @@ def _results(output: str) -> Record:
                 lines = list(flat(result, name))
             elif result and not result.get("skipped"):
                 common = {key: result.get(key, False) for key in ("changed", "failed")}
-                lines = list(flat({**common, **_documented(result, name.removesuffix("_result"))}))
+                lines = list(flat({**common, **_documented(result, _documentation(name.removesuffix("_result")))}))
             else:
                 continue
             record.setdefault(f"{host} {'facts' if name in FACTS else name}", []).extend(lines)

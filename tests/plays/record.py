@@ -11,10 +11,8 @@ import tempfile
 from collections.abc import Iterable
 from pathlib import Path
 
-import yaml
-
 from .catalog import PLAYS
-from .judge import commit_of, records_of, store, versions
+from .judge import recorded, recorded_commit, store
 from .observe import record_of
 from .runner import CHECKOUT, runner_of
 
@@ -32,41 +30,27 @@ def git(*words: str) -> bytes:
     return subprocess.run(["git", "-c", "safe.directory=*", *words], cwd=CHECKOUT, stdout=subprocess.PIPE, check=True).stdout
 
 
-def version_of(commit: str) -> str:
-    return yaml.safe_load(git("show", f"{commit}:galaxy.yml"))["version"]
-
-
 def record(commit: str, plays: Iterable[str]) -> None:
-    """Run the `plays` with a commit, and store them with the other records of its version."""
-    version = version_of(commit)
-    records = dict(records_of(version)) if version in versions() else {}
+    """Run the `plays` with a commit, and store them with the records of the other plays."""
+    records = dict(recorded())
     with tempfile.TemporaryDirectory(prefix="plays") as name:
         tree = Path(name, "tree")
         extract(commit, tree)
         with runner_of(tree, Path(name)) as runner:
             for play in plays:
                 records[play] = record_of(runner.play(play))
-                print(f"{version} {play}: {', '.join(records[play]['run'])}", flush=True)
-    store(version, git("rev-parse", "--short=8", commit).decode().strip(), {play: records[play] for play in PLAYS if play in records})
+                print(f"{play}: {', '.join(records[play]['run'])}", flush=True)
+    store(git("rev-parse", "--short=8", commit).decode().strip(), {play: records[play] for play in PLAYS if play in records})
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--commit", help="the release; the default is HEAD, or with plays each recorded release")
+    parser.add_argument("--commit", help="the release; the default is HEAD, or with plays the recorded release")
     parser.add_argument("plays", nargs="*", help="record only these plays, and keep the others")
     arguments = parser.parse_args()
     if unknown := [name for name in arguments.plays if name not in PLAYS]:
         parser.error(f"plays.yml has no play {', '.join(unknown)}")
-    if arguments.commit:
-        commits = [arguments.commit]
-    elif arguments.plays:
-        commits = [commit_of(version) for version in versions()]
-    elif version_of("HEAD") in versions():
-        parser.error(f"{version_of('HEAD')} has its record. Commit the new version in galaxy.yml, or replace the record with COMMIT=HEAD.")
-    else:
-        commits = ["HEAD"]
-    for commit in commits:
-        record(commit, arguments.plays or PLAYS)
+    record(arguments.commit or (recorded_commit() if arguments.plays else "HEAD"), arguments.plays or PLAYS)
 
 
 if __name__ == "__main__":

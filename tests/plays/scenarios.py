@@ -22,13 +22,13 @@ import pytest
 import yaml
 
 from .hosts import Host, Swarm, run
-from .judge import commit_of
+from .judge import recorded_commit
 from .record import extract
 from .release import Release
 from .runner import CHECKOUT, UNSHARE
 
-TREE = "tree"
-"""Stands for this checkout, in place of the version of a release."""
+TREE, LAST = "tree", "last-release"
+"""This checkout, and the release of record.yml."""
 
 
 class Ended(NamedTuple):
@@ -61,7 +61,7 @@ class Stage:
         """Run the next plays with another release. Without a name, that is the one of the test."""
         if name not in self._releases:
             folder = self._folder / name
-            extract(commit_of(name), folder / "tree")
+            extract(recorded_commit(), folder / "tree")
             self._releases[name] = Release(folder / "tree", folder)
         self._release = self._releases[name]
 
@@ -108,7 +108,7 @@ def play_scenario(release: str, scenario: Callable[[Stage], Any]) -> Any:
         tree = CHECKOUT
         if release != TREE:
             tree = Path(folder, "tree")
-            extract(commit_of(release), tree)
+            extract(recorded_commit(), tree)
         module = f"plays.{Path(scenario.__code__.co_filename).stem}"
         command = [*UNSHARE, sys.executable, "-m", "plays.scenarios", str(tree), folder, module, scenario.__name__]
         subprocess.run(command, env=environment, cwd=folder, check=True, timeout=900)

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import pytest
 
-from plays.scenarios import TREE, Ended, Stage, play_scenario
+from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario
 from plays.test_plays_of_1_9 import play, role
 
 pytestmark = [pytest.mark.playbook, pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")]
-both = pytest.mark.parametrize("release", ["1.10.0", TREE])
+both = pytest.mark.parametrize("release", [LAST, TREE])
 WEB = {"name": "web", "image": "web:1"}
 
 

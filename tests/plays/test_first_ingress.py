@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from plays.scenarios import TREE, Ended, Stage, play_scenario
+from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario
 
 pytestmark = [pytest.mark.playbook, pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")]
-both = pytest.mark.parametrize("release", [TREE, "1.10.0"])
+both = pytest.mark.parametrize("release", [TREE, LAST])
 # The simulated hosts are in 10.0.0.0/8. Hosts with other addresses are outside of Docker's default pool without this setting.
 APP = {
     "swarm_settings": {"default_addr_pool": ["10.200.0.0/16"]},

@@ -14,11 +14,12 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import TAGS
 
 from plays import workload
 from plays.catalog import OPTIONS, PLAYS, PROJECT, SOURCES, STATES, WORKLOAD, Play
-from plays.judge import ROWS, Row, differences, records_of, unlisted, versions
-from plays.observe import NAMES, record_of
+from plays.judge import ROWS, Row, differences, recorded, unlisted
+from plays.observe import record_of
 from plays.runner import CHECKOUT, UNSHARE, Runner, runner_of
 
 WAYS = ("site", "tag", "deploy", "roles", "entry_points", "modules")
@@ -46,33 +47,15 @@ def marks_of(play: Play) -> list[pytest.MarkDecorator]:
 def test_a_play_does_what_it_did(runner: Runner, name: str) -> None:
     played = runner.play(name)
 
-    problems = []
-    for version in versions():
-        found = list(differences(name, records_of(version)[name], record_of(played)))
-        problems += [f"since {version}: {difference}" for difference in unlisted(version, found)]
-        rows = [row for row in ROWS if version in row.releases and name in row.plays]
-        unused = [row for row in rows if not any(row.explains(version, difference) for difference in found)]
-        problems += [f"since {version}, this listed difference is missing: {row.changelog}" for row in unused]
+    found = list(differences(name, recorded()[name], record_of(played)))
+    problems = [str(difference) for difference in unlisted(found)]
+    unused = [row for row in ROWS if name in row.plays and not any(map(row.explains, found))]
+    problems += [f"this listed difference is missing: {row.changelog}" for row in unused]
     print(played.output)
     if problems:
         pytest.fail(
             "\n".join(["Mend these, or list them in differences.yml. `<` is the release, `>` this tree.", *problems]), pytrace=False
         )
-
-
-def between(play: str, old: str, new: str) -> list[str]:
-    return [str(difference) for difference in unlisted(old, differences(play, records_of(old)[play], records_of(new)[play]))]
-
-
-@pytest.mark.parametrize("play", ["role-exclusive", "roles-exclusive"])
-def test_the_records_show_that_1_9_0_keeps_a_retired_service(play: str) -> None:
-    assert "node1 Engine services retired < REMOVE" in between(play, "1.8.0", "1.9.0")
-
-
-def test_the_records_show_that_1_9_0_leaves_a_limited_port_open() -> None:
-    found = between("entry-points-changed", "1.8.0", "1.9.0")
-
-    assert 'node2 rules < nft != "lo" tcp 9000 drop "published"' in found
 
 
 def test_only_a_further_return_value_is_no_difference() -> None:
@@ -94,9 +77,8 @@ def test_a_report_can_have_further_fields_and_metrics_but_no_other_rows() -> Non
     assert found == ["report a.json > finding: id=F02, host=node2", "report a.prom < findings 1", "report a.prom > findings 2"]
 
 
-@pytest.mark.parametrize("version", versions())
-def test_a_release_has_a_record_of_each_play(version: str) -> None:
-    assert list(records_of(version)) == list(PLAYS)
+def test_a_release_has_a_record_of_each_play() -> None:
+    assert list(recorded()) == list(PLAYS)
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.changelog[:40])
@@ -105,7 +87,7 @@ def test_the_changelog_has_each_listed_difference(row: Row) -> None:
     lines = yaml.dump([yaml.load(file.read_text(), yaml.CSafeLoader) for file in files], default_style='"', width=10**6)
 
     assert row.changelog in lines
-    assert set(row.plays) <= set(PLAYS) and set(row.releases) <= set(versions())
+    assert set(row.plays) <= set(PLAYS)
 
 
 def way_of(play: Play) -> str:
@@ -126,10 +108,9 @@ def test_each_pair_has_a_play() -> None:
 
 
 def test_each_tag_of_site_and_each_public_module_has_a_play() -> None:
-    tags = re.findall(r"^tag site\.(\w+)", NAMES.read_text(), re.MULTILINE)
     modules = [page.name.removesuffix("_module.rst") for page in (CHECKOUT / "docs" / "modules").glob("*_module.rst")]
 
-    assert set(tags) == {play.tag for play in PLAYS.values() if play.tag}
+    assert set(TAGS) == {play.tag for play in PLAYS.values() if play.tag}
     assert set(modules) == set(re.findall(r"meshwork\.swarm\.(\w+):", (PROJECT / "own" / "modules.yml").read_text()))
 
 
@@ -140,8 +121,8 @@ def text_of(play: Play) -> str:
 
 
 def documented_entry_points() -> set[tuple[str, str]]:
-    """Return the role and the `tasks_from` of each entry point that was released, or that the role describes."""
-    found = set(re.findall(r"^role (\w+)\.(\w+)", NAMES.read_text(), re.MULTILINE))
+    """Return the role and the `tasks_from` of each entry point that a role describes."""
+    found = set()
     for specs in CHECKOUT.glob("roles/*/meta/argument_specs.yml"):
         role = specs.parents[1]
         names = re.findall(r"^  (\w+):", specs.read_text(), re.MULTILINE)
@@ -160,9 +141,8 @@ def test_each_documented_tasks_from_has_a_play_with_other_variables_on_each_host
     assert {("networks", "removed"), ("maintenance", "packages")} <= documented_entry_points() <= played
 
 
-@pytest.mark.parametrize("version", versions())
-def test_a_release_has_completed_each_playbook_that_needs_a_workload(version: str) -> None:
-    completed = [play for play in PLAYS.values() if "exit code 0" in records_of(version)[play.name]["run"]]
+def test_a_release_has_completed_each_playbook_that_needs_a_workload() -> None:
+    completed = [play for play in PLAYS.values() if "exit code 0" in recorded()[play.name]["run"]]
     imported = re.findall(r"import_playbook: meshwork\.swarm\.(\w+)", "".join(map(text_of, completed)))
 
     assert set(WORKLOAD_PLAYBOOKS.split()) <= {*imported, *(play.playbook for play in completed)}

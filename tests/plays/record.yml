@@ -1,10 +1,9 @@
 # yamllint disable-file
-# What the plays did with commit 94d49ca0. `make record-plays` writes this file; never edit it.
-# A play or a subject with the value `same` is as in the release before.
+# What the plays did with commit f6e2b8d9. `make record-plays` writes this file; never edit it.
 ---
 site-new:
   node1 /etc/docker/daemon.json: [mode=600, '{', '"max-concurrent-downloads": 4', '}']
-  node1 /etc/meshwork-swarm/firewall/peers.v4: &id053 [mode=644, 'create meshwork-swarm-4 hash:ip family inet', add meshwork-swarm-4 10.97.0.11, add meshwork-swarm-4 10.97.0.12]
+  node1 /etc/meshwork-swarm/firewall/peers.v4: &id052 [mode=644, 'create meshwork-swarm-4 hash:ip family inet', add meshwork-swarm-4 10.97.0.11, add meshwork-swarm-4 10.97.0.12]
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -134,7 +133,7 @@ site-new:
   - OOMScoreAdjust=-500
   - '[Install]'
   - WantedBy=multi-user.target
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: &id054
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: &id053
   - mode=644
   - '[Unit]'
   - Description=Peers for firewall rules for Docker Swarm (meshwork.swarm)
@@ -159,13 +158,13 @@ site-new:
   - enable meshwork-swarm-firewall.service
   - stop meshwork-swarm-firewall-rollback.service
   - enable meshwork-swarm-containers.service
-  node1 Engine configs meshwork.swarm.release.HEX.1: &id055
+  node1 Engine configs meshwork.swarm.release.HEX.1: &id054
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": null, "is_closed": false, "is_created": true, "patch": {}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.1
-  node1 Engine configs page: &id056 [CREATE, Data=hello, Labels.io.meshwork.swarm.name=page, Labels.io.meshwork.swarm.owned=true, Name=page]
+  node1 Engine configs page: &id055 [CREATE, Data=hello, Labels.io.meshwork.swarm.name=page, Labels.io.meshwork.swarm.owned=true, Name=page]
   node1 Engine containers agent: &id004
   - CREATE
   - HostConfig.NetworkMode=bridge
@@ -176,9 +175,9 @@ site-new:
   - START
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks back: &id057 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=back, Options.encrypted=, Scope=swarm]
+  node1 Engine networks back: &id056 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=back, Options.encrypted=, Scope=swarm]
   node1 Engine networks front: [CREATE, Attachable=true, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.1.0/24, Labels.io.meshwork.swarm.owned=true, Name=front, Scope=swarm]
-  node1 Engine networks ingress: &id025 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.0.0/24, Ingress=true, Labels.io.meshwork.swarm.owned=true, Name=ingress]
+  node1 Engine networks ingress: &id020 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.0.0/24, Ingress=true, Labels.io.meshwork.swarm.owned=true, Name=ingress]
   node1 Engine networks shop_default:
   - CREATE
   - Attachable=false
@@ -189,18 +188,18 @@ site-new:
   - Labels.com.docker.stack.namespace=shop
   - Name=shop_default
   - Scope=swarm
-  node1 Engine networks unused: &id058 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.3.0/24, Labels.io.meshwork.swarm.owned=true, Name=unused, Scope=swarm]
+  node1 Engine networks unused: &id057 [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.20.3.0/24, Labels.io.meshwork.swarm.owned=true, Name=unused, Scope=swarm]
   node1 Engine nodes node1: [UPDATE, Availability=active, Labels.io.meshwork.swarm.set-up=true, Role=manager, UPDATE, '- Labels.io.meshwork.swarm.set-up=true', UPDATE, Labels.zone=a]
   node1 Engine nodes node2: [UPDATE, Availability=active, Labels.zone=a, Role=worker]
-  node1 Engine secrets key: &id059 [CREATE, Data=first-password, Labels.io.meshwork.swarm.digest=SALTED, Labels.io.meshwork.swarm.name=key, Labels.io.meshwork.swarm.owned=true, Name=key]
-  node1 Engine services retired: &id060
+  node1 Engine secrets key: &id058 [CREATE, Data=first-password, Labels.io.meshwork.swarm.digest=SALTED, Labels.io.meshwork.swarm.name=key, Labels.io.meshwork.swarm.owned=true, Name=key]
+  node1 Engine services retired: &id059
   - CREATE
   - EndpointSpec.Mode=vip
   - Labels.io.meshwork.swarm.deployed-image=retired:1@sha256:HEX
   - Labels.io.meshwork.swarm.owned=true
   - Name=retired
   - TaskTemplate.ContainerSpec.Image=retired:1
-  node1 Engine services shop_api: &id061
+  node1 Engine services shop_api: &id060
   - CREATE
   - EndpointSpec.Mode=vip
   - Labels.com.docker.stack.image=api:1
@@ -212,7 +211,7 @@ site-new:
   - TaskTemplate.ContainerSpec.Labels.com.docker.stack.namespace=shop
   - TaskTemplate.Networks.0.Aliases=["api"]
   - TaskTemplate.Networks.0.Target=shop_default
-  node1 Engine services web: &id062
+  node1 Engine services web: &id061
   - CREATE
   - EndpointSpec.Mode=vip
   - EndpointSpec.Ports.0.Protocol=tcp
@@ -236,7 +235,7 @@ site-new:
   - TaskTemplate.ContainerSpec.Secrets.0.SecretID=<key>
   - TaskTemplate.ContainerSpec.Secrets.0.SecretName=key
   - TaskTemplate.Networks.0.Target=back
-  node1 Engine swarm: &id026 [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, Spec.Orchestration.TaskHistoryRetentionLimit=3, SubnetSize=24]
+  node1 Engine swarm: &id021 [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, Spec.Orchestration.TaskHistoryRetentionLimit=3, SubnetSize=24]
   node1 Engine volumes data: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=data]
   node1 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
@@ -312,7 +311,7 @@ site-new:
   node2 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node2 /etc/systemd/system/meshwork-swarm-containers.service: *id002
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-nftables.service: &id064
+  node2 /etc/systemd/system/meshwork-swarm-nftables.service: &id063
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -347,7 +346,7 @@ site-new:
   - enable meshwork-swarm-containers.service
   node2 Engine containers agent: *id004
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
-  node2 Engine swarm: &id027 [JOIN, AdvertiseAddr=10.97.0.12, Availability=active, JoinToken=TOKEN, 'ListenAddr=0.0.0.0:2377', 'RemoteAddrs=["10.97.0.11:2377"]']
+  node2 Engine swarm: &id022 [JOIN, AdvertiseAddr=10.97.0.12, Availability=active, JoinToken=TOKEN, 'ListenAddr=0.0.0.0:2377', 'RemoteAddrs=["10.97.0.11:2377"]']
   node2 Engine volumes data: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=data]
   node2 rules:
   - nft set peers4
@@ -386,12 +385,12 @@ site-converged:
   run: [exit code 0]
 site-exclusive:
   node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
-  node1 /etc/meshwork-swarm/firewall/rules.v4: &id020
+  node1 /etc/meshwork-swarm/firewall/rules.v4: &id033
   - '-A MESHWORK-PUBLISHED -s 10.1.0.0/24 -p tcp -m tcp --dport 9000 -m comment --comment "meshwork.swarm: published" -j RETURN'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9000 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: published" -j RETURN'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
-  node1 /etc/meshwork-swarm/firewall/rules.v6: &id021
+  node1 /etc/meshwork-swarm/firewall/rules.v6: &id034
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9000 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: published" -j RETURN'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
@@ -454,7 +453,7 @@ site-exclusive:
   - enable meshwork-jobs.timer
   - restart meshwork-job-tick.timer
   - restart meshwork-jobs.timer
-  node1 Engine configs meshwork.swarm.release.HEX.1: &id022
+  node1 Engine configs meshwork.swarm.release.HEX.1: &id035
   - REMOVE
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"web": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"EndpointSpec": {"Ports": [{"Protocol": "tcp", "PublishMode": "ingress", "PublishedPort": 8080, "TargetPort": 80}]}, "Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Secrets": [{"File": {"GID": "0", "Mode": 292, "Name": "key", "UID": "0"}, "SecretID": "<key>", "SecretName": "key"}]}, "ForceUpdate": 0}}}}, "stack": "", "time": "", "unverified": {"web": {"before": {"port 8080/tcp of service web": true}, "earlier": {"fingerprint": "HEX", "patch": {"EndpointSpec": {"Ports": [{"Protocol": "tcp", "PublishMode": "ingress", "PublishedPort": 8080, "TargetPort": 80}]}, "Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Secrets": [{"File": {"GID": "0", "Mode": 292, "Name": "key", "UID": "0"}, "SecretID": "<key>", "SecretName": "key"}]}, "ForceUpdate": 0}}}, "fingerprints": ["HEX", "HEX"], "service_id": "<web>", "time": ""}}, "values_before": {}}'
@@ -462,7 +461,7 @@ site-exclusive:
   - Labels.io.meshwork.swarm.unproved=web
   - Name=meshwork.swarm.release.HEX.1
   - REMOVE
-  node1 Engine configs meshwork.swarm.release.HEX.2: &id023
+  node1 Engine configs meshwork.swarm.release.HEX.2: &id036
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1", "io.meshwork.swarm.deployed-image": "api:1@sha256:HEX"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
@@ -514,7 +513,7 @@ site-exclusive:
   - TaskTemplate.ContainerSpec.Healthcheck.Test=["NONE"]
   - TaskTemplate.ContainerSpec.Image=web:2
   - TaskTemplate.RestartPolicy.Condition=none
-  node1 Engine services web: &id024
+  node1 Engine services web: &id027
   - UPDATE
   - '- EndpointSpec.Ports.0.Protocol=tcp'
   - '- EndpointSpec.Ports.0.PublishMode=ingress'
@@ -604,7 +603,7 @@ site-limit:
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node1 /var/log/units: *id012
-  node1 Engine configs meshwork.swarm.release.HEX.1: &id034
+  node1 Engine configs meshwork.swarm.release.HEX.1: &id030
   - REMOVE
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"web": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Secrets": [{"File": {"GID": "0", "Mode": 292, "Name": "key", "UID": "0"}, "SecretID": "<key>", "SecretName": "key"}]}}}}}, "stack": "", "time": "", "unverified": {"web": {"before": {"port 8080/tcp of service web": true}, "earlier": {"fingerprint": "HEX", "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Secrets": [{"File": {"GID": "0", "Mode": 292, "Name": "key", "UID": "0"}, "SecretID": "<key>", "SecretName": "key"}]}}}}, "fingerprints": ["HEX", "HEX"], "service_id": "<web>", "time": ""}}, "values_before": {}}'
@@ -612,7 +611,7 @@ site-limit:
   - Labels.io.meshwork.swarm.unproved=web
   - Name=meshwork.swarm.release.HEX.1
   - REMOVE
-  node1 Engine configs meshwork.swarm.release.HEX.2: &id035
+  node1 Engine configs meshwork.swarm.release.HEX.2: &id031
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1", "io.meshwork.swarm.deployed-image": "api:1@sha256:HEX"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
@@ -644,7 +643,7 @@ site-limit:
   node1 Engine secrets key-2: *id014
   node1 Engine services shop_api: *id015
   node1 Engine services tick: *id016
-  node1 Engine services web: &id030
+  node1 Engine services web: &id025
   - UPDATE
   - Labels.io.meshwork.swarm.deployed-image=web:2@sha256:HEX
   - Mode.Replicated.Replicas=1
@@ -668,90 +667,24 @@ site-limit:
   node2 rules: ['- nft 10.97.0.11 10.97.0.12', nft 10.97.0.11 10.97.0.12 10.97.0.13]
   run: [exit code 0, node1 changed, node2 changed]
 site-new-port-on-lost-node:
-  node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
-  node1 /etc/meshwork-swarm/firewall/peers.v4: [add meshwork-swarm-4 10.97.0.13]
-  node1 /etc/meshwork-swarm/firewall/rules.v4: *id020
-  node1 /etc/meshwork-swarm/firewall/rules.v6: *id021
-  node1 /etc/meshwork-swarm/jobs/tick.json: *id006
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: [net.netfilter.nf_conntrack_max = 262144]
-  node1 /etc/systemd/system/meshwork-job-tick.service: *id007
-  node1 /etc/systemd/system/meshwork-job-tick.timer: *id008
-  node1 /etc/systemd/system/meshwork-jobs.service: *id009
-  node1 /etc/systemd/system/meshwork-jobs.timer: *id010
-  node1 /etc/systemd/system/meshwork-run-tick.service: *id011
-  node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
-  node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
-  node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
-  node1 /var/log/units: *id012
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id022
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id023
-  node1 Engine containers agent: *id005
-  node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
-  node1 Engine networks unused: [REMOVE]
-  node1 Engine networks web-cache: *id013
-  node1 Engine nodes node1: [UPDATE, Labels.zone=b]
-  node1 Engine nodes node2: [UPDATE, Labels.zone=b]
-  node1 Engine secrets key-2: *id014
-  node1 Engine services retired: [REMOVE]
-  node1 Engine services shop_api: *id015
-  node1 Engine services tick: *id016
-  node1 Engine services web: *id024
-  node1 Engine swarm: *id017
-  node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node1 rules:
-  - ipset add meshwork-swarm-4 10.97.0.13
-  - iptables -A MESHWORK-PUBLISHED -s 10.1.0.0/24 -p tcp -m tcp --dport 9000 "published" -j RETURN
-  - iptables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9000 "published, other clients" -j DROP
-  - iptables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 -m set --match-set meshwork-swarm-4 src "published" -j RETURN
-  - iptables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 "published, other clients" -j DROP
-  - ip6tables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9000 "published, other clients" -j DROP
-  - ip6tables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 -m set --match-set meshwork-swarm-6 src "published" -j RETURN
-  - ip6tables -A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9090 "published, other clients" -j DROP
-  node2 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
-  node2 /etc/meshwork-swarm/firewall/rules.nft:
-  - '- add element inet meshwork_swarm peers4 { 10.97.0.11, 10.97.0.12 }'
-  - add element inet meshwork_swarm peers4 { 10.97.0.11, 10.97.0.12, 10.97.0.13 }
-  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9000 ip saddr 10.1.0.0/24 accept comment "meshwork.swarm: published"'
-  - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9000 drop comment "meshwork.swarm: published"'
-  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9090 ip saddr @peers4 accept comment "meshwork.swarm: published"'
-  - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9090 drop comment "meshwork.swarm: published"'
-  - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9000 drop comment "meshwork.swarm: published"'
-  - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9090 ip6 saddr @peers6 accept comment "meshwork.swarm: published"'
-  - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9090 drop comment "meshwork.swarm: published"'
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: [net.netfilter.nf_conntrack_max = 262144]
-  node2 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
-  node2 /var/log/units: *id018
-  node2 Engine containers agent: *id005
-  node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
-  node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node2 rules:
-  - '- nft 10.97.0.11 10.97.0.12'
-  - nft 10.97.0.11 10.97.0.12 10.97.0.13
-  - nft != "lo" tcp 9000 10.1.0.0/24 accept "published"
-  - nft != "lo" tcp 9000 drop "published"
-  - nft != "lo" tcp 9090 @peers4 accept "published"
-  - nft != "lo" tcp 9090 drop "published"
-  - nft != "lo" tcp 9000 drop "published"
-  - nft != "lo" tcp 9090 @peers6 accept "published"
-  - nft != "lo" tcp 9090 drop "published"
-  run: [exit code 4, node1 changed, node2 changed, node3 unreachable]
+  run: [exit code 4, node1 failed, node3 unreachable]
 tag-attachments:
   node1 Engine networks front: [CONNECT, Container=<agent>, 'EndpointConfig.Aliases=["node1-agent"]']
   node2 Engine networks front: [CONNECT, Container=<agent>, 'EndpointConfig.Aliases=["node2-agent"]']
   run: [exit code 0, node1 changed, node2 changed]
 tag-cluster:
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks ingress: *id025
-  node1 Engine nodes node1: &id029 [UPDATE, Availability=active, Labels.io.meshwork.swarm.set-up=true, Role=manager, UPDATE, '- Labels.io.meshwork.swarm.set-up=true']
-  node1 Engine swarm: *id026
-  node2 Engine swarm: *id027
+  node1 Engine networks ingress: *id020
+  node1 Engine nodes node1: &id024 [UPDATE, Availability=active, Labels.io.meshwork.swarm.set-up=true, Role=manager, UPDATE, '- Labels.io.meshwork.swarm.set-up=true']
+  node1 Engine swarm: *id021
+  node2 Engine swarm: *id022
   run: [exit code 0, node1 changed, node2 changed]
 tag-containers:
   node1 /etc/meshwork-swarm/firewall/rules.v4: &id047
   - '-A MESHWORK-PUBLISHED -s 10.1.0.0/24 -p tcp -m tcp --dport 9000 -m comment --comment "meshwork.swarm: published" -j RETURN'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9000 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   node1 /etc/meshwork-swarm/firewall/rules.v6: &id048 ['-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9000 -m comment --comment "meshwork.swarm: published, other clients" -j DROP']
-  node1 /var/log/units: &id028 [stop meshwork-swarm-firewall-rollback.service, stop meshwork-swarm-firewall-rollback.service]
+  node1 /var/log/units: &id023 [stop meshwork-swarm-firewall-rollback.service, stop meshwork-swarm-firewall-rollback.service]
   node1 Engine containers agent: *id005
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
@@ -763,7 +696,7 @@ tag-containers:
   - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9000 ip saddr 10.1.0.0/24 accept comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9000 drop comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9000 drop comment "meshwork.swarm: published"'
-  node2 /var/log/units: *id028
+  node2 /var/log/units: *id023
   node2 Engine containers agent: *id005
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
@@ -779,7 +712,7 @@ tag-firewall:
   - '- -A MESHWORK-PUBLISHED -s 192.0.2.0/24 -p tcp -m tcp --dport 8080 -m comment --comment "meshwork.swarm: published" -j RETURN'
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m set --match-set meshwork-swarm-4 src -m comment --comment "meshwork.swarm: published" -j RETURN'
   node1 /etc/meshwork-swarm/firewall/rules.v6: ['-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m set --match-set meshwork-swarm-6 src -m comment --comment "meshwork.swarm: published" -j RETURN']
-  node1 /var/log/units: *id028
+  node1 /var/log/units: *id023
   node1 rules:
   - '- iptables -A MESHWORK-PUBLISHED -s 192.0.2.0/24 -p tcp -m tcp --dport 8080 "published" -j RETURN'
   - ipset add meshwork-swarm-4 10.97.0.13
@@ -790,7 +723,7 @@ tag-firewall:
   - add element inet meshwork_swarm peers4 { 10.97.0.11, 10.97.0.12, 10.97.0.13 }
   - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 8080 ip saddr @peers4 accept comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 8080 ip6 saddr @peers6 accept comment "meshwork.swarm: published"'
-  node2 /var/log/units: *id028
+  node2 /var/log/units: *id023
   node2 rules:
   - '- nft 10.97.0.11 10.97.0.12'
   - nft 10.97.0.11 10.97.0.12 10.97.0.13
@@ -822,9 +755,9 @@ tag-ingress:
   - Labels.io.meshwork.swarm.owned=true
   - Name=ingress
   - Options.com.docker.network.driver.mtu=1450
-  node1 Engine nodes node1: *id029
-  node1 Engine swarm: *id026
-  node2 Engine swarm: *id027
+  node1 Engine nodes node1: *id024
+  node1 Engine swarm: *id021
+  node2 Engine swarm: *id022
   run: [exit code 0, node1 changed, node2 changed]
 tag-ingress-in-use:
   run: [exit code 2, node1 failed]
@@ -849,7 +782,7 @@ tag-services:
   node1 /etc/systemd/system/meshwork-run-tick.service: *id011
   node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
-  node1 /var/log/units: &id033 [enable meshwork-job-tick.timer, enable meshwork-jobs.timer, restart meshwork-job-tick.timer, restart meshwork-jobs.timer]
+  node1 /var/log/units: &id029 [enable meshwork-job-tick.timer, enable meshwork-jobs.timer, restart meshwork-job-tick.timer, restart meshwork-jobs.timer]
   node1 Engine configs meshwork.swarm.release.HEX.1: &id045
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"web": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Secrets": [{"File": {"GID": "0", "Mode": 292, "Name": "key", "UID": "0"}, "SecretID": "<key>", "SecretName": "key"}]}}}}}, "stack": "", "time": "", "unverified": {"web": {"before": {"port 8080/tcp of service web": true}, "earlier": {"fingerprint": "HEX", "patch": {"Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Secrets": [{"File": {"GID": "0", "Mode": 292, "Name": "key", "UID": "0"}, "SecretID": "<key>", "SecretName": "key"}]}}}}, "fingerprints": ["HEX", "HEX"], "service_id": "<web>", "time": ""}}, "values_before": {}}'
@@ -865,13 +798,13 @@ tag-services:
   node1 Engine secrets key-2: *id014
   node1 Engine services retired: [REMOVE]
   node1 Engine services tick: *id016
-  node1 Engine services web: *id030
+  node1 Engine services web: *id025
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   run: [exit code 4, node1 changed, node2 changed, node3 unreachable]
 tag-stacks:
   node1 Engine configs meshwork.swarm.release.HEX.1: [REMOVE]
-  node1 Engine configs meshwork.swarm.release.HEX.2: &id031
+  node1 Engine configs meshwork.swarm.release.HEX.2: &id026
   - CREATE
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1", "io.meshwork.swarm.deployed-image": "api:1@sha256:HEX"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
@@ -898,7 +831,7 @@ tag-volume_backups:
   - TimeoutStartSec=3720
   node1 /etc/systemd/system/meshwork-backup-data.timer: [mode=644, '[Unit]', Description=Backup data of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
   node1 /etc/systemd/system/timers.target.wants/meshwork-backup-data.timer: [link to /etc/systemd/system/meshwork-backup-data.timer]
-  node1 /var/lib/meshwork-swarm/backups/data/status.json: &id104
+  node1 /var/lib/meshwork-swarm/backups/data/status.json: &id103
   - mode=600
   - due=TIME
   - error=
@@ -928,7 +861,7 @@ tag-volumes:
   run: [exit code 0, node1 changed, node2 changed]
 stack:
   node1 Engine configs meshwork.swarm.release.HEX.1: [REMOVE]
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id031
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id026
   node1 Engine services shop_api: *id015
   run: [exit code 0, node1 changed]
 service:
@@ -945,7 +878,7 @@ service:
   - Labels.io.meshwork.swarm.release=service web
   - Name=meshwork.swarm.release.HEX.2
   node1 Engine secrets key-2: *id014
-  node1 Engine services web: *id024
+  node1 Engine services web: *id027
   run: [exit code 0, node1 changed]
 service-without-swarm:
   run: [exit code 2, node1 failed]
@@ -1136,12 +1069,12 @@ adopt:
 reboot:
   run: [exit code 0]
 roles-new:
-  node1 facts: &id032
+  node1 facts: &id028
   - live_manager_host=
   - live_manager_view.new_hosts=["node1", "node2"]
   - 'live_manager_view.missing.manager=["No manager of the inventory is a live manager of a swarm: node1 (inactive). Start one, or correct the managers'' group."]'
   - nodes_demoted=false
-  node2 facts: *id032
+  node2 facts: *id028
   run: [exit code 0, node1 changed, node2 changed]
 roles-converged:
   node1 facts:
@@ -1168,27 +1101,27 @@ roles-when:
   node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
-  node1 /var/log/units: *id033
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id034
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id035
+  node1 /var/log/units: *id029
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id030
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id031
   node1 Engine containers agent: *id019
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine secrets key-2: *id014
   node1 Engine services shop_api: *id015
   node1 Engine services tick: *id016
-  node1 Engine services web: *id030
-  node1 facts: &id036
+  node1 Engine services web: *id025
+  node1 facts: &id032
   - live_manager_host=node1
   - live_manager_view.managers=["node1"]
   - live_manager_view.all_managers=["node1"]
   - live_manager_view.hidden=["node2 (10.97.0.12)"]
   - 'live_manager_view.missing.nodes=["These nodes of the swarm are up, but not in this run: node2 (10.97.0.12). Add them to the inventory, and make sure that Ansible reaches them."]'
-  node2 facts: *id036
+  node2 facts: *id032
   run: [exit code 0, node1 changed]
 roles-exclusive:
   node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
-  node1 /etc/meshwork-swarm/firewall/rules.v4: *id020
-  node1 /etc/meshwork-swarm/firewall/rules.v6: *id021
+  node1 /etc/meshwork-swarm/firewall/rules.v4: *id033
+  node1 /etc/meshwork-swarm/firewall/rules.v6: *id034
   node1 /etc/meshwork-swarm/jobs/tick.json: *id006
   node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: [net.netfilter.nf_conntrack_max = 262144]
   node1 /etc/systemd/system/meshwork-job-tick.service: *id007
@@ -1200,8 +1133,8 @@ roles-exclusive:
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node1 /var/log/units: *id012
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id022
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id023
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id035
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id036
   node1 Engine containers agent: *id005
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks unused: [REMOVE]
@@ -1212,7 +1145,7 @@ roles-exclusive:
   node1 Engine services retired: [REMOVE]
   node1 Engine services shop_api: *id015
   node1 Engine services tick: *id016
-  node1 Engine services web: *id024
+  node1 Engine services web: *id027
   node1 Engine swarm: *id017
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node1 facts: &id039 [live_manager_host=node1, 'live_manager_view.managers=["node1"]', 'live_manager_view.all_managers=["node1"]', nodes_demoted=false]
@@ -1242,8 +1175,8 @@ roles-limit:
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node1 /var/log/units: *id012
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id034
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id035
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id030
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id031
   node1 Engine containers agent: *id019
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks unused: [REMOVE]
@@ -1254,7 +1187,7 @@ roles-limit:
   node1 Engine services retired: [REMOVE]
   node1 Engine services shop_api: *id015
   node1 Engine services tick: *id016
-  node1 Engine services web: *id030
+  node1 Engine services web: *id025
   node1 Engine swarm: *id017
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node1 facts: *id039
@@ -1279,13 +1212,13 @@ role-exclusive:
   node1 /etc/systemd/system/meshwork-run-tick.service: *id011
   node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
-  node1 /var/log/units: *id033
+  node1 /var/log/units: *id029
   node1 Engine configs meshwork.swarm.release.HEX.1: *id042
   node1 Engine configs meshwork.swarm.release.HEX.2: *id043
   node1 Engine secrets key-2: *id014
   node1 Engine services retired: [REMOVE]
   node1 Engine services tick: *id016
-  node1 Engine services web: *id024
+  node1 Engine services web: *id027
   node1 facts: &id044 [live_manager_host=node1, 'live_manager_view.managers=["node1"]', 'live_manager_view.all_managers=["node1"]']
   node2 facts: *id044
   run: [exit code 0, node1 changed]
@@ -1298,12 +1231,12 @@ role-beside-task-files:
   node1 /etc/systemd/system/meshwork-run-tick.service: *id011
   node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
-  node1 /var/log/units: *id033
+  node1 /var/log/units: *id029
   node1 Engine configs meshwork.swarm.release.HEX.1: *id042
   node1 Engine configs meshwork.swarm.release.HEX.2: *id043
   node1 Engine secrets key-2: *id014
   node1 Engine services tick: *id016
-  node1 Engine services web: *id024
+  node1 Engine services web: *id027
   node1 facts: *id044
   node2 facts: *id044
   run: [exit code 0, node1 changed]
@@ -1324,12 +1257,12 @@ role-serial:
   node1 /etc/systemd/system/meshwork-run-tick.service: *id011
   node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
-  node1 /var/log/units: *id033
+  node1 /var/log/units: *id029
   node1 Engine configs meshwork.swarm.release.HEX.1: *id045
   node1 Engine configs meshwork.swarm.release.HEX.2: *id046
   node1 Engine secrets key-2: *id014
   node1 Engine services tick: *id016
-  node1 Engine services web: *id030
+  node1 Engine services web: *id025
   node1 facts:
   - live_manager_host=node1
   - live_manager_view.managers=["node1"]
@@ -1369,19 +1302,19 @@ entry-points-changed:
   node1 Engine networks web-cache: *id013
   node1 Engine secrets key-2: *id014
   node1 Engine services tick: *id016
-  node1 Engine services web: *id024
+  node1 Engine services web: *id027
   node1 facts: *id044
   node1 rules: *id049
   node2 /etc/meshwork-swarm/firewall/rules.nft: *id050
-  node2 /var/log/units: *id028
+  node2 /var/log/units: *id023
   node2 Engine containers agent: *id005
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node2 facts: *id044
   node2 rules: *id051
   run: [exit code 0, node1 changed, node2 changed]
 entry-points-converged:
-  node1 facts: *id036
-  node2 facts: *id036
+  node1 facts: *id032
+  node2 facts: *id032
   run: [exit code 0]
 entry-points-check:
   node1 facts: *id044
@@ -1396,7 +1329,7 @@ entry-points-limit:
   node1 /etc/systemd/system/meshwork-run-tick.service: *id011
   node1 /etc/systemd/system/timers.target.wants/meshwork-job-tick.timer: [link to /etc/systemd/system/meshwork-job-tick.timer]
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
-  node1 /var/log/units: *id033
+  node1 /var/log/units: *id029
   node1 Engine configs meshwork.swarm.release.HEX.1: *id045
   node1 Engine configs meshwork.swarm.release.HEX.2: *id046
   node1 Engine containers agent: *id019
@@ -1404,7 +1337,7 @@ entry-points-limit:
   node1 Engine networks web-cache: *id013
   node1 Engine secrets key-2: *id014
   node1 Engine services tick: *id016
-  node1 Engine services web: *id030
+  node1 Engine services web: *id025
   node1 facts: *id044
   node2 Engine containers agent: *id019
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
@@ -1420,7 +1353,7 @@ entry-points-new:
 entry-points-by-host:
   node1 /etc/meshwork-swarm/firewall/rules.v4: *id047
   node1 /etc/meshwork-swarm/firewall/rules.v6: *id048
-  node1 /var/log/units: *id028
+  node1 /var/log/units: *id023
   node1 Engine configs meshwork.swarm.release.HEX.1:
   - REMOVE
   - CREATE
@@ -1443,7 +1376,7 @@ entry-points-by-host:
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks back: [REMOVE]
   node1 Engine networks first: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.1.0/24, Labels.io.meshwork.swarm.owned=true, Name=first, Scope=local]
-  node1 Engine networks legacy: &id052 [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.9.0/24, Labels.io.meshwork.swarm.owned=true, Name=legacy, Scope=local]
+  node1 Engine networks legacy: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.9.0/24, Labels.io.meshwork.swarm.owned=true, Name=legacy, Scope=local]
   node1 Engine networks unused: [REMOVE]
   node1 Engine services shop_api:
   - UPDATE
@@ -1466,7 +1399,7 @@ entry-points-by-host:
   - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 9001 ip saddr 10.2.0.0/24 accept comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 9001 drop comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 9001 drop comment "meshwork.swarm: published"'
-  node2 /var/log/units: *id028
+  node2 /var/log/units: *id023
   node2 Engine containers agent:
   - STOP
   - RENAME
@@ -1485,14 +1418,14 @@ entry-points-by-host:
   - START
   - REMOVE
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=3]
-  node2 Engine networks legacy: *id052
+  node2 Engine networks legacy: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.9.0/24, Labels.io.meshwork.swarm.owned=true, Name=legacy, Scope=local, REMOVE]
   node2 Engine networks second: [CREATE, CheckDuplicate=true, Driver=bridge, IPAM.Config.0.Subnet=172.30.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=second, Scope=local]
   node2 facts: *id044
   node2 rules: [nft != "lo" tcp 9001 10.2.0.0/24 accept "published", nft != "lo" tcp 9001 drop "published", nft != "lo" tcp 9001 drop "published"]
   run: [exit code 0, node1 changed, node2 changed]
 modules-new:
   node1 /etc/docker/daemon.json: [mode=600, '{', '"max-concurrent-downloads": 4', '}']
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -1534,10 +1467,10 @@ modules-new:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id063 [mode=644, net.bridge.bridge-nf-call-iptables = 1, net.netfilter.nf_conntrack_max = 131072]
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id062 [mode=644, net.bridge.bridge-nf-call-iptables = 1, net.netfilter.nf_conntrack_max = 131072]
   node1 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node1 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id098
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id097
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -1575,17 +1508,17 @@ modules-new:
   - 'ExecReload=/bin/sh -c ''ip6tables --wait=10 -t mangle -C PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL -m comment --comment "meshwork.swarm: published ports" -j MESHWORK-PUBLISHED 2>/dev/null || ip6tables --wait=10 -t mangle -I PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL -m comment --comment "meshwork.swarm: published ports" -j MESHWORK-PUBLISHED'''
   - '[Install]'
   - WantedBy=multi-user.target
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 65536', '131072']
   node1 /var/log/units: [reload docker.service, enable meshwork-swarm-firewall.service, enable meshwork-swarm-containers.service]
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id055
-  node1 Engine configs page: *id056
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id054
+  node1 Engine configs page: *id055
   node1 Engine containers agent: *id004
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks back: *id057
-  node1 Engine networks docker_gwbridge: &id065
+  node1 Engine networks back: *id056
+  node1 Engine networks docker_gwbridge: &id064
   - CREATE
   - CheckDuplicate=true
   - Driver=bridge
@@ -1605,18 +1538,18 @@ modules-new:
   - Scope=swarm
   - CONNECT
   - Container=<agent>
-  node1 Engine networks ingress: *id025
-  node1 Engine networks shop_default: &id095 [CREATE, Attachable=false, CheckDuplicate=true, Driver=overlay, Internal=false, Labels.com.docker.stack.namespace=shop, Name=shop_default, Scope=swarm]
-  node1 Engine networks unused: *id058
-  node1 Engine nodes node1: *id029
+  node1 Engine networks ingress: *id020
+  node1 Engine networks shop_default: &id094 [CREATE, Attachable=false, CheckDuplicate=true, Driver=overlay, Internal=false, Labels.com.docker.stack.namespace=shop, Name=shop_default, Scope=swarm]
+  node1 Engine networks unused: *id057
+  node1 Engine nodes node1: *id024
   node1 Engine nodes node2: [UPDATE, Availability=active, Labels.zone=a, Role=worker, UPDATE, Labels.io.meshwork.swarm.set-up=true, UPDATE, '- Labels.io.meshwork.swarm.set-up=true']
-  node1 Engine secrets key: *id059
-  node1 Engine services retired: *id060
-  node1 Engine services shop_api: *id061
-  node1 Engine services web: *id062
+  node1 Engine secrets key: *id058
+  node1 Engine services retired: *id059
+  node1 Engine services shop_api: *id060
+  node1 Engine services web: *id061
   node1 Engine swarm: [INIT, AdvertiseAddr=10.97.0.11, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, Spec.Orchestration.TaskHistoryRetentionLimit=3, SubnetSize=24]
   node1 Engine volumes data: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=data]
-  node1 attachments_result: &id071
+  node1 attachments_result: &id070
   - changed=true
   - failed=false
   - attachments.0.container=agent
@@ -1625,7 +1558,7 @@ modules-new:
   - attachments.0.address=10.20.1.2
   - steps.0.action=connect
   - steps.0.item=agent on front
-  node1 backup_result: &id072
+  node1 backup_result: &id071
   - changed=false
   - failed=true
   - path=/root/swarm.tar.gz
@@ -1646,7 +1579,7 @@ modules-new:
   - manifest.nodes.1.address=10.97.0.12
   - manifest.availability=
   - manifest.taken=TIME
-  node1 cluster_info_result: &id073
+  node1 cluster_info_result: &id072
   - changed=false
   - failed=false
   - membership.state=active
@@ -1700,7 +1633,7 @@ modules-new:
   - steps.0.action=init
   - steps.0.item=swarm
   node1 configs_result: [changed=true, failed=false, configs.0.name=page, configs.0.object=page, steps.0.action=create, steps.0.item=config page]
-  node1 containers_result: &id066
+  node1 containers_result: &id065
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -1716,7 +1649,7 @@ modules-new:
   - steps.1.item=container agent
   - steps.2.action=install
   - steps.2.item=meshwork-swarm-containers.service
-  node1 daemon_config_result: &id067
+  node1 daemon_config_result: &id066
   - changed=true
   - failed=false
   - installed=true
@@ -1775,7 +1708,7 @@ modules-new:
   - steps.4.action=boot
   - steps.4.item=meshwork-swarm-firewall.service
   - confirmation_awaited=false
-  node1 gwbridge_result: &id068
+  node1 gwbridge_result: &id067
   - changed=true
   - failed=false
   - gwbridge.name=docker_gwbridge
@@ -1789,7 +1722,7 @@ modules-new:
   - steps.0.action=create
   - steps.0.item=network docker_gwbridge
   - recorded=
-  node1 host_result: &id069
+  node1 host_result: &id068
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -2009,7 +1942,7 @@ modules-new:
   - steps.1.action=create
   - steps.1.item=service retired
   node1 stacks_result: [changed=true, failed=false, steps.0.action=create, steps.0.item=network shop_default, steps.1.action=create, steps.1.item=service shop_api]
-  node1 volumes_result: &id070 [changed=true, failed=false, volumes.0.name=data, volumes.0.driver=local, steps.0.action=create, steps.0.item=volume data]
+  node1 volumes_result: &id069 [changed=true, failed=false, volumes.0.name=data, volumes.0.driver=local, steps.0.action=create, steps.0.item=volume data]
   node2 /etc/docker/daemon.json: [mode=600, '{', '"max-concurrent-downloads": 4', '}']
   node2 /etc/meshwork-swarm/firewall/rules.nft:
   - mode=644
@@ -2043,22 +1976,22 @@ modules-new:
   - 'add rule inet meshwork_swarm published meta nfproto ipv4 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id063
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id062
   node2 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node2 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id064
+  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id063
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
   node2 /etc/systemd/system/nftables.service.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
   node2 /proc/sys/net/netfilter/nf_conntrack_max: ['- 65536', '131072']
   node2 /var/log/units: [reload docker.service, enable meshwork-swarm-nftables.service, enable meshwork-swarm-containers.service]
   node2 Engine containers agent: *id004
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=1]
-  node2 Engine networks docker_gwbridge: *id065
+  node2 Engine networks docker_gwbridge: *id064
   node2 Engine swarm: [JOIN, AdvertiseAddr=10.97.0.12, JoinToken=TOKEN, 'ListenAddr=0.0.0.0:2377', 'RemoteAddrs=["10.97.0.11:2377"]']
   node2 Engine volumes data: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=data]
-  node2 containers_result: *id066
-  node2 daemon_config_result: *id067
-  node2 firewall_result: &id079
+  node2 containers_result: *id065
+  node2 daemon_config_result: *id066
+  node2 firewall_result: &id078
   - changed=true
   - failed=false
   - backend=nftables
@@ -2090,8 +2023,8 @@ modules-new:
   - steps.1.action=boot
   - steps.1.item=meshwork-swarm-nftables.service
   - confirmation_awaited=false
-  node2 gwbridge_result: *id068
-  node2 host_result: *id069
+  node2 gwbridge_result: *id067
+  node2 host_result: *id068
   node2 membership_result:
   - changed=true
   - failed=false
@@ -2138,15 +2071,15 @@ modules-new:
   - nft != "lo" tcp 8080 192.0.2.0/24 accept "published"
   - nft != "lo" tcp 8080 drop "published"
   - nft != "lo" tcp 8080 drop "published"
-  node2 volumes_result: *id070
+  node2 volumes_result: *id069
   run: [exit code 0, node1 changed, node2 changed]
 modules-converged:
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id087 ['- net.ipv4.neigh.default.gc_thresh1 = 8192', '- net.ipv4.neigh.default.gc_thresh2 = 49152', '- net.ipv4.neigh.default.gc_thresh3 = 65536']
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id086 ['- net.ipv4.neigh.default.gc_thresh1 = 8192', '- net.ipv4.neigh.default.gc_thresh2 = 49152', '- net.ipv4.neigh.default.gc_thresh3 = 65536']
   node1 Engine networks front: [CONNECT, Container=<agent>]
-  node1 attachments_result: *id071
-  node1 backup_result: *id072
-  node1 cluster_info_result: *id073
-  node1 cluster_result: &id088
+  node1 attachments_result: *id070
+  node1 backup_result: *id071
+  node1 cluster_info_result: *id072
+  node1 cluster_result: &id087
   - changed=false
   - failed=false
   - cluster.data_path_port=4789
@@ -2176,7 +2109,7 @@ modules-converged:
   - membership.managers=["10.97.0.11:2377"]
   - membership.restart_needed=false
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id089
+  node1 containers_result: &id088
   - changed=false
   - failed=false
   - containers.0.name=agent
@@ -2186,7 +2119,7 @@ modules-converged:
   - containers.0.logging.driver=json-file
   - containers.0.logging.options.max-file=3
   - containers.0.running=true
-  node1 daemon_config_result: &id090
+  node1 daemon_config_result: &id089
   - changed=false
   - failed=false
   - installed=true
@@ -2199,7 +2132,7 @@ modules-converged:
   - put_back=false
   - recorded=
   - recorded_node=
-  node1 firewall_result: &id083
+  node1 firewall_result: &id082
   - changed=false
   - failed=false
   - backend=iptables
@@ -2231,7 +2164,7 @@ modules-converged:
   - starts_firewalld=false
   - confirmation_pending=false
   - confirmation_awaited=false
-  node1 gwbridge_result: &id074
+  node1 gwbridge_result: &id073
   - changed=false
   - failed=true
   - gwbridge.name=docker_gwbridge
@@ -2243,7 +2176,7 @@ modules-converged:
   - needs_drain=false
   - saved_availability=
   - recorded=
-  node1 host_result: &id091
+  node1 host_result: &id090
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -2284,7 +2217,7 @@ modules-converged:
   - files=["/etc/modules-load.d/meshwork-swarm.conf", "/etc/sysctl.d/99-zz-meshwork-swarm.conf"]
   - steps.0.action=write
   - steps.0.item=/etc/sysctl.d/99-zz-meshwork-swarm.conf
-  node1 ingress_network_result: &id075
+  node1 ingress_network_result: &id074
   - changed=false
   - failed=false
   - ingress.name=ingress
@@ -2297,7 +2230,7 @@ modules-converged:
   - ingress.encrypted=false
   - ingress.mtu=1450
   - ingress.vnis=[4097]
-  node1 networks_result: &id092
+  node1 networks_result: &id091
   - changed=false
   - failed=false
   - networks.0.name=front
@@ -2330,7 +2263,7 @@ modules-converged:
   - networks.2.encrypted=false
   - networks.2.mtu=1450
   - networks.2.vnis=[4100]
-  node1 nodes_result: &id093
+  node1 nodes_result: &id092
   - changed=false
   - failed=false
   - nodes.0.id=<node1>
@@ -2355,7 +2288,7 @@ modules-converged:
   - nodes.1.engine_version=20.10.24+dfsg1
   node1 restore_result: [changed=false, failed=true]
   node1 secrets_result: [changed=false, failed=false, secrets.0.name=key, secrets.0.object=key]
-  node1 services_result: &id094
+  node1 services_result: &id093
   - changed=false
   - failed=false
   - services.0.name=web
@@ -2416,9 +2349,9 @@ modules-converged:
   run: [exit code 0, node1 changed]
 modules-exclusive:
   node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
-  node1 /etc/meshwork-swarm/firewall/rules.v4: *id020
-  node1 /etc/meshwork-swarm/firewall/rules.v6: *id021
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id076
+  node1 /etc/meshwork-swarm/firewall/rules.v4: *id033
+  node1 /etc/meshwork-swarm/firewall/rules.v6: *id034
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id075
   - '- net.ipv4.neigh.default.gc_thresh1 = 8192'
   - '- net.ipv4.neigh.default.gc_thresh2 = 49152'
   - '- net.ipv4.neigh.default.gc_thresh3 = 65536'
@@ -2431,7 +2364,7 @@ modules-exclusive:
   - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"web": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"EndpointSpec": {"Ports": [{"Protocol": "tcp", "PublishMode": "ingress", "PublishedPort": 8080, "TargetPort": 80}]}, "Labels": {"io.meshwork.swarm.deployed-image": "web:1@sha256:HEX"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1"}, "ForceUpdate": 0}}}}, "stack": "", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.io.meshwork.swarm.release=service web
   - Name=meshwork.swarm.release.HEX.1
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id031
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id026
   node1 Engine containers agent: *id005
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks front: [CONNECT, Container=<agent>]
@@ -2477,10 +2410,10 @@ modules-exclusive:
   - TaskTemplate.Networks.0.Target=back
   node1 Engine swarm: *id017
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node1 attachments_result: *id071
-  node1 backup_result: *id072
-  node1 cluster_info_result: *id073
-  node1 cluster_result: &id082
+  node1 attachments_result: *id070
+  node1 backup_result: *id071
+  node1 cluster_info_result: *id072
+  node1 cluster_result: &id081
   - changed=true
   - failed=false
   - cluster.data_path_port=4789
@@ -2512,7 +2445,7 @@ modules-exclusive:
   - steps.0.action=update
   - steps.0.item=swarm
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id077
+  node1 containers_result: &id076
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -2529,7 +2462,7 @@ modules-exclusive:
   - steps.0.item=agent:2
   - steps.1.action=replace
   - steps.1.item=container agent
-  node1 daemon_config_result: &id078
+  node1 daemon_config_result: &id077
   - changed=true
   - failed=false
   - installed=true
@@ -2584,8 +2517,8 @@ modules-exclusive:
   - steps.2.action=boot
   - steps.2.item=meshwork-swarm-firewall.service
   - confirmation_awaited=false
-  node1 gwbridge_result: *id074
-  node1 host_result: &id080
+  node1 gwbridge_result: *id073
+  node1 host_result: &id079
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -2628,7 +2561,7 @@ modules-exclusive:
   - steps.0.item=kernel parameters
   - steps.1.action=write
   - steps.1.item=/etc/sysctl.d/99-zz-meshwork-swarm.conf
-  node1 ingress_network_result: *id075
+  node1 ingress_network_result: *id074
   node1 networks_result:
   - changed=true
   - failed=false
@@ -2693,7 +2626,7 @@ modules-exclusive:
   - steps.0.item=node2
   node1 restore_result: [changed=false, failed=true]
   node1 rules: *id037
-  node1 secrets_result: &id084
+  node1 secrets_result: &id083
   - changed=true
   - failed=false
   - secrets.0.name=key
@@ -2774,7 +2707,7 @@ modules-exclusive:
   - steps.3.action=remove
   - steps.3.item=secret key
   node1 stacks_result: [changed=true, failed=false, steps.0.action=update, steps.0.item=service shop_api]
-  node1 volumes_result: &id081
+  node1 volumes_result: &id080
   - changed=true
   - failed=false
   - volumes.0.name=data
@@ -2785,18 +2718,18 @@ modules-exclusive:
   - steps.0.item=volume cache
   node2 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
   node2 /etc/meshwork-swarm/firewall/rules.nft: *id038
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id076
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id075
   node2 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node2 /var/log/units: [reload docker.service, reload docker.service]
   node2 Engine containers agent: *id005
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node2 containers_result: *id077
-  node2 daemon_config_result: *id078
-  node2 firewall_result: *id079
-  node2 gwbridge_result: *id074
-  node2 host_result: *id080
-  node2 membership_result: &id086
+  node2 containers_result: *id076
+  node2 daemon_config_result: *id077
+  node2 firewall_result: *id078
+  node2 gwbridge_result: *id073
+  node2 host_result: *id079
+  node2 membership_result: &id085
   - changed=false
   - failed=false
   - membership.state=active
@@ -2814,7 +2747,7 @@ modules-exclusive:
   - membership.managers=["10.97.0.11:2377"]
   - membership.restart_needed=false
   node2 rules: *id040
-  node2 volumes_result: *id081
+  node2 volumes_result: *id080
   run: [exit code 0, node1 changed, node2 changed]
 modules-check:
   node1 attachments_result:
@@ -2850,10 +2783,10 @@ modules-check:
   - manifest.nodes.2.address=10.97.0.13
   - manifest.availability=
   - manifest.taken=TIME
-  node1 cluster_info_result: *id073
-  node1 cluster_result: *id082
+  node1 cluster_info_result: *id072
+  node1 cluster_result: *id081
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id085
+  node1 containers_result: &id084
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -2867,11 +2800,11 @@ modules-check:
   - steps.0.item=agent:2
   - steps.1.action=replace
   - steps.1.item=container agent
-  node1 daemon_config_result: *id078
-  node1 firewall_result: *id083
-  node1 gwbridge_result: *id074
-  node1 host_result: *id080
-  node1 ingress_network_result: *id075
+  node1 daemon_config_result: *id077
+  node1 firewall_result: *id082
+  node1 gwbridge_result: *id073
+  node1 host_result: *id079
+  node1 ingress_network_result: *id074
   node1 networks_result:
   - changed=true
   - failed=false
@@ -2940,7 +2873,7 @@ modules-check:
   - steps.0.action=update
   - steps.0.item=node2
   node1 restore_result: [changed=false, failed=true]
-  node1 secrets_result: *id084
+  node1 secrets_result: *id083
   node1 services_result:
   - changed=true
   - failed=false
@@ -2997,9 +2930,9 @@ modules-check:
   - steps.1.action=create
   - steps.1.item=service tick
   node1 stacks_result: [changed=true, failed=false, steps.0.action=update, steps.0.item=service shop_api]
-  node1 volumes_result: *id081
-  node2 containers_result: *id085
-  node2 daemon_config_result: *id078
+  node1 volumes_result: *id080
+  node2 containers_result: *id084
+  node2 daemon_config_result: *id077
   node2 firewall_result:
   - changed=false
   - failed=false
@@ -3028,30 +2961,30 @@ modules-check:
   - starts_firewalld=false
   - confirmation_pending=false
   - confirmation_awaited=false
-  node2 gwbridge_result: *id074
-  node2 host_result: *id080
-  node2 membership_result: *id086
-  node2 volumes_result: *id081
+  node2 gwbridge_result: *id073
+  node2 host_result: *id079
+  node2 membership_result: *id085
+  node2 volumes_result: *id080
   run: [exit code 0, node1 changed, node2 changed]
 modules-serial:
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id087
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id086
   node1 Engine networks front: [CONNECT, Container=<agent>]
-  node1 attachments_result: *id071
-  node1 backup_result: *id072
-  node1 cluster_info_result: *id073
-  node1 cluster_result: *id088
+  node1 attachments_result: *id070
+  node1 backup_result: *id071
+  node1 cluster_info_result: *id072
+  node1 cluster_result: *id087
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: *id089
-  node1 daemon_config_result: *id090
-  node1 firewall_result: *id083
-  node1 gwbridge_result: *id074
-  node1 host_result: *id091
-  node1 ingress_network_result: *id075
-  node1 networks_result: *id092
-  node1 nodes_result: *id093
+  node1 containers_result: *id088
+  node1 daemon_config_result: *id089
+  node1 firewall_result: *id082
+  node1 gwbridge_result: *id073
+  node1 host_result: *id090
+  node1 ingress_network_result: *id074
+  node1 networks_result: *id091
+  node1 nodes_result: *id092
   node1 restore_result: [changed=false, failed=true]
   node1 secrets_result: [changed=false, failed=false, secrets.0.name=key, secrets.0.object=key]
-  node1 services_result: *id094
+  node1 services_result: *id093
   node1 stacks_result: [changed=false, failed=false]
   node1 volumes_result: [changed=false, failed=false, volumes.0.name=data, volumes.0.driver=local]
   run: [exit code 0, node1 changed]
@@ -3113,11 +3046,11 @@ manual-readme:
   node1 Engine services web: [UPDATE, Mode.Replicated.Replicas=6, TaskTemplate.ContainerSpec.Isolation=default, TaskTemplate.ForceUpdate=0, TaskTemplate.Runtime=container]
   run: [exit code 0, node1 changed]
 manual-roles:
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id055
-  node1 Engine images: [CREATE, query.fromImage=nginx, query.tag=1.27, CREATE, query.fromImage=api, query.tag=1.4]
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id054
+  node1 Engine images: [CREATE, query.fromImage=api, query.tag=1.4, CREATE, query.fromImage=nginx, query.tag=1.27]
   node1 Engine networks ID: [REMOVE]
-  node1 Engine networks back: *id057
-  node1 Engine networks ingress: &id096
+  node1 Engine networks back: *id056
+  node1 Engine networks ingress: &id095
   - CREATE
   - CheckDuplicate=true
   - Driver=overlay
@@ -3126,8 +3059,8 @@ manual-roles:
   - Ingress=true
   - Labels.io.meshwork.swarm.owned=true
   - Name=ingress
-  node1 Engine networks shop_default: *id095
-  node1 Engine nodes node1: *id029
+  node1 Engine networks shop_default: *id094
+  node1 Engine nodes node1: *id024
   node1 Engine services shop_api:
   - CREATE
   - EndpointSpec.Mode=vip
@@ -3154,15 +3087,15 @@ manual-roles:
   - TaskTemplate.ContainerSpec.Image=nginx:1.27
   node1 Engine swarm: [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'DefaultAddrPool=["10.30.0.0/16"]', 'ListenAddr=0.0.0.0:2377', Spec.Name=default, SubnetSize=24]
   node2 Engine images: [CREATE, query.fromImage=nginx, query.tag=1.27, CREATE, query.fromImage=api, query.tag=1.4]
-  node2 Engine swarm: *id027
+  node2 Engine swarm: *id022
   run: [exit code 0, node1 changed, node2 changed]
 manual-maintenance:
   node1 Engine nodes node2: [UPDATE, Availability=drain, UPDATE, Availability=active, UPDATE, Availability=drain, UPDATE, Availability=pause]
   run: [exit code 0, node1 changed]
 manual-import:
   node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
-  node1 /etc/meshwork-swarm/firewall/rules.v4: *id020
-  node1 /etc/meshwork-swarm/firewall/rules.v6: *id021
+  node1 /etc/meshwork-swarm/firewall/rules.v4: *id033
+  node1 /etc/meshwork-swarm/firewall/rules.v6: *id034
   node1 /etc/meshwork-swarm/jobs/tick.json: *id006
   node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: [net.netfilter.nf_conntrack_max = 262144]
   node1 /etc/systemd/system/meshwork-job-tick.service: *id007
@@ -3174,8 +3107,8 @@ manual-import:
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node1 /var/log/units: *id012
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id022
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id023
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id035
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id036
   node1 Engine containers agent: *id005
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks web-cache: *id013
@@ -3184,7 +3117,7 @@ manual-import:
   node1 Engine secrets key-2: *id014
   node1 Engine services shop_api: *id015
   node1 Engine services tick: *id016
-  node1 Engine services web: *id024
+  node1 Engine services web: *id027
   node1 Engine swarm: *id017
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node1 rules: *id037
@@ -3200,7 +3133,7 @@ manual-import:
   run: [exit code 0, node1 changed, node2 changed]
 molecule-default:
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id097
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id096
   - mode=644
   - net.bridge.bridge-nf-call-iptables = 1
   - net.ipv4.neigh.default.gc_thresh1 = 8192
@@ -3260,8 +3193,8 @@ molecule-default:
   - Labels.io.meshwork.swarm.owned=true
   - Name=front
   - Scope=swarm
-  node1 Engine networks ingress: *id096
-  node1 Engine nodes ID: *id029
+  node1 Engine networks ingress: *id095
+  node1 Engine nodes ID: *id024
   node1 Engine services agent:
   - CREATE
   - EndpointSpec.Mode=vip
@@ -3321,7 +3254,7 @@ molecule-default:
   - query.force=True
   node1 Engine volumes cache-data: [CREATE, DriverOpts.device=tmpfs, DriverOpts.o=size=1m, DriverOpts.type=tmpfs, Labels.io.meshwork.swarm.owned=true, Name=cache-data]
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
@@ -3360,7 +3293,7 @@ molecule-default:
   node2 Engine volumes cache-data: [CREATE, DriverOpts.device=tmpfs, DriverOpts.o=size=1m, DriverOpts.type=tmpfs, Labels.io.meshwork.swarm.owned=true, Name=cache-data, REMOVE]
   run: [exit code 0, node1 changed, node2 changed]
 molecule-teams:
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3399,17 +3332,17 @@ molecule-teams:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9100 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id098
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id097
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/log/units: &id099
+  node1 /var/log/units: &id098
   - enable meshwork-swarm-guard.service
   - restart meshwork-swarm-guard.service
   - enable meshwork-swarm-firewall.service
@@ -3430,7 +3363,7 @@ molecule-teams:
   node1 Engine networks ingress: [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.42.0.0/24, Ingress=true, Labels.io.meshwork.swarm.owned=true, Name=ingress]
   node1 Engine networks payments: [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.42.2.0/24, Labels.io.meshwork.swarm.owned=true, Name=payments, Scope=swarm]
   node1 Engine networks shared: [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.42.1.0/24, Labels.io.meshwork.swarm.owned=true, Name=shared, Scope=swarm]
-  node1 Engine nodes node1: *id029
+  node1 Engine nodes node1: *id024
   node1 Engine services checkout:
   - CREATE
   - EndpointSpec.Mode=vip
@@ -3488,7 +3421,7 @@ molecule-teams:
   - UPDATE
   - TaskTemplate.Networks.0.Target=<shared>
   - TaskTemplate.Networks.1.Target=<payments>
-  node1 Engine swarm: &id100 [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, SubnetSize=24]
+  node1 Engine swarm: &id099 [INIT, AdvertiseAddr=10.97.0.11, Availability=active, 'ListenAddr=0.0.0.0:2377', Spec.Name=default, SubnetSize=24]
   node1 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -3516,7 +3449,7 @@ molecule-teams:
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
-  node2 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node2 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node2 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node2 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3553,18 +3486,18 @@ molecule-teams:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 9100 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
-  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id098
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id097
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
-  node2 /var/log/units: *id099
-  node2 Engine swarm: *id027
+  node2 /var/log/units: *id098
+  node2 Engine swarm: *id022
   node2 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -3592,7 +3525,7 @@ molecule-teams:
   - ip6tables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
   run: [exit code 0, node1 changed, node2 changed]
 molecule-encrypted:
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3629,10 +3562,10 @@ molecule-encrypted:
   - '-A MESHWORK-OUTPUT -p udp -m udp --dport 4789 -m owner --socket-exists -m comment --comment "meshwork.swarm: programs" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
   node1 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node1 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id101
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id100
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -3671,14 +3604,14 @@ molecule-encrypted:
   - '[Install]'
   - WantedBy=multi-user.target
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/log/units: &id102
+  node1 /var/log/units: &id101
   - enable meshwork-swarm-guard.service
   - restart meshwork-swarm-guard.service
   - enable meshwork-swarm-firewall.service
@@ -3725,7 +3658,7 @@ molecule-encrypted:
   - Name=private
   - Options.encrypted=
   - Scope=swarm
-  node1 Engine nodes node1: *id029
+  node1 Engine nodes node1: *id024
   node1 Engine services web:
   - CREATE
   - EndpointSpec.Mode=vip
@@ -3739,7 +3672,7 @@ molecule-encrypted:
   - TaskTemplate.ContainerSpec.Image=meshwork-lab:1
   - TaskTemplate.Networks.0.Target=private
   - TaskTemplate.Placement.Constraints=["node.role == worker"]
-  node1 Engine swarm: *id100
+  node1 Engine swarm: *id099
   node1 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -3769,7 +3702,7 @@ molecule-encrypted:
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A OUTPUT -p udp "packets of programs on this host" -j MESHWORK-OUTPUT
-  node2 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node2 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node2 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node2 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3804,19 +3737,19 @@ molecule-encrypted:
   - '-A MESHWORK-OUTPUT -p udp -m udp --dport 4789 -m owner --socket-exists -m comment --comment "meshwork.swarm: programs" -j DROP'
   - COMMIT
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
   node2 /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service: [link to /etc/systemd/system/meshwork-swarm-containers.service]
   node2 /etc/systemd/system/meshwork-swarm-containers.service: *id002
-  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id101
+  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id100
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
-  node2 /var/log/units: *id102
+  node2 /var/log/units: *id101
   node2 Engine containers store-node2:
   - CREATE
   - Env=["MESSAGE=records of node2"]
@@ -3828,7 +3761,7 @@ molecule-encrypted:
   - START
   node2 Engine images: [CREATE, query.fromImage=meshwork-lab, query.tag=1]
   node2 Engine networks plain: [CONNECT, Container=<store-node2>]
-  node2 Engine swarm: *id027
+  node2 Engine swarm: *id022
   node2 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -3858,7 +3791,7 @@ molecule-encrypted:
   - ip6tables -A OUTPUT -p udp "packets of programs on this host" -j MESHWORK-OUTPUT
   run: [exit code 0, node1 changed, node2 changed]
 molecule-data-path:
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -3887,8 +3820,8 @@ molecule-data-path:
   - '-A MESHWORK-SWARM -p udp -m multiport --dports 7789,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp6-adm-prohibited'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id103
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: &id102
   - mode=644
   - '[Unit]'
   - Description=Firewall rules for Docker Swarm (meshwork.swarm)
@@ -3923,14 +3856,14 @@ molecule-data-path:
   - '[Install]'
   - WantedBy=multi-user.target
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/log/units: *id099
+  node1 /var/log/units: *id098
   node1 Engine networks apps: [CREATE, CheckDuplicate=true, Driver=overlay, IPAM.Config.0.Subnet=10.77.0.0/24, Labels.io.meshwork.swarm.owned=true, Name=apps, Scope=swarm]
   node1 Engine networks lan: [CREATE, CheckDuplicate=true, ConfigFrom.Network=lan-config, Driver=macvlan, Name=lan, Scope=swarm]
   node1 Engine networks lan-config:
@@ -3985,7 +3918,7 @@ molecule-data-path:
   - ip6tables -A MESHWORK-SWARM -p udp -m udp --dport 7789 -m set --match-set meshwork-swarm-6 src "data-path" -j ACCEPT
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 7789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
-  node2 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node2 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node2 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node2 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -4012,17 +3945,17 @@ molecule-data-path:
   - '-A MESHWORK-SWARM -p udp -m multiport --dports 7789,7946 -m comment --comment "meshwork.swarm: other hosts" -j REJECT --reject-with icmp6-adm-prohibited'
   - COMMIT
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
-  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id103
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node2 /etc/systemd/system/meshwork-swarm-firewall.service: *id102
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node2 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh1: ['- 128', '8192']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
-  node2 /var/log/units: *id099
+  node2 /var/log/units: *id098
   node2 Engine networks lan-config:
   - CREATE
   - CheckDuplicate=true
@@ -4033,7 +3966,7 @@ molecule-data-path:
   - Labels.io.meshwork.swarm.owned=true
   - Name=lan-config
   - Options.parent=eth0.10
-  node2 Engine swarm: *id027
+  node2 Engine swarm: *id022
   node2 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -4068,8 +4001,8 @@ molecule-ha:
   node1 /etc/systemd/system/timers.target.wants/meshwork-jobs.timer: [link to /etc/systemd/system/meshwork-jobs.timer]
   node1 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node1 /var/log/units: *id012
-  node1 Engine configs meshwork.swarm.release.HEX.1: *id034
-  node1 Engine configs meshwork.swarm.release.HEX.2: *id035
+  node1 Engine configs meshwork.swarm.release.HEX.1: *id030
+  node1 Engine configs meshwork.swarm.release.HEX.2: *id031
   node1 Engine containers agent: *id019
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks web-cache: *id013
@@ -4079,7 +4012,7 @@ molecule-ha:
   node1 Engine secrets key-2: *id014
   node1 Engine services shop_api: *id015
   node1 Engine services tick: *id016
-  node1 Engine services web: *id030
+  node1 Engine services web: *id025
   node1 Engine swarm: *id017
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node1 rules: [ipset add meshwork-swarm-4 10.97.0.13]
@@ -4106,13 +4039,13 @@ molecule-ha:
   node2 rules: ['- nft 10.97.0.11 10.97.0.12', nft 10.97.0.11 10.97.0.12 10.97.0.13, nft @peers4 tcp 2377 accept "management", nft @peers6 tcp 2377 accept "management"]
   run: [exit code 4, node1 changed, node2 changed, node3 unreachable]
 workload-site:
-  node1 /etc/meshwork-swarm/backups/dump.json: &id105
+  node1 /etc/meshwork-swarm/backups/dump.json: &id104
   - mode=600
   - '{"command": ["cat", "/data/rows"], "database": "", "env": {"RESTIC_PASSWORD": "hunter22"}, "folders": [], "forget_without_origin": false, "format_version": 1, "healthchecks_url": "", "keep": {"daily": 7, "last": 3, "monthly": 6, "weekly": 4}, "name": "dump", "ntfy_url": "", "pause": false, "repository": "/mnt/backups", "restore_command": ["tee", "/data/rows"], "restore_from": "", "restore_only": false, "saved_as": {}, "schedule": "daily", "service": "db", "ssh_key": "", "ssh_known_hosts": "", "test_command": [], "test_healthchecks_url": "", "test_read_percent": 10, "test_schedule": "", "timeout": 3600, "volumes": []}'
-  node1 /etc/meshwork-swarm/backups/files.json: &id106
+  node1 /etc/meshwork-swarm/backups/files.json: &id105
   - mode=600
   - '{"command": [], "database": "", "env": {"RESTIC_PASSWORD": "hunter22"}, "folders": [], "forget_without_origin": false, "format_version": 1, "healthchecks_url": "", "keep": {"daily": 7, "last": 3, "monthly": 6, "weekly": 4}, "name": "files", "ntfy_url": "", "pause": false, "repository": "/mnt/backups", "restore_command": [], "restore_from": "", "restore_only": false, "saved_as": {}, "schedule": "daily", "service": "db", "ssh_key": "", "ssh_known_hosts": "", "test_command": ["grep", "started", "/data/rows"], "test_healthchecks_url": "", "test_read_percent": 10, "test_schedule": "", "timeout": 3600, "volumes": ["db"]}'
-  node1 /etc/meshwork-swarm/firewall/peers.v4: *id053
+  node1 /etc/meshwork-swarm/firewall/peers.v4: *id052
   node1 /etc/meshwork-swarm/firewall/peers.v6: [mode=644, 'create meshwork-swarm-6 hash:ip family inet6']
   node1 /etc/meshwork-swarm/firewall/rules.v4:
   - mode=644
@@ -4151,8 +4084,8 @@ workload-site:
   - '-A MESHWORK-PUBLISHED -p tcp -m tcp --dport 8080 -m comment --comment "meshwork.swarm: published, other clients" -j DROP'
   - COMMIT
   node1 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
-  node1 /etc/systemd/system/meshwork-backup-dump.service: &id107
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node1 /etc/systemd/system/meshwork-backup-dump.service: &id106
   - mode=644
   - '[Unit]'
   - Description=Backup dump of swarm_backups
@@ -4164,8 +4097,8 @@ workload-site:
   - ExecStart="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py make dump
   - ExecStopPost="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py finish dump
   - TimeoutStartSec=3720
-  node1 /etc/systemd/system/meshwork-backup-dump.timer: &id108 [mode=644, '[Unit]', Description=Backup dump of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
-  node1 /etc/systemd/system/meshwork-backup-files.service: &id109
+  node1 /etc/systemd/system/meshwork-backup-dump.timer: &id107 [mode=644, '[Unit]', Description=Backup dump of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
+  node1 /etc/systemd/system/meshwork-backup-files.service: &id108
   - mode=644
   - '[Unit]'
   - Description=Backup files of swarm_backups
@@ -4177,10 +4110,10 @@ workload-site:
   - ExecStart="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py make files
   - ExecStopPost="/usr/bin/python3" -I /usr/local/lib/meshwork-swarm/backup.py finish files
   - TimeoutStartSec=3720
-  node1 /etc/systemd/system/meshwork-backup-files.timer: &id110 [mode=644, '[Unit]', Description=Backup files of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
-  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id098
+  node1 /etc/systemd/system/meshwork-backup-files.timer: &id109 [mode=644, '[Unit]', Description=Backup files of swarm_backups, '[Timer]', OnCalendar=daily, AccuracySec=1s, Persistent=true, '[Install]', WantedBy=timers.target]
+  node1 /etc/systemd/system/meshwork-swarm-firewall.service: *id097
   node1 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id054
+  node1 /etc/systemd/system/meshwork-swarm-peers.service: *id053
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-firewall.service: [link to /etc/systemd/system/meshwork-swarm-firewall.service]
   node1 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node1 /etc/systemd/system/timers.target.wants/meshwork-backup-dump.timer: [link to /etc/systemd/system/meshwork-backup-dump.timer]
@@ -4189,9 +4122,9 @@ workload-site:
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh2: ['- 512', '49152']
   node1 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node1 /usr/local/lib/meshwork-swarm: [Python files]
-  node1 /var/lib/meshwork-swarm/backups/dump/status.json: *id104
+  node1 /var/lib/meshwork-swarm/backups/dump/status.json: *id103
   node1 /var/lib/meshwork-swarm/backups/dump/status.lock: [mode=600]
-  node1 /var/lib/meshwork-swarm/backups/files/status.json: *id104
+  node1 /var/lib/meshwork-swarm/backups/files/status.json: *id103
   node1 /var/lib/meshwork-swarm/backups/files/status.lock: [mode=600]
   node1 /var/log/units:
   - enable meshwork-swarm-guard.service
@@ -4228,7 +4161,7 @@ workload-site:
   - Mode.Replicated.Replicas=2
   - Name=web
   - TaskTemplate.ContainerSpec.Image=web:1
-  node1 Engine swarm: *id100
+  node1 Engine swarm: *id099
   node1 rules:
   - ipset add meshwork-swarm-4 10.97.0.11
   - ipset add meshwork-swarm-4 10.97.0.12
@@ -4256,8 +4189,8 @@ workload-site:
   - ip6tables -A MESHWORK-SWARM -p tcp -m multiport --dports 2377,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A MESHWORK-SWARM -p udp -m multiport --dports 4789,7946 "other hosts" -j REJECT --reject-with icmp6-adm-prohibited
   - ip6tables -A PREROUTING ! -i lo -m addrtype --dst-type LOCAL -m conntrack --ctdir ORIGINAL "published ports" -j MESHWORK-PUBLISHED
-  node2 /etc/meshwork-swarm/backups/dump.json: *id105
-  node2 /etc/meshwork-swarm/backups/files.json: *id106
+  node2 /etc/meshwork-swarm/backups/dump.json: *id104
+  node2 /etc/meshwork-swarm/backups/files.json: *id105
   node2 /etc/meshwork-swarm/firewall/rules.nft:
   - mode=644
   - add table inet meshwork_swarm
@@ -4287,13 +4220,13 @@ workload-site:
   - 'add rule inet meshwork_swarm published iifname != "lo" fib daddr type local ct direction original tcp dport 8080 ip6 saddr @peers6 accept comment "meshwork.swarm: published"'
   - 'add rule inet meshwork_swarm published meta nfproto ipv6 iifname != "lo" fib daddr type local ct direction original tcp dport 8080 drop comment "meshwork.swarm: published"'
   node2 /etc/modules-load.d/meshwork-swarm.conf: [mode=644]
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id097
-  node2 /etc/systemd/system/meshwork-backup-dump.service: *id107
-  node2 /etc/systemd/system/meshwork-backup-dump.timer: *id108
-  node2 /etc/systemd/system/meshwork-backup-files.service: *id109
-  node2 /etc/systemd/system/meshwork-backup-files.timer: *id110
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id096
+  node2 /etc/systemd/system/meshwork-backup-dump.service: *id106
+  node2 /etc/systemd/system/meshwork-backup-dump.timer: *id107
+  node2 /etc/systemd/system/meshwork-backup-files.service: *id108
+  node2 /etc/systemd/system/meshwork-backup-files.timer: *id109
   node2 /etc/systemd/system/meshwork-swarm-guard.service: *id003
-  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id064
+  node2 /etc/systemd/system/meshwork-swarm-nftables.service: *id063
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-guard.service: [link to /etc/systemd/system/meshwork-swarm-guard.service]
   node2 /etc/systemd/system/multi-user.target.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
   node2 /etc/systemd/system/nftables.service.wants/meshwork-swarm-nftables.service: [link to /etc/systemd/system/meshwork-swarm-nftables.service]
@@ -4304,9 +4237,9 @@ workload-site:
   node2 /proc/sys/net/ipv4/neigh/default/gc_thresh3: ['- 1024', '65536']
   node2 /usr/local/lib/meshwork-swarm: [Python files]
   node2 /var/lib/docker/volumes/db/_data/rows: [mode=644, db has started on node2]
-  node2 /var/lib/meshwork-swarm/backups/dump/status.json: *id104
+  node2 /var/lib/meshwork-swarm/backups/dump/status.json: *id103
   node2 /var/lib/meshwork-swarm/backups/dump/status.lock: [mode=600]
-  node2 /var/lib/meshwork-swarm/backups/files/status.json: *id104
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: *id103
   node2 /var/lib/meshwork-swarm/backups/files/status.lock: [mode=600]
   node2 /var/log/units:
   - enable meshwork-swarm-guard.service
@@ -4317,7 +4250,7 @@ workload-site:
   - restart meshwork-backup-files.timer
   - enable meshwork-backup-dump.timer
   - restart meshwork-backup-dump.timer
-  node2 Engine swarm: *id027
+  node2 Engine swarm: *id022
   node2 rules:
   - nft set peers4
   - nft 10.97.0.11 10.97.0.12
@@ -4345,8 +4278,8 @@ workload-site:
   run: [exit code 0, node1 changed, node2 changed]
 backup_volume:
   node2 /var/lib/meshwork-swarm/backups/db.lock: [mode=600]
-  node2 /var/lib/meshwork-swarm/backups/dump/status.json: &id111 [histories.0.began=TIME, histories.0.latest=HEX of TIME +0000 from node2, histories.0.origin=HEX, last_attempt=TIME, last_success=TIME, snapshot=HEX]
-  node2 /var/lib/meshwork-swarm/backups/files/status.json: *id111
+  node2 /var/lib/meshwork-swarm/backups/dump/status.json: &id110 [histories.0.began=TIME, histories.0.latest=HEX of TIME +0000 from node2, histories.0.origin=HEX, last_attempt=TIME, last_success=TIME, snapshot=HEX]
+  node2 /var/lib/meshwork-swarm/backups/files/status.json: *id110
   node2 /var/log/units: [start meshwork-backup-files.service, start meshwork-backup-dump.service]
   run: [exit code 0, node2 changed]
   snapshots:
@@ -4768,10 +4701,10 @@ faults:
   node2 rules: [nft chain in, nft udp 4789 drop]
   run: [exit code 0, node1 changed, node2 changed]
 doctor-faults:
-  report doctor.json: &id112
-  - 'finding: format_version=1, id=F01, host=node2, subject=4789/udp, outside_docker=false'
-  - 'finding: format_version=1, id=F28, host=node1, subject=net.ipv4.ip_forward, repair.commands.0=["sysctl", "-w", "net.ipv4.ip_forward=1"], repair.undo.0=["sysctl", "-w", "net.ipv4.ip_forward=0"], outside_docker=false'
-  report doctor.prom: &id113
+  report doctor.json: &id111
+  - 'finding: format_version=1, id=F01, host=node2, subject=4789/udp, outside_docker=false, commands.0.hosts=["node2"], commands.0.line=nft delete rule inet other in handle 2, may_interrupt=false'
+  - 'finding: format_version=1, id=F28, host=node1, subject=net.ipv4.ip_forward, repair.commands.0=["sysctl", "-w", "net.ipv4.ip_forward=1"], repair.undo.0=["sysctl", "-w", "net.ipv4.ip_forward=0"], outside_docker=false, commands.0.hosts=["node1"], commands.0.line=sysctl -w net.ipv4.ip_forward=1, may_interrupt=false'
+  report doctor.prom: &id112
   - meshwork_swarm_doctor_last_run_timestamp_seconds
   - meshwork_swarm_doctor_hosts 2
   - meshwork_swarm_doctor_findings 2
@@ -4798,8 +4731,8 @@ doctor-faults:
   - meshwork_swarm_backup_repository_damaged{backup="files",host="node2"} 0
   run: [exit code 2, node1 failed]
 verify-faults:
-  report doctor.json: *id112
-  report doctor.prom: *id113
+  report doctor.json: *id111
+  report doctor.prom: *id112
   report verify.json:
   - format_version=1
   - 'networks: network=ingress, driver=overlay, subnet=10.0.0.0/24, encrypted=false, mtu=1450, vni=4096'

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plays that work with 1.9.0. They run on the simulated hosts with this tree, and with that release as the control."""
+"""Unusual plays that must keep working. They run on the simulated hosts with this tree, and with the last release as the control."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from typing import Any
 
 import pytest
 
-from plays.scenarios import TREE, Ended, Stage, play_scenario
+from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario
 
 pytestmark = [
     pytest.mark.playbook,
     pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset"),
 ]
-since_1_9 = pytest.mark.parametrize("release", ["1.9.0", TREE])
+both = pytest.mark.parametrize("release", [LAST, TREE])
 PLATFORM = {"networks_exclusive": True, "swarm_networks": [{"name": "front"}, {"name": "jobs", "attachable": True}]}
 
 
@@ -39,7 +39,7 @@ def remove_the_old_network_of_a_team(stage: Stage) -> tuple[Ended, set[str]]:
         return stage.play(play(first, role("services"), role("networks", "removed", networks_list=own)), PLATFORM), networks(stage)
 
 
-@since_1_9
+@both
 def test_removed_removes_only_the_absent_networks(release: str) -> None:
     ended, left = play_scenario(release, remove_the_old_network_of_a_team)
 
@@ -54,7 +54,7 @@ def call_removed_with_an_empty_list(stage: Stage) -> set[str]:
         return networks(stage)
 
 
-@since_1_9
+@both
 def test_an_empty_list_removes_no_network(release: str) -> None:
     assert {"front", "jobs"} <= play_scenario(release, call_removed_with_an_empty_list)
 
@@ -89,7 +89,7 @@ def maintain_a_node_that_does_not_reach_its_own_port(stage: Stage) -> tuple[Ende
         return ended, hosts["node1"].engine.managed().nodes[node]["Spec"]["Availability"]
 
 
-@since_1_9
+@both
 def test_only_the_ports_that_answered_before_a_maintenance_must_answer(release: str) -> None:
     ended, availability = play_scenario(release, maintain_a_node_that_does_not_reach_its_own_port)
 
@@ -111,7 +111,7 @@ def join_beside_a_drained_manager_without_esp(stage: Stage) -> Ended:
         return stage.play(play(role("firewall"), role("cluster")), variables)
 
 
-@since_1_9
+@both
 def test_a_join_needs_no_esp_on_a_drained_manager(release: str) -> None:
     ended = play_scenario(release, join_beside_a_drained_manager_without_esp)
 
@@ -128,38 +128,23 @@ def promote_with_filtered_output(stage: Stage) -> Ended:
         return stage.play("site", {"nodes_role": "manager", "firewall_role": "manager"})
 
 
-@since_1_9
+@both
 def test_nodes_role_promotes_although_the_manager_filters_its_output(release: str) -> None:
     ended = play_scenario(release, promote_with_filtered_output)
 
     assert ended.returncode == 0, ended.output
 
 
-def apply_a_saved_plan(stage: Stage, saved_with: str) -> Ended:
+def apply_a_saved_plan(stage: Stage) -> Ended:
     changed, plan = {"engine_daemon": {"max-concurrent-downloads": 6}}, stage.project / "plan.json"
-    stage.use(saved_with)
+    stage.use(LAST)
     with stage.hosts():
         stage.prepare("site", changed, "--tags", "engine", "--check", "-e", f"site_plan_path={plan}")
         stage.use()
         return stage.play("site", changed, "--tags", "engine", "-e", f"site_approved_plan={plan}")
 
 
-def apply_a_plan_that_1_9_0_has_saved(stage: Stage) -> Ended:
-    return apply_a_saved_plan(stage, "1.9.0")
-
-
-@since_1_9
-def test_a_saved_plan_with_the_same_steps_is_still_valid(release: str) -> None:
-    ended = play_scenario(release, apply_a_plan_that_1_9_0_has_saved)
-
-    assert ended.returncode == 0, ended.output
-
-
-def apply_a_plan_that_1_10_0_has_saved(stage: Stage) -> Ended:
-    return apply_a_saved_plan(stage, "1.10.0")
-
-
-def test_a_plan_of_1_10_0_is_valid_too() -> None:
-    ended = play_scenario(TREE, apply_a_plan_that_1_10_0_has_saved)
+def test_a_plan_of_the_last_release_with_the_same_steps_is_still_valid() -> None:
+    ended = play_scenario(TREE, apply_a_saved_plan)
 
     assert ended.returncode == 0, ended.output
