@@ -208,3 +208,8 @@ def test_the_pages_of_the_modules_are_current(tmp_path):
 def test_the_folder_of_the_modules_lists_those_for_users():
     public = [path.stem for path in sorted(CHECKOUT.glob("plugins/modules/*.py")) if not module_pages.is_internal(path)]
     assert re.findall(r"`(\w+)`", (CHECKOUT / "plugins/modules/README.md").read_text()) == public
+
+
+def test_the_index_of_roles_has_each_role():
+    named = set(re.findall(r"`(\w+)`", (CHECKOUT / "docs" / "roles.md").read_text()))
+    assert {role.name for role in (CHECKOUT / "roles").iterdir()} - named == set()
