@@ -5,3 +5,18 @@ breaking_changes:
     ``backup_encrypt: false``. Delete ``backup_require_autolock``, which is refused as unknown. Older archives still restore.
   - >-
     Without a vault password, ``adopt`` refuses to write credentials. Add ``--ask-vault-pass``, or ``-e adopt_encrypt=false`` for cleartext.
+  - >-
+    A label of ``swarm_labels`` and a key of ``engine_daemon`` are removed when their line is deleted, also one that a single run got with ``-e``. A
+    removed key can restart Docker. Keep the line of what must stay. The first run only records what the inventory has, in the node label
+    ``io.meshwork.swarm.labels`` and in ``/var/lib/meshwork-swarm/daemon-keys.json``. What others have set stays.
+  - >-
+    The role ``engine`` limits the logs of each container to five files of 20 MB on a host that is not in a swarm yet, unless it has another driver or
+    size. Only a Docker without running containers restarts for it. For unlimited logs, write ``engine_daemon: {log-opts: {max-size: null}}``. Members
+    of a swarm stay as they are, and get no warning.
+  - >-
+    ``iptables: false`` in ``daemon.json`` is refused, and a run fails at its end for a member that has it already. Write ``engine_daemon: {iptables:
+    null}``, and limit ports with ``swarm_published``. ``cluster-store`` and ``cluster-advertise`` are refused, too.
+bugfixes:
+  - >-
+    No run reloads a Docker that has ``--authorization-plugin`` on its command line, because the reload turned the plugin off. The run refuses, and
+    says how to move it into ``daemon.json``.

@@ -19,7 +19,7 @@ options:
   swarm_availability:
     description: The availability of the node. If unset, it joins as V(active), and later changes with C(docker node update) stay.
   swarm_labels:
-    description: The labels of the node. Other labels stay, unless C(nodes_merge_labels) is V(false).
+    description: The labels of the node. A label goes with its line. Those of others stay, unless C(nodes_merge_labels) is V(false).
   swarm_settings:
     description: The settings of the swarm.
   swarm_signing_ca_key:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Copies an archive of the swarm between a host and Ansible Vault. The modules copy and fetch would write its cleartext to the controller."""
+"""Copies an archive of the swarm between a host and Ansible Vault. copy and fetch would write its cleartext to the controller."""
 
 from __future__ import annotations
 

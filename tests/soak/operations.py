@@ -60,9 +60,7 @@ def commands(step: Step, now: Definition, node: str, backups: str) -> list[Comma
         "drain": [Command(replace(now, drained=node)), Command(now)],
         "reboot": [Command(now, ("reboot.yml", "--limit", node))],
         "rebalance": [Command(now, ("rebalance.yml",))],
-        "backup": [
-            Command(now, ("backup.yml", "-e", json.dumps({"backup_node": node, "backup_folder": backups, "backup_encrypt": False})))
-        ],
+        "backup": [Command(now, ("backup.yml", "-e", f"backup_node={node} backup_folder={backups} backup_encrypt=false"))],
         "restart": [Command(replace(now, restarts={**now.restarts, node: now.restarts.get(node, 0) + 1}))],
         "network": [Command(network)],
         "ingress": [Command(replace(now, ingress=now.ingress + 1), ("site.yml", "-e", "ingress_replace=in_use"))],

@@ -14,6 +14,7 @@ from ...module_utils._base.core.errors import SwarmError, sentence
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.nodes.model import DATA_LABELS, WINDOWS
+from ...module_utils._cluster.nodes.own_labels import without_record
 from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes, with_left_nodes_down
 from ...module_utils._networks.definitions.model import SHORT_ID
 from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
@@ -145,5 +146,5 @@ def _addresses(name: str, node: Node, host: Host | None) -> Json:
 
 def node_variables(node: Node) -> Json:
     """Return the labels and the availability of a node. The labels of pinned services belong to these services."""
-    labels = {name: value for name, value in node["labels"].items() if not name.startswith(DATA_LABELS)}
+    labels = {name: value for name, value in without_record(node["labels"]).items() if not name.startswith(DATA_LABELS)}
     return filled({"swarm_labels": labels, "swarm_availability": "" if node["availability"] == "active" else node["availability"]})

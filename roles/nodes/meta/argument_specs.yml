@@ -25,11 +25,11 @@ argument_specs:
         default: ""
       nodes_labels:
         aliases: [swarm_labels]
-        description: The labels of the node. By default C(swarm_labels).
+        description: The labels of the node. By default C(swarm_labels), where a label goes with its line. Under this name, your own play removes none.
         type: dict
         default: {}
       nodes_merge_labels:
-        description: Keep labels that are not in O(nodes_labels).
+        description: Keep the labels that others have set.
         type: bool
         default: true
       nodes_manager:

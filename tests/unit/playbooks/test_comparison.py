@@ -106,9 +106,7 @@ def test_a_port_that_dies_fails_readdress(play: Play) -> None:
 
 
 def test_a_port_that_dies_fails_a_backup(play: Play, tmp_path: Path) -> None:
-    done = play(
-        "backup", {"m1": DIES["m1"]}, backup_folder=str(tmp_path / "archives"), backup_allow_interruption=True, backup_encrypt=False
-    )
+    done = play("backup", {"m1": DIES["m1"]}, backup_folder=str(tmp_path), backup_allow_interruption=True, backup_encrypt=False)
     assert done.returncode != 0 and WORSE in done.text, done.output
 
 

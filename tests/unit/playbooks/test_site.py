@@ -300,7 +300,7 @@ def test_secrets_of_the_inventory_are_not_in_the_output(play: Play) -> None:
 
 
 ADDRESSES = ("advertise_addr", "listen_addr", "data_path_addr")
-NOT_PLANNED = ("_timeout_name", "wait_timeout", "confirm_within", "_daemon")
+NOT_PLANNED = ("_timeout_name", "wait_timeout", "confirm_within")
 
 
 def compared(module: str, options: Mapping[str, Any], member: bool) -> tuple[str, dict[str, Any]]:

@@ -109,7 +109,6 @@ class HostContext(Context):
     role: Values | None = None  # the variables of the role engine
     installed: str | None = None  # "done" or "up_to_date"
     needs: Values | None = None  # what Docker awaits at boot
-    daemon: Values | None = None  # the requested daemon.json
 
 
 @dataclass(frozen=True)

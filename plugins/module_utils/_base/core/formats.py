@@ -22,6 +22,7 @@ VERSIONS: Mapping[str, int] = {
     "availability": 1,
     "backup": 1,
     "cutover": 1,
+    "daemon-keys": 1,
     "daemon-marker": 1,
     "floating": 1,
     "hold": 1,

@@ -101,8 +101,8 @@ class Host:
             else:
                 self.remove_folder(action)
 
-    def write(self, action: WriteFile, mode: int = 0o644) -> None:
-        """Replace a file atomically, and create its folder if necessary. Raises CommandFailed."""
+    def write(self, action: WriteFile, mode: int = 0o644, owner: tuple[int, int] | None = None) -> None:
+        """Replace a file atomically, and create its folder if necessary. `owner` is its user and group. Raises CommandFailed."""
         folder = os.path.dirname(action.path)
         try:
             os.makedirs(folder, mode=0o755, exist_ok=True)
@@ -112,6 +112,8 @@ class Host:
                     file.write(action.text)
                     file.flush()
                     os.fsync(file.fileno())
+                if owner:
+                    os.chown(temporary, *owner)
                 os.chmod(temporary, mode)
                 os.replace(temporary, action.path)
             except OSError:

@@ -70,11 +70,10 @@ def plan_backup(path: str, allow_interruption: bool, found: Source) -> Plan[Sour
         impact += ", and the swarm cannot be managed until the Engine runs again"
     elif leads:
         impact += ", and the managers elect another leader"
+    cleartext = "" if found.manifest.autolock else NOT_ENCRYPTED
     steps = [
         Step("stop", BACKUP, "stop the Engine on this host", STOP, impact),
-        Step(
-            "archive", BACKUP, f"write the swarm state to {path}", Work(f"write {path}"), "" if found.manifest.autolock else NOT_ENCRYPTED
-        ),
+        Step("archive", BACKUP, f"write the swarm state to {path}", Work(f"write {path}"), cleartext),
         Step("start", BACKUP, "start the Engine", START),
     ]
     if found.manifest.autolock:

@@ -31,6 +31,7 @@ from .model import (
     ready,
     running_tasks,
 )
+from .own_labels import RECORD, of_others, without_record
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"
@@ -109,7 +110,10 @@ class _Change:
     def description(self) -> str:
         """Return a text such as "promote node node1", "drain node node1" or "update node node1: labels from {} to {'zone': 'a'}"."""
         action = ACTIONS[self.role]
-        others = [change for change in self.differences if change.option != "role"]
+        shown = differences(NODE, _shown(self.values), _shown(self.node.values))
+        if not shown:
+            return f"record which labels of node {node_name(self.node)} are from the inventory"
+        others = [change for change in shown if change.option != "role"]
         if action == "update" and self.drains:
             action = "drain"
             others = [change for change in others if change.option != "availability"]
@@ -117,6 +121,10 @@ class _Change:
         if others:
             text += f": {', '.join(change.change for change in others)}"
         return text
+
+
+def _shown(values: Mapping[str, Any]) -> Mapping[str, Any]:
+    return {**values, "labels": without_record(values["labels"])} if "labels" in values else values
 
 
 def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
@@ -247,7 +255,9 @@ def _removal(node: Item, forced: bool) -> list[Step]:
 def _values(values: Mapping[str, Any], node: Item, requested: RequestedNodes) -> dict[str, Any]:
     result = dict(values)
     if "labels" in result:
-        kept = {name: value for name, value in node.values["labels"].items() if requested.merge_labels or name.startswith(DATA_LABELS)}
+        # a request with a record has all labels of the inventory
+        current = of_others(node.values["labels"]) if RECORD in result["labels"] else node.values["labels"]
+        kept = {name: value for name, value in current.items() if requested.merge_labels or name.startswith(DATA_LABELS)}
         result["labels"] = {**kept, **result["labels"]}
         for name in requested.removed_labels.get(node.id, ()):
             del result["labels"][name]

@@ -25,11 +25,12 @@ from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.system.host import Host
 from ..._base.system.packages import installed, libraries
 from .apply_start import RolledBack, find_reason, has_credentials, previous_file, remove_previous, restart_or_roll_back, save_previous
-from .config_file import DEFAULT_FILE, read_settings
+from .config_file import DEFAULT_FILE, STATE, Settings, read_settings
 from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
 from .image_store import read_choice
 from .model import effects, known_keys, merge, render, same_settings
+from .own_keys import RECORD_FILE, Record, missing_keys, read_record, record_of, record_text, role_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import certificate_files, follow_swarm, plan_role, role_results, starts_engine
@@ -63,6 +64,8 @@ class DaemonWork(Reconciliation[Daemon]):
         context = HostContext.of(params)
         self._role = None if context.role is None else parse_role(context.role, context.installed)
         self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
+        self._is_whole = bool((context.role or {}).get("_whole"))
+        self._given = params["settings"]
         self._needs = context.needs
         self._bridges = context.bridges
         self.requested = RequestedDaemon(
@@ -99,6 +102,8 @@ class DaemonWork(Reconciliation[Daemon]):
         arguments = self._arguments(unit["ExecStart"], unit["MainPID"] if running else "")
         self._marker = self._read_marker().of(self._process(unit["MainPID"]) if running else "")
         before = settings or {}
+        record = read_record(self._host.read(RECORD_FILE))
+        later = self._request_for_role(before, record, arguments, unit["MainPID"] if running else "")
         after = merge(before, self.requested.settings)
         has_engine = self._host.has("dockerd")
         differ = not same_settings(before, after)
@@ -126,11 +131,26 @@ class DaemonWork(Reconciliation[Daemon]):
             has_previous=self._host.exists(previous_file(self._host)),
             restarted=self._restarted,
             trust=read_trust(after, arguments),
+            record=record,
+            later=later,
         )
         if can_move(before, after, running):
             local = read_local_addresses(None, self._bridges)
             daemon = replace(daemon, bridge=plan_default_bridge(before, self.requested.settings, arguments, local))
         return self._with_folders(daemon, after, unit["MainPID"])
+
+    def _request_for_role(self, current: Settings, record: Record, arguments: tuple[str, ...], pid: str) -> Settings:
+        """Request the removal of our former keys, and the limit of the logs. Returns this limit if Docker must not restart for it."""
+        if not self._role:
+            return {}
+        folder = open_folder(pid) or configured_folder(self._host, arguments, current)
+        is_member = self._host.exists(f"{folder}/{STATE}")
+        is_new = self.requested.swarm and not is_member
+        settings, limit = role_settings(self._given, current, record, arguments, is_whole=self._is_whole, is_new=is_new)
+        self.requested = replace(self.requested, settings=settings)
+        if is_member or not limit:
+            return {}
+        return limit if self._role.restart == "never" or read_containers(self._host, folder) else {}
 
     def _read_version(self) -> tuple[int, ...]:
         self._version = self._version or read_version(self._host.output(Command(("dockerd", "--version"))))
@@ -208,7 +228,7 @@ class DaemonWork(Reconciliation[Daemon]):
         if isinstance(step.call, Commands):
             self._host.do(step.call)
         elif step.action == "write":
-            reload, restart = effects(before.settings or {}, after.settings or {})
+            reload, restart = effects(merge(before.settings or {}, before.later), after.settings or {})
             to_reload = sorted({*before.reload, *reload})
             to_restart = sorted({*before.restart, *restart})
             self._write_marker(to_reload, to_restart)
@@ -216,6 +236,9 @@ class DaemonWork(Reconciliation[Daemon]):
             if before.running and (after.has_previous or after.restarted) and not (before.has_previous and before.restart):
                 save_previous(self._host, self._host.read(self.requested.path))
             write_settings(self.requested.path, render(after.settings or {}))
+            self._write_record(before.record, after.record)
+        elif step.action == "record":
+            self._write_record(before.record, after.record)
         elif step.action == "reload":
             self._host.output(Command(("systemctl", "reload", "docker.service")))
             self._write_marker((), after.restart)
@@ -230,7 +253,19 @@ class DaemonWork(Reconciliation[Daemon]):
             restart_or_roll_back(self._host, self.requested.path, write_settings, self._lost)
         except RolledBack:
             self._rolled_back = True
+            self._record_restored()
             raise
+
+    def _write_record(self, old: Record, new: Record) -> None:
+        if old != new:
+            self._host.write(WriteFile(RECORD_FILE, record_text(new)), 0o600)
+
+    def _record_restored(self) -> None:
+        """Record the keys that a rollback has brought back, so that the next run removes them again."""
+        state, path = self._planned.after, self.requested.path
+        restored = record_of(read_settings(self._host.read(path), path) or {})
+        if self._host.exists(RECORD_FILE):
+            self._write_record(state.record, merge(missing_keys(restored, record_of(state.settings or {})), state.record))
 
     def _lost(self) -> str:
         """Name what the node had before the restart, and lacks now."""
@@ -291,25 +326,14 @@ def write_settings(path: str, text: str) -> None:
     only by its owner and group.
     """
     target = os.path.realpath(path)
-    folder = os.path.dirname(target)
     try:
-        os.makedirs(folder, mode=0o755, exist_ok=True)
-        before = os.stat(target) if os.path.exists(target) else None
-        handle, temporary = tempfile.mkstemp(dir=folder, prefix=".meshwork-")
-        try:
-            with os.fdopen(handle, "w", encoding="utf-8") as file:
-                file.write(text)
-                file.flush()
-                os.fsync(file.fileno())
-            if before:
-                os.chown(temporary, before.st_uid, before.st_gid)
-                os.chmod(temporary, before.st_mode & (0o7770 if has_credentials(text) else 0o7777))
-            os.replace(temporary, target)
-        except OSError:
-            os.unlink(temporary)
-            raise
+        before = os.stat(target)
+    except FileNotFoundError:
+        Host().write(WriteFile(target, text), 0o600)
+        return
     except OSError as error:
         raise CommandFailed(f"Cannot write {path}: {error}") from None
+    Host().write(WriteFile(target, text), before.st_mode & (0o7770 if has_credentials(text) else 0o7777), (before.st_uid, before.st_gid))
 
 
 def options() -> dict[str, Any]:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -20,6 +20,7 @@ from .image_store import NestedOverlay, check_overlay, check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
 from .model import changes, effects, flag_keys, merge, same_settings
+from .own_keys import Record
 from .packages import Versions, missing_libraries, missing_packages
 from .series import NEWEST_TESTED
 from .start_order import StartOrder
@@ -35,10 +36,7 @@ EXPERIMENTAL_NFTABLES = (
     "firewall-backend is nftables, which is experimental in swarm mode. "
     "If Docker does not start with it, set firewall-backend: iptables on all hosts."
 )
-WITHOUT_IPTABLES = (
-    "iptables is false, so Docker creates no firewall rules. Published ports and encrypted networks of a swarm do not work without them. "
-    "Remove the setting."
-)
+WITHOUT_IPTABLES = "iptables is false, so after the next boot no published port answers, and no container reaches another host"
 
 
 @dataclass(frozen=True)
@@ -115,6 +113,10 @@ class Daemon:
     """Read only if the Engine is about to start."""
     backend: BackendFacts | None = None
     """Read only if Docker is to use nftables, or has used it."""
+    record: Record = field(default_factory=dict)
+    """The keys that the role has set."""
+    later: Settings = field(default_factory=dict)
+    """The requested settings that are not worth a restart. They wait for the next one."""
 
 
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -127,7 +129,7 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     before = found.settings or {}
     after = merge(before, {**requested.settings, **found.bridge.added})
     differ = not same_settings(before, after)
-    reload, restart = effects(before, after) if found.running else ((), ())
+    reload, restart = effects(merge(before, found.later), after) if found.running else ((), ())
     reload, restart = _union(found.reload, reload), _union(found.restart, restart)
     steps = []
     if differ:
@@ -149,9 +151,13 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     problems = [] if checking else _missing(requested, found)
     problems += _other_file(requested, found)
     problems += _unfit_for_swarm(requested, found, after) or backend.problems
+    if reload and not restarts:
+        problems += reload_problems(requested.path, found.arguments)
     problems += _set_twice(requested, found, after)
     refused, warnings = _check_state(requested.path, found, after, bool(differ or restart or restarts))
     problems += [*refused, *found.bridge.problems, *found.zones.problems()]
+    refused, faults = _check_rules(requested, found, after)
+    problems += refused
     warnings += found.bridge.warnings
     warnings += [*_firewall_warnings(requested.path, found, after), *backend.warnings]
     refused, slow = _check_overlay(requested, found, after)
@@ -168,11 +174,12 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
         reload=(),
         restart=() if restarts else restart,
         objection="",
+        later={},
         backend=None,
         has_previous=keeps_previous or saves_previous,
         restarted=found.restarted or restarts,
     )
-    return Plan(found, outcome, tuple(steps), tuple(problems), tuple(warnings))
+    return Plan(found, outcome, tuple(steps), tuple(problems), tuple(warnings), tuple(faults))
 
 
 def _plan_backend(path: str, found: Daemon, after: Settings, needs_restart: bool, waits: bool) -> Plan[Daemon]:
@@ -220,9 +227,36 @@ def _check_state(path: str, found: Daemon, after: Settings, acts: bool) -> tuple
     return check_store(path, before, read_choice(after), found.folder, found.containers, found.version)
 
 
+def _check_rules(requested: RequestedDaemon, found: Daemon, after: Settings) -> tuple[list[Problem], list[Problem]]:
+    """Return the problem for a Docker without firewall rules, or the fault if a member has this setting already.
+
+    The old rules stay until the next boot, so nothing shows the harm at first.
+    """
+    if not (requested.swarm or found.member):
+        return [], []
+    if "--iptables=false" in found.arguments:
+        fix, is_old = "remove --iptables=false from the ExecStart of docker.service (systemctl edit docker.service)", True
+    elif after.get("iptables") is False:
+        fix = "set `iptables: null` in engine_daemon, which removes the key. To limit the clients of a port, use swarm_published"
+        is_old = (found.settings or {}).get("iptables") is False
+    else:
+        return [], []
+    problem = Problem(requested.path, WITHOUT_IPTABLES, fix)
+    if not (found.member and is_old):
+        return [problem], []
+    # an old flaw stops no restart in an incident
+    return [], [] if requested.restart else [problem]
+
+
+def reload_problems(path: str, arguments: Sequence[str]) -> list[Problem]:
+    """Return why Docker must not reload: it then keeps only the authorization plugins of the file (moby: reloadConfig)."""
+    if "authorization-plugins" not in flag_keys(arguments):
+        return []
+    reason = "docker.service starts dockerd with --authorization-plugin, and a reload would turn this access control off"
+    return [Problem(path, reason, "move the plugin from ExecStart to `authorization-plugins` in this file, and restart Docker")]
+
+
 def _firewall_warnings(path: str, found: Daemon, after: Settings) -> list[str]:
-    if after.get("iptables") is False:
-        return [WITHOUT_IPTABLES]
     is_new = _uses_nftables(after) and not _uses_nftables(found.settings or {})
     if is_new and found.member and found.version[:2] > NFTABLES_REFUSED[1]:
         return [f"{path}: {EXPERIMENTAL_NFTABLES}"]
@@ -234,7 +268,7 @@ def _uses_nftables(settings: Settings) -> bool:
     features = settings.get("features")
     if isinstance(features, Mapping) and features.get("swarm-nftables"):
         return False
-    return settings.get("firewall-backend") == "nftables" and settings.get("iptables") is not False
+    return settings.get("firewall-backend") == "nftables"
 
 
 def _union(one: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:
@@ -280,6 +314,9 @@ def _unfit_for_swarm(requested: RequestedDaemon, found: Daemon, after: Settings)
     if after.get("live-restore") is True:
         reason = f"live-restore is true. {effect} ({INCOMPATIBLE})"
         problems.append(Problem(requested.path, reason, "set live-restore: false, or live-restore: null to remove the key"))
+    for key in ("cluster-store", "cluster-advertise"):
+        if after.get(key):
+            problems.append(Problem(requested.path, f"{key} is set. {effect}", f"set {key}: null to remove the key"))
     first, last = NFTABLES_REFUSED
     starting = requested.next_version or found.version[:2]
     # a build that runs in a swarm with this setting supports it

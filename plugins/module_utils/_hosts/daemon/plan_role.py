@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import ssl
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -30,6 +30,7 @@ from .installation import (
 )
 from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
+from .own_keys import RECORD_FILE, record_of
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, write_step
 from .role import Role, SwarmEngines
 from .series import series, untested_lines
@@ -78,8 +79,16 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     reason = _reason(installation, after) if role.restart == "never" else ""
     if reason:
         warnings.append(f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.")
-    all_steps = (*installs, *steps, *settings.steps)
-    return Plan(found, after, all_steps, tuple(problems), (*settings.warnings, *warnings))
+    record = record_of(requested.settings)
+    all_steps = (*installs, *steps, *_with_record(settings.steps, found.record != record))
+    return Plan(found, replace(after, record=record), all_steps, tuple(problems), (*settings.warnings, *warnings), settings.faults)
+
+
+def _with_record(steps: Sequence[Step], is_outdated: bool) -> Sequence[Step]:
+    """Add a step for the record of our keys, unless the step that writes the settings takes care of it."""
+    if not is_outdated or any(step.action == "write" for step in steps):
+        return steps
+    return (Step("record", RECORD_FILE, "record which keys of daemon.json are from engine_daemon", Work(f"write {RECORD_FILE}")), *steps)
 
 
 def _new_engine(role: Role, installation: Installation, system: System) -> str:

@@ -2,20 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What keeps the disk from filling: the timer that prunes images and build cache, and the size limit of container logs."""
+"""The timer that prunes images and build cache."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
-
-from ..daemon.model import flag_keys, merge
 from .files import NOTE, PRUNE_SCRIPT, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE
 
-UNLIMITED_LOGS = (
-    "Container logs have no size limit, and can fill the disk. Set `engine_daemon: {log-driver: local}`, or `log-opts: {max-size: 20m}` "
-    "there. Only new containers get the limit."
-)
 # `docker image prune --all` would also remove images that were built on the host or copied to it. No node could pull them again.
 _SCRIPT = r"""
 # Removes unused images and build cache that are older than $1 days. An image with a name stays unless it came from a registry.
@@ -94,15 +86,3 @@ def prune_files(days: int) -> dict[str, str | None]:
     )
     texts = {PRUNE_SCRIPT: _SCRIPT.lstrip(), PRUNE_SERVICE_FILE: service, PRUNE_TIMER_FILE: timer}
     return {path: NOTE + text if days else None for path, text in texts.items()}
-
-
-def logs_unlimited(current: Mapping[str, Any], requested: Mapping[str, Any], arguments: Sequence[str]) -> bool:
-    """Return whether logs grow without end after daemon.json has the `requested` settings. The `arguments` of dockerd can set others.
-
-    Only the default driver has no limit: `local` rotates by default, and the others send the logs elsewhere.
-    """
-    settings = merge(current, requested)
-    options = settings.get("log-opts")
-    limited = isinstance(options, Mapping) and "max-size" in options
-    by_flag = {"log-driver", "log-opts"} & {*flag_keys(arguments)}
-    return settings.get("log-driver", "json-file") == "json-file" and not (limited or by_flag)

@@ -10,7 +10,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ..._base.core.context import HostContext
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.values import text
 from .sysctl import canonical, dotted
@@ -250,8 +249,6 @@ class Desired:
     unmanaged: bool | None = None
     offload: str | None = None
     prune_days: int | None = None
-    daemon: Mapping[str, Any] | None = None
-    """The settings that the run will write to daemon.json. Only the plan of the site has them, and checks the logs with them."""
 
     @property
     def features(self) -> tuple[Feature, ...]:
@@ -288,7 +285,6 @@ def parse_host(options: Mapping[str, Any]) -> Desired:
         unmanaged=options.get("interfaces_unmanaged"),
         offload=options.get("offload_workaround"),
         prune_days=days,
-        daemon=HostContext.of(options).daemon,
     )
 
 

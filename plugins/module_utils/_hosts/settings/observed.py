@@ -43,7 +43,6 @@ class Observed:
     - `docker_forwards`: whether dockerd turns on ip_forward when it starts
     - `with_docker`: what the installation of Docker will bring: "iptables", "modules" of the kernel
     - `timer`: the states of the timer that prunes images, of "active" and "enabled". None without systemd
-    - `logs_unlimited`: whether container logs will have no size limit
     - `needrestart`: whether this program is installed
     - `is_arm32_on_64`: whether the programs have 32 bits and the kernel is for 64-bit ARM, as on the 32-bit Raspberry Pi OS
     - `outer`: the outer host, if this host is a container
@@ -67,7 +66,6 @@ class Observed:
     docker_forwards: bool = True
     with_docker: tuple[str, ...] = ()
     timer: frozenset[str] | None = frozenset()
-    logs_unlimited: bool = False
     needrestart: bool = False
     lacks_memory_cgroup: bool = False
     blocks: Mapping[str, Block] = field(default_factory=dict)

@@ -14,7 +14,7 @@ from ..._base.core.docker_names import NEW_VXLAN
 from ..._base.core.plan import Plan, Problem, Step
 from .blocked_modules import lost_at_boot
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
-from .disk import UNLIMITED_LOGS, prune_files
+from .disk import prune_files
 from .files import (
     ENGINE_FILE,
     FILES,
@@ -80,8 +80,6 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
     if desired.prune_days and found.timer is None:
         problems += (NO_SYSTEMD,)
     warnings = tuple(_warnings(parameters, found))
-    if found.logs_unlimited:
-        warnings += (UNLIMITED_LOGS,)
     if found.lacks_memory_cgroup:
         warnings += (f"{NO_MEMORY_CGROUP}.",)
     if found.outer:

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command
-from ..._base.core.docker_names import NEW_VXLAN, PID_FILE
+from ..._base.core.docker_names import NEW_VXLAN
 from ..._base.core.errors import SwarmError
 from ..._base.system.distribution import is_container, lacks_extra_modules, lacks_memory_cgroup
 from ..._base.system.host import Host
@@ -28,7 +28,6 @@ from ..daemon.config_file import DEFAULT_FILE
 from ..daemon.config_file import read_settings as daemon_settings
 from ..daemon.firewall_backend import DROP_IN
 from . import blocked_modules
-from .disk import logs_unlimited
 from .files import (
     DOCKER_INTERFACES,
     FILES,
@@ -109,7 +108,6 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         timer=_timer(host, files),
         lacks_memory_cgroup=lacks_memory_cgroup(host),
         needrestart=host.exists(NEEDRESTART_FOLDER),
-        logs_unlimited=desired.daemon is not None and logs_unlimited(read_daemon_settings(host), desired.daemon, _daemon_arguments(host)),
     )
 
 
@@ -135,11 +133,6 @@ def read_daemon_settings(host: Host) -> Mapping[str, Any]:
         return daemon_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
     except SwarmError:
         return {}
-
-
-def _daemon_arguments(host: Host) -> list[str]:
-    process = (host.read(PID_FILE) or "").strip()
-    return (host.read(f"/proc/{process}/cmdline") or "").split("\0")[1:] if process.isdigit() else []
 
 
 def _timer(host: Host, files: Mapping[str, str]) -> frozenset[str] | None:

@@ -54,6 +54,8 @@ def find_waiting_engines(run: Run) -> Json:
 def configure_engine(run: Run) -> Json:
     """Return the options of daemon_config. The module decides on the host what it lacks."""
     role = run.own.options("engine", *VARIABLES)
+    # a play that lacks the variable does not know the keys of the inventory
+    role["_whole"] = run.with_plan or bool(run.own.engine_daemon)
     options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)

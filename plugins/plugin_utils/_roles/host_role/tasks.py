@@ -38,8 +38,6 @@ def configure_kernel(run: Run) -> Json:
     options.update(
         own.options("host", "state", "encrypted", "nodes", "sysctls", "interfaces_unmanaged", "offload_workaround", "prune_days")
     )
-    if run.planning:
-        options["_daemon"] = own.engine_daemon
     return options
 
 

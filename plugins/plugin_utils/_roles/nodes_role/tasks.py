@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
+from ....module_utils._cluster.nodes.own_labels import with_record
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import NODES_INFO
@@ -55,7 +56,10 @@ def update_nodes(run: Run) -> Json:
     for name in run.active:
         own, role = run.site[name], _role(run, name, managers)
         entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
-        if own.nodes_labels or "swarm_labels" in own.raw:
+        # a play with labels of its own changes only these
+        if run.own.value("nodes_merge_labels") and (run.with_plan or own.source("nodes_labels") == "swarm_labels"):
+            entry["labels"] = with_record(own.nodes_labels)
+        elif own.nodes_labels or "swarm_labels" in own.raw:
             entry["labels"] = own.nodes_labels
         if own.nodes_availability:
             entry["availability"] = own.nodes_availability

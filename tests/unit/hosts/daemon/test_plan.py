@@ -129,7 +129,6 @@ UNIT_FIX = "from the ExecStart of docker.service (systemctl edit docker.service)
         ),
         (requested(), Daemon({"firewall-backend": "nftables"}, version=(29, 8), member=True, running=True), []),
         (requested(firewall_backend="nftables"), Daemon({}, version=(29, 10)), []),
-        (requested(firewall_backend="nftables", iptables=False), Daemon({}, version=(29, 4)), []),
         (
             requested(mtu="big"),
             Daemon({}, objection="cannot unmarshal string into Go struct field Config.mtu of type int"),
@@ -159,11 +158,6 @@ def test_missing_packages_and_libraries_are_problems() -> None:
     ]
     complete = replace(found, packages={**found.packages, "docker-ce": ("5:28.5-1",)}, libraries={"docker": "7.1", "pyroute2": "0.7"})
     assert problems(daemon, complete) == []
-
-
-def test_a_warning_for_a_swarm_without_iptables() -> None:
-    (warning,) = plan_daemon(requested(iptables=False), Daemon({})).warnings
-    assert "Published ports and encrypted networks of a swarm do not work" in warning
 
 
 def test_experimental_nftables_is_a_warning() -> None:

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.disk import UNLIMITED_LOGS, logs_unlimited, prune_files
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.disk import prune_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.files import PRUNE_SCRIPT
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import FEATURES, OPTIONS, parse_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.observed import Observed
@@ -108,23 +108,6 @@ def test_only_old_unused_images_that_a_node_can_pull_again_are_removed(tmp_path:
         assert "Kept shop:1: its registry does not confirm that it has the image: manifest unknown" in done.stdout
         assert "Kept login/shop:2: its registry needs a login" in done.stdout
     assert not done.stderr
-
-
-@pytest.mark.parametrize(
-    ("current", "requested", "arguments", "unlimited"),
-    [
-        ({}, {}, ["-H", "fd://"], True),
-        ({"log-opts": {"max-file": "3"}}, {"log-driver": "json-file"}, [], True),
-        ({"log-opts": {"max-size": "20m"}}, {"log-opts": None}, [], True),
-        ({"log-opts": {"max-size": "20m"}}, {"log-opts": {"max-file": "3"}}, [], False),
-        ({}, {"log-driver": "local"}, [], False),
-        ({}, {}, ["--log-driver=journald"], False),
-        ({}, {}, ["--log-opt", "max-size=20m"], False),
-    ],
-)
-def test_only_json_file_without_a_size_is_unlimited(current: Any, requested: Any, arguments: list[str], unlimited: bool) -> None:
-    found = replace(READY, logs_unlimited=logs_unlimited(current, requested, arguments))
-    assert plan(found).warnings == ((UNLIMITED_LOGS,) if unlimited else ())
 
 
 def test_needrestart_leaves_the_timers_and_other_units_alone() -> None:

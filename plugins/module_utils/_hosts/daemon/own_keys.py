@@ -1,0 +1,118 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The keys of daemon.json that the role `engine` has set. Others write to this file, too, so only these go with their lines."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ..._base.core.formats import read_json, write_json
+from .config_file import Settings
+from .model import flag_keys, merge
+
+RECORD_FILE = "/var/lib/meshwork-swarm/daemon-keys.json"
+LOG_LIMIT = {"max-size": "20m", "max-file": "5"}
+"""As in the log driver `local`. The default driver has no limit of its own."""
+Record = Mapping[str, Any]
+"""The shape of the settings, with a digest in place of each value, since values can be credentials."""
+
+
+def record_of(settings: Settings) -> dict[str, Any]:
+    """Return the record of the keys that have a value."""
+    given = {name: value for name, value in settings.items() if value is not None}
+    record = {name: record_of(value) if isinstance(value, Mapping) else _digest(value) for name, value in given.items()}
+    return {name: value for name, value in record.items() if value}
+
+
+def _digest(value: Any) -> str:
+    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:8]
+
+
+def read_record(text: str | None) -> Record:
+    """Parse the file. A damaged one names no key. Raises SwarmError for a newer format."""
+    try:
+        keys = read_json("daemon-keys", text or "{}", RECORD_FILE).get("keys")
+    except ValueError:
+        return {}
+    return keys if isinstance(keys, dict) else {}
+
+
+def record_text(record: Record) -> str:
+    """Return the content of the file."""
+    return write_json("daemon-keys", {"keys": record}) + "\n"
+
+
+def missing_keys(record: Record, other: Record) -> dict[str, Any]:
+    """Return the part of a record whose keys the `other` one lacks."""
+    missing = {name: value for name, value in record.items() if name not in other}
+    for name, value in record.items():
+        if isinstance(value, Mapping) and isinstance(other.get(name), Mapping) and (nested := missing_keys(value, other[name])):
+            missing[name] = nested
+    return missing
+
+
+def own_settings(current: Settings, record: Record) -> dict[str, Any]:
+    """Return the current settings that still have their recorded value. A key that another program has changed since is its key."""
+    own: dict[str, Any] = {}
+    for name, value in current.items():
+        recorded = record.get(name)
+        if isinstance(value, Mapping) and isinstance(recorded, Mapping):
+            if nested := own_settings(value, recorded):
+                own[name] = nested
+        elif recorded == _digest(value):
+            own[name] = value
+    return own
+
+
+def with_removals(requested: Settings, own: Settings, current: Settings) -> dict[str, Any]:
+    """Return the requested settings, with None for each of our `own` whose line is gone."""
+    result = dict(requested)
+    for name, value in own.items():
+        if name not in requested and value == current[name]:
+            result[name] = None
+        elif isinstance(value, Mapping) and isinstance(requested.get(name, {}), Mapping):
+            result[name] = with_removals(requested.get(name, {}), value, current[name])
+    return result
+
+
+def log_limit(requested: Settings, own: Settings, current: Settings, arguments: Sequence[str], is_new: bool) -> Settings:
+    """Return the settings that limit the logs, unless the user or another program has chosen otherwise.
+
+    Only a new host gets them. It keeps them while they are ours, and loses them with another driver, which would refuse them.
+    """
+    after = merge(current, with_removals(requested, own, current))
+    options, given = after.get("log-opts", {}), requested.get("log-opts", {})
+    if after.get("log-driver", "json-file") != "json-file" or {"log-driver", "log-opts"} & flag_keys(arguments).keys():
+        return {}
+    if not (isinstance(options, Mapping) and isinstance(given, Mapping)) or given.get("max-size", "") is None:
+        return {}
+    names = LOG_LIMIT if is_new and "max-size" not in options else own.get("log-opts", {})
+    limit = {name: value for name, value in LOG_LIMIT.items() if name in names and name not in {**options, **given}}
+    return {"log-opts": limit} if limit else {}
+
+
+def overlaid(first: Settings, second: Settings) -> dict[str, Any]:
+    """Return both requests as one, in which the second wins. Unlike `merge`, it keeps None."""
+    result = {**first, **second}
+    for name, value in second.items():
+        if isinstance(value, Mapping) and isinstance(first.get(name), Mapping):
+            result[name] = overlaid(first[name], value)
+    return result
+
+
+def role_settings(
+    given: Settings, current: Settings, record: Record, arguments: Sequence[str], *, is_whole: bool, is_new: bool
+) -> tuple[Settings, Settings]:
+    """Return what the role requests for the settings that it was `given`, and the part of it that is the limit of the logs.
+
+    Unless these settings are the `whole` of the inventory, no key goes.
+    """
+    own = own_settings(current, record)
+    requested = given if is_whole else overlaid(own, given)
+    limit = log_limit(requested, own, current, arguments, is_new)
+    return with_removals(overlaid(limit, requested), own, current), limit

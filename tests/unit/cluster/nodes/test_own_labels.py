@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A label that the inventory has set goes with its line. Those of others stay."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import RECORD, with_record
+from fakes.engine import FakeEngine
+
+
+@pytest.fixture
+def label(run_module):
+    """Sets the labels of a node that has `old` and `zone` from the docker CLI. Returns its labels, and the steps."""
+    engine = FakeEngine()
+    engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
+    ((node_id, node),) = engine.managed().nodes.items()
+    node["Spec"]["Labels"] = {"old": "1", "zone": "a"}
+
+    def run(labels):
+        result = run_module("nodes", engine, {"nodes": [{"id": node_id, "labels": labels}]})
+        assert not result["failed"], result["msg"]
+        return result["nodes"][0]["labels"], " ".join(step["description"] for step in result["steps"])
+
+    return run
+
+
+def test_taking_over_removes_nothing(label):
+    assert label(with_record({})) == ({"old": "1", "zone": "a"}, "")
+    labels, steps = label(with_record({"zone": "a"}))
+    assert labels == {"old": "1", "zone": "a", RECORD: '["zone"]'} and steps.startswith("record which labels")
+    assert label(with_record({"zone": "a"})) == (labels, "")
+
+
+def test_a_label_goes_with_its_line(label):
+    label(with_record({"zone": "a", "disk": "ssd"}))
+    labels, steps = label(with_record({"zone": "a"}))
+    assert "disk" not in labels and "disk" in steps and RECORD not in steps
+    assert label(with_record({}))[0] == {"old": "1"}
+
+
+def test_the_task_of_a_module_changes_only_what_it_names(label):
+    label(with_record({"zone": "a"}))
+    label({"mine": "1"})
+    assert label(with_record({}))[0] == {"old": "1", "mine": "1"}
+
+
+def test_a_damaged_record_removes_nothing(label):
+    label({RECORD: "zone"})
+    assert label(with_record({}))[0] == {"old": "1", "zone": "a"}

@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A key of engine_daemon goes with its line, a new host limits its logs, and settings that break a swarm do not pass."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import merge
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import (
+    LOG_LIMIT,
+    missing_keys,
+    read_record,
+    record_of,
+    record_text,
+    role_settings,
+)
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+
+LIMITED = {"log-opts": LOG_LIMIT}
+MEMBER = Daemon({}, running=True, member=True)
+
+
+class File:
+    """daemon.json and the record of one host."""
+
+    def __init__(self, settings=None, arguments=()):
+        self.settings, self.text, self.arguments = settings or {}, None, arguments
+
+    def run(self, given, is_new=False, is_whole=True):
+        states = []
+        for _each in ("run", "second run"):
+            record = read_record(self.text)
+            requested, _limit = role_settings(given, self.settings, record, self.arguments, is_whole=is_whole, is_new=is_new)
+            self.settings, self.text = merge(self.settings, requested), record_text(record_of(requested))
+            states.append((self.settings, self.text))
+        assert states[0] == states[1]
+        return self.settings
+
+
+def test_only_our_keys_go_with_their_lines():
+    theirs = {"mtu": 1400, "features": {"cdi": True}}
+    file = File({**theirs, "debug": True})
+    assert file.run({}) == {**theirs, "debug": True}
+    file.run({"debug": True, "features": {"buildkit": True}, "proxies": {"http-proxy": "http://me:planted@proxy"}})
+    assert "planted" not in file.text
+    assert file.run({}) == theirs
+
+
+def test_a_key_that_another_program_has_changed_stays():
+    file = File()
+    file.run({"mtu": 1400})
+    file.settings = {"mtu": 9000}
+    assert file.run({}) == {"mtu": 9000}
+
+
+def test_a_play_without_the_variable_removes_and_forgets_nothing():
+    file = File()
+    file.run({"debug": True})
+    assert file.run({}, is_whole=False) == {"debug": True}
+    assert file.run({}) == {}
+
+
+def test_the_limit_of_the_logs_stays_until_the_user_chooses_otherwise():
+    file = File()
+    assert file.run({}, is_new=True) == file.run({}) == LIMITED
+    assert file.run({"log-opts": {"max-size": "1g"}}) == {"log-opts": {**LOG_LIMIT, "max-size": "1g"}}
+    assert file.run({}) == LIMITED
+    assert file.run({"log-driver": "journald"}) == {"log-driver": "journald"}
+
+
+@pytest.mark.parametrize(
+    ("current", "given", "arguments"),
+    [
+        ({"log-driver": "journald"}, {}, ()),
+        ({"log-opts": {"max-size": "1m"}}, {}, ()),
+        ({}, {"log-driver": "local"}, ()),
+        ({}, {"log-opts": {"max-size": "1m"}}, ()),
+        ({}, {"log-opts": {"max-size": None}}, ()),
+        ({}, {"log-opts": None}, ()),
+        ({}, {}, ("--log-opt", "max-size=1m")),
+    ],
+)
+def test_a_choice_about_logs_gets_no_limit(current, given, arguments):
+    assert File(current, arguments).run(given, is_new=True) == merge(current, given)
+
+
+@pytest.mark.parametrize(("later", "restart"), [({}, ("log-opts",)), (LIMITED, ())])
+def test_a_docker_in_use_does_not_restart_for_the_limit(later, restart):
+    plan = plan_daemon(RequestedDaemon(DEFAULT_FILE, LIMITED), Daemon(running=True, later=later))
+    assert (plan.after.settings, plan.after.restart) == (LIMITED, restart)
+
+
+def test_the_keys_that_a_rollback_brings_back():
+    assert missing_keys({"a": "1", "b": {"c": "2", "d": "3"}, "e": "4"}, {"b": {"c": "5"}, "e": "4"}) == {"a": "1", "b": {"d": "3"}}
+
+
+def test_iptables_false_is_refused_and_an_existing_one_is_a_fault_until_it_is_removed():
+    requested = RequestedDaemon(DEFAULT_FILE, {"iptables": False})
+    assert "swarm_published" in str(plan_daemon(requested, MEMBER).problems[0])
+    assert not plan_daemon(replace(requested, swarm=False), Daemon()).problems
+    old = replace(MEMBER, settings={"iptables": False})
+    plan = plan_daemon(RequestedDaemon(DEFAULT_FILE, {}), old)
+    assert not plan.problems and "`iptables: null`" in str(plan.faults[0])
+    for harmless in (RequestedDaemon(DEFAULT_FILE, {"iptables": None}), RequestedDaemon(DEFAULT_FILE, {}, restart=True)):
+        plan = plan_daemon(harmless, old)
+        assert plan.steps and not plan.problems and not plan.faults
+
+
+@pytest.mark.parametrize(("settings", "is_refused"), [({"debug": True}, True), ({"mtu": 1400}, False), ({}, False)])
+def test_no_reload_drops_an_authorization_plugin(settings, is_refused):
+    plan = plan_daemon(RequestedDaemon(DEFAULT_FILE, settings), replace(MEMBER, arguments=("--authorization-plugin=opa",)))
+    assert bool(plan.problems) == is_refused
