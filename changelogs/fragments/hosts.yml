@@ -16,6 +16,9 @@ breaking_changes:
   - >-
     ``iptables: false`` in ``daemon.json`` is refused, and a run fails at its end for a member that has it already. Write ``engine_daemon: {iptables:
     null}``, and limit ports with ``swarm_published``. ``cluster-store`` and ``cluster-advertise`` are refused, too.
+  - >-
+    With ``edge_certificates``, the edge answers HTTP requests with a redirect to HTTPS. To serve routes over HTTP, too, write
+    ``edge_redirect_to_https: false``. Behind another proxy that ends TLS, add it to ``edge_trusted_proxies``.
 bugfixes:
   - >-
     No run reloads a Docker that has ``--authorization-plugin`` on its command line, because the reload turned the plugin off. The run refuses, and

@@ -44,9 +44,8 @@ argument_specs:
         type: str
         default: ""
       edge_redirect_to_https:
-        description: Redirect HTTP requests to HTTPS. With O(edge_certificates), the redirect goes to O(edge_https_port).
+        description: Redirect HTTP requests to HTTPS, with O(edge_certificates) to O(edge_https_port). By default on with O(edge_certificates).
         type: bool
-        default: false
       edge_trusted_proxies:
         description: >-
           Addresses and subnets of proxies whose C(X-Forwarded-For) and C(X-Forwarded-Proto) HAProxy keeps. It removes these headers from the requests of all

@@ -12,6 +12,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn
+from jinja2.nativetypes import NativeEnvironment
 
 ROLE = Path(__file__).resolve().parents[4] / "roles" / "edge"
 NODE = {"id": "n1", "hostname": "node1", "address": "fd00::1", "state": "ready", "availability": "active"}
@@ -25,6 +26,8 @@ def service(name: str, **labels: str) -> dict[str, Any]:
 def planned(*services: dict[str, Any], host: Any = None, own: Any = None, **variables: Any) -> dict[str, Any]:
     """The plan with the variables that the role passes."""
     known = {**yaml.safe_load((ROLE / "defaults" / "main.yml").read_text()), **variables}
+    if isinstance(known["edge_redirect_to_https"], str):
+        known["edge_redirect_to_https"] = NativeEnvironment().from_string(known["edge_redirect_to_https"]).render(known)
     passed = {
         name: known[text.strip("{ }")]
         for name, text in yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__edge_variables"].items()
@@ -35,6 +38,14 @@ def planned(*services: dict[str, Any], host: Any = None, own: Any = None, **vari
 def configuration(*services: dict[str, Any], **variables: Any) -> list[str]:
     """The lines of the configuration."""
     return [line.strip() for line in planned(*services, **variables)["configuration"].splitlines()]
+
+
+@pytest.mark.parametrize(
+    ("variables", "redirects"),
+    [({}, False), ({"edge_certificates": "/x.pem"}, True), ({"edge_certificates": "/x.pem", "edge_redirect_to_https": False}, False)],
+)
+def test_with_certificates_http_is_redirected(variables: dict[str, Any], redirects: bool) -> None:
+    assert any("redirect scheme https" in line for line in configuration(**variables)) == redirects
 
 
 def test_forwarded_headers_of_clients_are_removed() -> None:
