@@ -117,7 +117,8 @@ class Swarm:
             self.rotation = None
         for due, task in self.starting:
             if due <= self.now and task["Status"]["State"] == "preparing":
-                documents.start_task(task, self.failing.get(task["Spec"]["ContainerSpec"]["Image"]))
+                image = task["Spec"]["ContainerSpec"]["Image"]
+                documents.start_task(task, self.failing.get(image, self.failing.get(image.partition("@")[0])))
         self.continue_jobs()
         self.end_tasks()
 

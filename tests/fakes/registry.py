@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.image_names import HUB, registry_of
 
 from .refusal import Refusal
 
@@ -21,6 +22,7 @@ class Registry:
     """Has all images but the `missing` ones. If it has `passwords`, it wants one of them.
 
     A new entry in `builds` moves a tag. `error` is raised in place of each answer.
+    An image of Docker Hub has a digest only if it is in `builds`, so that tests of other subjects find it under its plain name.
     """
 
     passwords: set[str] = field(default_factory=set)
@@ -43,7 +45,6 @@ class Registry:
         if image in self.missing:
             raise Refusal(404, "manifest unknown: manifest unknown")
         platforms = [{"architecture": name, "os": "linux"} for name in self.architectures.get(image.partition("@")[0], ())]
-        return {
-            "Platforms": platforms or None,
-            "Descriptor": {"digest": "sha256:" + hashlib.sha256(self.builds.get(image, image).encode()).hexdigest()},
-        }
+        digest = "sha256:" + hashlib.sha256(self.builds.get(image, image).encode()).hexdigest()
+        has_digest = image in self.builds or registry_of(image) != HUB
+        return {"Platforms": platforms or None, "Descriptor": {"digest": digest if has_digest else ""}}

@@ -94,7 +94,7 @@ def test_the_plugins_of_a_new_swarm_are_not_known(run_module: Runner) -> None:
 )
 def test_architecture(swarm: Swarm, old: list[str], new: list[str], kind: str) -> None:
     swarm.engine.distribution.architectures = {"shop/web:1": old, "shop/web:2": new}
-    swarm.create(WEB)
+    swarm.create(WEB | {"check_image": False})
     assert swarm.deploy(NEXT).startswith(kind)
 
 
@@ -102,7 +102,7 @@ def test_architecture_of_some_nodes(swarm: Swarm) -> None:
     describe(swarm, "node3", Platform={"Architecture": "aarch64", "OS": "linux"})
     swarm.engine.distribution.architectures = {"shop/web:1": ["amd64"]}
     outcome = swarm.deploy(WEB)
-    assert outcome.startswith("warned") and "cannot start on node3." in outcome
+    assert outcome.startswith("refused") and "cannot start on node3." in outcome
     assert swarm.deploy(WEB | on("node3")).startswith("refused")
     assert swarm.deploy(WEB | NEW_ENV | {"placement": {"constraints": ["node.platform.arch != aarch64"]}}) == "silent"
 
@@ -113,6 +113,7 @@ def test_architecture_of_some_nodes(swarm: Swarm) -> None:
     [(NEXT, "refused"), (NEXT | START_FIRST, "warned"), (NEXT | {"check_image": False}, "silent"), (WEB | NEW_ENV, "silent")],
 )
 def test_rate_limit(swarm: Swarm, error: Refusal, change: dict[str, Any], kind: str) -> None:
+    swarm.engine.distribution.builds["shop/web:1"] = "one"
     swarm.create(WEB | on("node2"))
     swarm.engine.distribution.error = error
     outcome = swarm.deploy(change)

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import is_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries import logins
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.image_names import image_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.approval import compare_plans
@@ -80,8 +80,10 @@ class Shop:
         return {document["Spec"]["Name"]: document for document in self.engine.get(f"/{kind}") if not is_record(document)}
 
     def tags(self) -> dict[str, str]:
-        services = self.objects("services").items()
-        return {name: service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"].rpartition(":")[2] for name, service in services}
+        return {name: image.partition("@")[0].rpartition(":")[2] for name, image in self.images().items()}
+
+    def images(self) -> dict[str, str]:
+        return {name: image_of(service["Spec"]) for name, service in self.objects("services").items()}
 
     def update_by_hand(self, **query: str) -> None:
         web = self.objects("services")["shop_web"]
@@ -278,12 +280,29 @@ def test_tag_that_was_not_pushed_is_a_problem(shop: Shop, public: bool) -> None:
 
 
 @pytest.mark.parametrize("refusal", [Refusal(404, "manifest unknown"), Refusal(403, "denied: no access")])
-def test_images_that_only_workers_have_are_deployed_with_a_warning(shop: Shop, refusal: Refusal) -> None:
+def test_next_release_of_an_image_that_only_workers_have_is_deployed(shop: Shop, refusal: Refusal) -> None:
     shop.add_worker()
     shop.registry.error = refusal
-    for tag in ("1", "2"):
-        assert "Tasks can fail on nodes that do not have the image" in shop.plan(tag).warnings[0]
-        assert shop.deploy(tag)
+    shop.entry = {"check_image": False}
+    shop.deploy("1")
+    shop.entry = {}
+    assert "Tasks can fail on nodes that do not have the image" in shop.plan("2").warnings[0]
+    assert shop.deploy("2")
+    assert shop.images() == {"shop_web": f"{REGISTRY}/web:2"}
+
+
+@pytest.mark.parametrize("exists", [False, True])
+def test_image_that_neither_its_registry_nor_a_known_node_has_is_refused(shop: Shop, exists: bool) -> None:
+    shop.add_worker()
+    if exists:
+        shop.deploy()
+    image = f"{REGISTRY}/library/postgres:177"
+    shop.registry.missing.add(image)
+    shop.compose["services"] = {"web": {**WEB, "image": image}}
+    (problem,) = shop.plan().problems
+    assert f"does not have the image {image}" in problem and "check_image: false" in problem
+    shop.engine.images[image] = {"Id": "sha256:1"}
+    assert shop.plan().problems == shop.plan().warnings == ()
 
 
 def test_service_can_have_credentials_that_the_run_does_not_know(shop: Shop) -> None:
@@ -321,41 +340,6 @@ def test_registry_that_does_not_answer_is_a_warning(shop: Shop, error: Exception
     assert shop.deploy("2")
 
 
-def test_moved_tag_is_named_until_the_tasks_are_replaced(shop: Shop) -> None:
-    shop.deploy("latest")
-    assert shop.plan("latest").warnings == ()
-    shop.registry.builds[f"{REGISTRY}/web:latest"] = "v2"
-    shop.compose["services"]["web"] = {**WEB, "deploy": {"replicas": 3}}
-    shop.deploy("latest")
-    (warning,) = shop.plan("latest").warnings
-    assert "web:latest has moved" in warning and "digests: true" in warning
-    shop.compose["services"]["web"]["environment"] = {"A": "b"}
-    shop.deploy("latest")
-    assert shop.plan("latest").warnings == ()
-
-
-def test_moved_tag_is_not_named_after_a_reboot_has_pulled_it(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
-    shop.deploy("latest")
-    shop.registry.builds[f"{REGISTRY}/web:latest"] = "v2"
-    pulled = "sha256:" + hashlib.sha256(b"v2").hexdigest()
-    assert len(shop.plan("latest").warnings) == 1
-    shop.engine.images["sha256:2"] = {"Id": "sha256:2", "RepoDigests": [f"{REGISTRY}/web@{pulled}"]}
-    ask = shop.engine.get
-    containers = [{"Id": task["Status"]["ContainerStatus"]["ContainerID"], "ImageID": "sha256:2"} for task in ask("/tasks")]
-    monkeypatch.setattr(
-        shop.engine, "get", lambda path, *rest, **query: containers if path == "/containers/json" else ask(path, *rest, **query)
-    )
-    assert shop.plan("latest").warnings == ()
-
-
-def test_site_without_changes_asks_no_registry(shop: Shop) -> None:
-    shop.options = {"_compare_tags": False}
-    shop.deploy()
-    shop.registry.asked.clear()
-    shop.plan()
-    assert shop.registry.asked == []
-
-
 @pytest.mark.parametrize("reviewed_with", ["first", "second"])
 def test_approved_plan_holds_for_a_new_token_but_not_for_another_user(shop: Shop, reviewed_with: str) -> None:
     shop.compose["services"]["db"] = {"image": f"{REGISTRY}/db:1"}
@@ -377,24 +361,12 @@ def test_approved_plan_with_the_digests_of_another_version_needs_a_new_review(sh
     assert difference.startswith("with other values")
 
 
-def test_rollback_after_a_moved_tag_starts_the_earlier_build(shop: Shop) -> None:
-    image = f"{REGISTRY}/web:latest"
-    shop.entry = {"on_failure": "rollback"}
-    shop.deploy("latest")
-    shop.registry.builds[image] = "broken"
-    shop.engine.managed().failing[image] = 1
-    shop.compose["services"]["web"] = {**WEB, "environment": {"A": "b"}}
-    assert "the new tasks run another build" in shop.plan("latest").warnings[0]
-    assert "  Serving: the previous version, after a rollback" in shop.apply("latest")["failures"]["shop_web"]
-    assert shop.tags() == {"shop_web": hashlib.sha256(image.encode()).hexdigest()}
-
-
 def test_rollback_keeps_the_new_token(shop: Shop) -> None:
     shop.deploy()
     shop.login["password"] = "second"
     shop.deploy("2")
     first, second = [call for call in shop.engine.done if call.path.startswith("/services/")][-2:]
-    assert first.auth == second.auth and first.body["TaskTemplate"]["ContainerSpec"]["Image"].endswith(":1")
+    assert first.auth == second.auth and "/web:1@" in image_of(first.body)
     shop.update_by_hand(rollback="previous")
     assert [change for change in shop.plan("1").changes if change.action != "wait"] == []
 

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import copy
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -20,7 +19,7 @@ from ..._base.core.wording import list_names
 from ..spec.image_names import HUB, familiar, image_of, registry_of
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
-"""The image of a service with the digest that its tag had when the tasks were last replaced."""
+"""Versions 1.x stored no digest in the image of a service. This label has the image with the digest that its tag had."""
 WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry"
 # The Engine returns some answers of a registry as HTTP 500, with their text.
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
@@ -98,13 +97,11 @@ class Pull:
 class Copies:
     """What a manager knows about an image that its registry does not return.
 
-    `on_a_node`: this node has the image, or a task has run with it. `only_here`: no other node can
-    run the service. `from_registry`: its current image came from the same repository of the registry.
+    `on_a_node`: this node has the image, or a task has run with it. `may_be_loaded`: another node can have built or loaded it.
     """
 
     on_a_node: bool
-    only_here: bool
-    from_registry: bool
+    may_be_loaded: bool
 
 
 def read_answer(document: Document) -> Answer:
@@ -137,7 +134,7 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
         return f"image {pull.image}: {pull.registry} did not answer, so the plan could not test the pull ({answer.error})."
     # Docker Hub denies each name that does not exist, such as that of a local build
     local_name = pull.registry == HUB and "/" not in familiar(pull.image) and "denied:" in answer.error
-    logs_in = pull.has_login and not local_name
+    logs_in = pull.has_login and answer.reply is Reply.DENIED and not local_name
     if answer.reply is Reply.MISSING or local_name:
         reason = f"{pull.registry} does not have the image {pull.image} ({answer.error})"
         fix = "Push it, or correct its name"
@@ -151,11 +148,8 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
         fix = "Add the registry to swarm_registries, or correct the name of the image"
     if copies.on_a_node and not logs_in:
         return ""
-    # A manager cannot see the images that were built or loaded on other nodes. So it must be the
-    # only node of the service, or the service must be one that gets its releases from the registry.
-    certain = copies.from_registry or (copies.only_here and not pull.inherits_login)
-    if certain and pull.starts_tasks and not copies.on_a_node:
-        return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
+    if pull.starts_tasks and not (copies.on_a_node or copies.may_be_loaded):
+        return Problem(pull.where, reason, f"{fix}. If you have loaded it on the workers, set `check_image: false` in the entry")
     return about(pull.where, f"{reason}. Tasks can fail on nodes that do not have the image. {fix}.")
 
 
@@ -174,16 +168,15 @@ def judge_rate_limit(pull: Pull, answer: Answer, targets: Sequence[Target]) -> P
 
 
 def judge_architecture(pull: Pull, answer: Answer, targets: Sequence[Target], unfit: Sequence[Target]) -> Problem | str:
-    """Return a problem if none of the nodes can run the image, and a warning if some are `unfit`."""
+    """Return a problem if some nodes are `unfit` for the image. It is only a warning if the service has already run beside them."""
     machine = unfit[0].machines[0]
     reason = f"the image {pull.image} is built for {', '.join(answer.architectures)}, so its tasks cannot start on {_node_names(unfit)}"
-    build = f"Build it for linux/{architecture_of(machine)}"
+    fix = f"Build it for linux/{architecture_of(machine)}"
     if len(unfit) < len(targets):
-        return str(Problem(pull.where, reason, f"{build}, too, or add the constraint `node.platform.arch != {machine}`"))
-    # another node can have an emulator, and a new service has no task to lose
-    if pull.old_image or all(target.is_here for target in targets):
-        return Problem(pull.where, reason, f"{build}. {WAY_AROUND}")
-    return str(Problem(pull.where, reason, build))
+        fix += f", too, or add the constraint `node.platform.arch != {machine}`"
+        if pull.old_image:
+            return str(Problem(pull.where, reason, fix))
+    return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
 
 
 def _node_names(targets: Sequence[Target]) -> str:
@@ -199,42 +192,35 @@ def deployed_digest(spec: Document) -> str:
     return digest if labeled_image == image else ""
 
 
-def with_deployed_digest(spec: Json, digest: str) -> Json:
-    """Return the spec with a label for the digest of its tag, or without one if that is unknown."""
-    labels = dict(spec.get("Labels") or {})
-    labels.pop(DEPLOYED_LABEL, None)
-    if digest and "@" not in image_of(spec):
-        labels[DEPLOYED_LABEL] = f"{image_of(spec)}@{digest}"
-    return {**spec, "Labels": labels}
+def with_image(spec: Json, reference: str) -> Json:
+    """Return the spec with this reference of its image, which has a digest."""
+    labels = {name: text for name, text in (spec.get("Labels") or {}).items() if name != DEPLOYED_LABEL}
+    container = {**spec["TaskTemplate"]["ContainerSpec"], "Image": reference}
+    return {**spec, "Labels": labels, "TaskTemplate": {**spec["TaskTemplate"], "ContainerSpec": container}}
 
 
 def with_earlier_build(previous: Document, current: Document) -> Json | None:
-    """Return the previous spec with its digest if its tag has moved, since a rollback would pull the new build."""
-    digest = deployed_digest(previous)
-    same_tag = image_of(previous) == image_of(current).partition("@")[0]
-    if not same_tag or not digest or deployed_digest(current) in ("", digest):
+    """Return a previous spec without a digest with that of its build if the tag has moved, since a rollback would pull the new one."""
+    digest, tag = deployed_digest(previous), image_of(previous)
+    if not digest or "@" in tag or deployed_digest(current) in ("", digest):
         return None
-    spec: Json = copy.deepcopy(dict(previous))
-    spec["TaskTemplate"]["ContainerSpec"]["Image"] += f"@{digest}"
-    return spec
+    same_tag = familiar(tag) == familiar(image_of(current).partition("@")[0])
+    return with_image(dict(previous), f"{tag}@{digest}") if same_tag else None
 
 
-def new_build_warning(pull: Pull, answer: Answer) -> str:
-    """Return a warning if an update for another reason also starts a new build of the same tag."""
-    if not pull.starts_tasks or pull.image != pull.old_image or pull.old_digest in ("", answer.digest) or "@" in pull.image:
-        return ""
-    return (
-        f"The tag {pull.image} has moved, so the new tasks run another build, and `docker service rollback` cannot restore the old one. "
-        "Set `swarm_images: {digests: true}`."
-    )
-
-
-def moved_tag_warning(image: str, services: list[str]) -> str:
-    """Return the warning for services whose tag has another build now."""
-    return (
-        f"The tag {image} has moved to another build, which this run does not deploy to {', '.join(services)}. "
-        "Set `swarm_images: {digests: true}`, so that all tasks run the newest build of the tag."
-    )
+def judge_tag(where: str, tag: str, deployed: str, answer: Answer, has_data: bool) -> tuple[bool, str]:
+    """Return whether a deploy follows the tag of a service from the digest `deployed` to another build, and a warning."""
+    unknown = f"it is not known whether the tag {tag} has moved"
+    if answer.reply is not Reply.FOUND:
+        return False, about(where, f"{unknown}, since the request to its registry has failed ({answer.error}).") if deployed else ""
+    if answer.digest == deployed:
+        return False, ""
+    fix = f"To deploy its newest build, write `image: {tag}@{answer.digest}`."
+    if not deployed:
+        return False, about(where, f"{unknown}, until its next update stores a digest. {fix}")
+    if has_data:
+        return False, about(where, f"the tag {tag} has moved, and a service with local data keeps its build. {fix}")
+    return True, ""
 
 
 def runs_on(architecture: str | None, machines: Sequence[str]) -> bool:

@@ -16,10 +16,12 @@ from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.reconcile import PARALLEL_STEPS
-from ..._base.core.table import Document, dig
+from ..._base.core.table import Document, dig, parse
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
-from ..spec.image_names import familiar, image_of, registry_of, repository
+from ..spec.image_names import HUB, familiar, image_of, registry_of, repository
+from ..spec.local_data import Storage, local_data
+from ..spec.model import SERVICE
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, same_template
 from .logins import Logins
@@ -33,11 +35,10 @@ from .pulls import (
     judge_architecture,
     judge_pull,
     judge_rate_limit,
-    moved_tag_warning,
-    new_build_warning,
+    judge_tag,
     read_answer,
     read_refusal,
-    with_deployed_digest,
+    with_image,
 )
 from .read_machines import read_machines
 
@@ -45,7 +46,7 @@ ANSWER_SECONDS = 5.0
 
 
 class PullTests:
-    """Tests the images of one run. It asks for each image once. `here` is the ID of this node."""
+    """Tests the images of one run, and knows their digests. It asks for each image once. `here` is the ID of this node."""
 
     def __init__(self, engine: Engine, read_nodes: Callable[[], Candidates], logins: Logins, here: str) -> None:
         self._engine = engine
@@ -54,17 +55,44 @@ class PullTests:
         self._here = here
         self._answers: dict[str, Answer] = {}
         self._silent: dict[str, Answer] = {}
-        self._local_digests: dict[str, list[str] | None] = {}
+        self._on_this_node: dict[str, bool] = {}
+        self._references: dict[str, str] = {}
+        """The image with its digest, for each service whose entry has only a tag."""
+        self._tag_warnings: dict[str, str] = {}
+
+    def with_moved_tags(self, entries: Sequence[Item], names: Collection[str], current: Sequence[Item], storage: Storage) -> list[Item]:
+        """Return the entries. Those with these names get the digest of their tag if it has moved to another build."""
+        services = {service.name: service for service in current}
+        specs = {}
+        for entry in entries:
+            if entry.name in names and entry.name in services and _keeps_tag(entry, services[entry.name]):
+                spec = services[entry.name].document["Spec"]
+                # without a digest to compare, only the tag that usually moves is worth a request
+                if deployed_digest(spec) or familiar(entry.values["image"]).endswith(":latest"):
+                    specs[entry.name] = spec
+        self._ask(entry.values["image"] for entry in entries if entry.name in specs)
+        return [self._followed(entry, specs[entry.name], storage) if entry.name in specs else entry for entry in entries]
+
+    def _followed(self, entry: Item, spec: Document, storage: Storage) -> Item:
+        tag = entry.values["image"]
+        answer = self._answers[tag]
+        has_data = any(data.has_state for data in local_data(spec, storage))
+        follows, self._tag_warnings[entry.name] = judge_tag(entry.where, tag, deployed_digest(spec), answer, has_data)
+        if not follows:
+            return entry
+        reference = f"{familiar(tag)}@{answer.digest}"
+        self._answers[reference] = answer
+        return replace(entry, values={**entry.values, **parse(SERVICE, {"image": reference}, entry.where)})
 
     def test(
-        self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item], compare_tags: bool
+        self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item], _unused: bool = False
     ) -> tuple[list[Problem], list[str]]:
         """Return the problems and warnings about the images of these entries. The steps lead to the `planned` services."""
         before = {service.name: service for service in current}
         after = {service.name: service for service in planned}
         specs = {step.item: step.call.body for step in steps if step.action in ("create", "update")}
         pulls = []
-        unchanged_tags = {}
+        tags = {}
         for entry in entries:
             old_spec = before[entry.name].document["Spec"] if entry.name in before else {}
             spec = specs.get(f"service {entry.name}", old_spec)
@@ -83,15 +111,35 @@ class PullTests:
             )
             if replaces_tasks or pull.replaces_login:
                 pulls.append(pull)
-            # new tasks pull the tag again, unless the service has a digest
-            keeps_build = pull.image == pull.old_image and ("@" in pull.image or not replaces_tasks)
-            tag = entry.values.get("image") or ""
-            if compare_tags and keeps_build and tag and "@" not in tag:
-                unchanged_tags[entry.name] = tag
+            # an entry without an image, as for a restart, is no release
+            if "image" in entry.values and not (old_spec and same_template(old_spec, spec)):
+                tags[entry.name] = pull.image
         problems, warnings = self._judge(pulls, after)
-        if not problems:
-            warnings += self._moved_tags(unchanged_tags, before)
+        self._references = {name: self._reference(tag) for name, tag in tags.items() if self._reference(tag) != tag}
+        # new tasks of a service without a digest get the newest build
+        warnings += [warning for name, warning in self._tag_warnings.items() if warning and name not in self._references]
         return problems, warnings
+
+    def with_digest(self, step: Step) -> Step:
+        """Return a step that creates or updates a service with the digest of its image, so that all new tasks run one build."""
+        reference = self._references.get(step.name)
+        return replace(step, call=replace(step.call, body=with_image(step.call.body, reference))) if reference else step
+
+    def labeled(self, step: Step, _old_spec: Document) -> Step:
+        return self.with_digest(step)
+
+    def _reference(self, image: str) -> str:
+        """Return an image with the digest of its tag, if that is known."""
+        answer = self._answers[image]
+        if "@" in image:
+            return image
+        if answer.reply is Reply.FOUND:
+            return f"{familiar(image)}@{answer.digest}" if answer.digest else image
+        # a node that has pulled a digest does not know the tag
+        earlier = [task for task in self._started if _image_of_task(task).startswith(f"{familiar(image)}@")]
+        if not earlier or self._is_here(image):
+            return image
+        return _image_of_task(max(earlier, key=lambda task: str(task.get("CreatedAt"))))
 
     def _moves(self, before: Item, after: Item) -> bool:
         """Return whether new constraints send a running task to another node."""
@@ -108,7 +156,7 @@ class PullTests:
         for pull in pulls:
             answer = self._answers[pull.image]
             if answer.reply is Reply.FOUND:
-                verdict: Problem | str = self._architecture(pull, answer, services[pull.service]) or new_build_warning(pull, answer)
+                verdict: Problem | str = self._architecture(pull, answer, services[pull.service])
             elif answer.reply is Reply.LIMITED:
                 verdict = judge_rate_limit(pull, answer, self._targets(services[pull.service], self._nodes_with(pull.image)))
             else:
@@ -131,7 +179,7 @@ class PullTests:
     def _is_emulated(self, pull: Pull, service: Item, answer: Answer) -> bool:
         """Return whether a task already runs an image with these architectures on a node of another one."""
         tasks = [task for task in self._tasks if task.get("ServiceID") == service.id and is_running(task)]
-        nodes = {task["NodeID"] for task in tasks if dig(task, ("Spec", "ContainerSpec", "Image")) == pull.old_image}
+        nodes = {task["NodeID"] for task in tasks if _image_of_task(task) == pull.old_image}
         if not any(target.has_image and not target.can_run(answer) for target in self._targets(service, nodes)):
             return False
         # the tag can have moved to the new build
@@ -149,62 +197,9 @@ class PullTests:
 
     def _nodes_with(self, image: str) -> set[str]:
         """Return the IDs of the nodes that are known to have an image."""
-        started = [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
-        nodes = {str(task.get("NodeID")) for task in started if dig(task, ("Spec", "ContainerSpec", "Image")) == image}
-        return nodes if self._read_local_digests(image) is None else {*nodes, self._here}
-
-    def labeled(self, step: Step, old_spec: Document) -> Step:
-        """Return a step that creates or updates a service, with the digest that its new tasks pull."""
-        if old_spec and same_template(old_spec, step.call.body):
-            return step
-        answer = self._answers.get(image_of(step.call.body), Answer(Reply.SILENT))
-        return replace(step, call=replace(step.call, body=with_deployed_digest(step.call.body, answer.digest)))
-
-    def _moved_tags(self, tags: dict[str, str], services: dict[str, Item]) -> list[str]:
-        """Return warnings for the services whose tasks have another build than their tag."""
-        deployed = {name: self._deployed_digests(services[name].document) for name in tags}
-        # without a digest to compare, only the tag that usually moves is worth a request
-        asked = {name: tag for name, tag in tags.items() if deployed[name] or familiar(tag).endswith(":latest")}
-        self._ask(asked.values())
-        warnings = []
-        moved: dict[str, list[str]] = {}
-        for name, tag in asked.items():
-            answer = self._answers[tag]
-            unknown = f"image {tag}: it is not known whether the tag has moved"
-            if answer.reply is not Reply.FOUND:
-                if deployed_digest(services[name].document["Spec"]):
-                    warnings.append(f"{unknown}, since the request to its registry has failed ({answer.error}).")
-            elif not deployed[name]:
-                warnings.append(f"{unknown}. Set `swarm_images: {{digests: true}}` to deploy each new build.")
-            elif answer.digest not in deployed[name]:
-                moved.setdefault(tag, []).append(name)
-        for tag, names in moved.items():
-            warnings.append(moved_tag_warning(tag, names))
-        return list(dict.fromkeys(warnings))
-
-    def _deployed_digests(self, service: Document) -> Collection[str]:
-        """Return the digests of the build that a service runs.
-
-        Each new task pulls its tag, so the label of the last deploy only counts if this node cannot see all containers.
-        """
-        running = [task for task in self._tasks if task.get("ServiceID") == service["ID"] and is_running(task)]
-        here = [task for task in running if task.get("NodeID") == self._here]
-        labeled = deployed_digest(service["Spec"])
-        if labeled and len(here) < len(running):
-            return [labeled]
-        builds = [set(digests) for digests in map(self._container_digests, here) if digests]
-        if builds and set.intersection(*builds):
-            return set.intersection(*builds)
-        if labeled:
-            return [labeled]
-        return builds[0] if builds else ()
-
-    def _container_digests(self, task: Document) -> Collection[str]:
-        """Return the digests of the image of a task on this node."""
-        image = self._container_images.get(dig(task, ("Status", "ContainerStatus", "ContainerID")))
-        if not image:
-            return ()
-        return self._read_local_digests(image) or ()
+        reference = self._reference(image)
+        nodes = {str(task.get("NodeID")) for task in self._started if _image_of_task(task) == reference}
+        return {*nodes, self._here} if self._is_here(reference) else nodes
 
     def _ask(self, images: Iterable[str]) -> None:
         unasked = sorted(set(images) - set(self._answers))
@@ -227,35 +222,55 @@ class PullTests:
 
     def _copies(self, pull: Pull, service: Item) -> Copies:
         on_a_node = bool(self._nodes_with(pull.image))
-        if on_a_node or self._answers[pull.image].reply is Reply.SILENT:
-            return Copies(on_a_node, only_here=False, from_registry=False)
-        nodes = [node.id for node in self._read_nodes().suitable(service.values)]
-        return Copies(on_a_node, nodes == [self._here], self._came_from_registry(pull))
+        is_open = not on_a_node and self._answers[pull.image].reply is not Reply.SILENT
+        return Copies(on_a_node, is_open and self._may_be_loaded(pull, service))
+
+    def _may_be_loaded(self, pull: Pull, service: Item) -> bool:
+        """Return whether the tasks can get an image that the registry refuses. A manager cannot see the images of other nodes."""
+        is_next_release = repository(pull.old_image.partition("@")[0]) == repository(pull.image.partition("@")[0])
+        if is_next_release and self._came_from_registry(pull):
+            return False
+        is_denied = self._answers[pull.image].reply is Reply.DENIED
+        if is_denied and pull.inherits_login and (is_next_release or pull.registry != HUB):
+            return True
+        if [node.id for node in self._read_nodes().suitable(service.values)] == [self._here]:
+            return False
+        if is_next_release:
+            return not self._is_here(pull.old_image)
+        # Docker Hub denies the name of a local build. If that is a typo, the run fails later, which must cost no task
+        return is_denied and not pull.stops_first
 
     def _came_from_registry(self, pull: Pull) -> bool:
-        """Return whether the current image of a service came from the repository of its next one."""
-        if repository(pull.old_image.partition("@")[0]) != repository(pull.image.partition("@")[0]):
-            return False
         # with an expired token, the registry also refuses the current image
         if pull.has_login and pull.old_digest:
             return True
         self._ask([pull.old_image])
         return self._answers[pull.old_image].reply is Reply.FOUND
 
-    def _read_local_digests(self, image: str) -> list[str] | None:
-        """Return the digests of an image of this node, or None if the node does not have it."""
-        if image not in self._local_digests:
+    def _is_here(self, image: str) -> bool:
+        """Return whether this node has an image."""
+        if image not in self._on_this_node:
             try:
-                references = self._engine.get(f"/images/{image}/json").get("RepoDigests") or ()
-                self._local_digests[image] = [reference.partition("@")[2] for reference in references]
+                self._engine.get(f"/images/{image}/json")
+                self._on_this_node[image] = True
             except EngineError:
-                self._local_digests[image] = None
-        return self._local_digests[image]
+                self._on_this_node[image] = False
+        return self._on_this_node[image]
 
     @cached_property
     def _tasks(self) -> Sequence[Document]:
         return self._engine.get("/tasks") or ()
 
     @cached_property
-    def _container_images(self) -> dict[str, str]:
-        return {container["Id"]: container.get("ImageID", "") for container in self._engine.get("/containers/json") or ()}
+    def _started(self) -> Sequence[Document]:
+        return [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
+
+
+def _image_of_task(task: Document) -> str:
+    return str(dig(task, ("Spec", "ContainerSpec", "Image")) or "")
+
+
+def _keeps_tag(entry: Item, service: Item) -> bool:
+    """Return whether an entry names the tag that its service has, and no digest."""
+    tag = entry.values.get("image") or ""
+    return bool(tag) and "@" not in tag and familiar(tag) == familiar(service.values["image"].partition("@")[0])

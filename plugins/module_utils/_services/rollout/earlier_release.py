@@ -17,6 +17,7 @@ from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, differences, read
 from ..local_data.database_mounts import Files
+from ..registries.pulls import with_earlier_build
 from ..secrets.model import CONFIG, SECRET, Named, logical_name, names_by_id
 from ..secrets.use import references
 from ..spec.auto_pin import without_auto_pin
@@ -126,6 +127,7 @@ class Rollback:
         if target is None:
             options = ", ".join(private_fields(history.member(name).patch)) or "an option"
             return f"Docker no longer has the earlier value of {options}, which is not recorded because it can be a secret"
+        target = with_earlier_build(target, service.document["Spec"]) or target
         for password in _changed_passwords(service, target, self._found.items):
             return f"its last release has changed {password}. The database keeps the new password, so the earlier release needs it, too"
         named = copy.deepcopy(without_auto_pin(target))
