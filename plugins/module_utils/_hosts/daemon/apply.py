@@ -247,6 +247,7 @@ class DaemonWork(Reconciliation[Daemon]):
         elif step.action == "restart":
             self._restarted = True
             self._restart()
+            self._write_marker((), ())
 
     def _restart(self) -> None:
         try:
