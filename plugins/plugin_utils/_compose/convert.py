@@ -23,10 +23,11 @@ from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGE
 from ...module_utils._services.secrets.model import CONFIG, SECRET, Family
 from .._runtime.known_secrets import learn_contents
 from .convert_service import service_options
+from .doubts import not_accepted
 from .model import SUFFIX, TEMPLATE, Content, InvalidFile, Json, Message, OverLimit, Place, Project, Tally, object_name, used_names
+from .schema import BRIDGE_OPTION
 from .unsupported import find_unsupported
 
-BRIDGE_OPTION = "com.docker.network.bridge."
 CONDITIONS = ("service_healthy", "service_completed_successfully")
 """The conditions of `depends_on` for which a service must wait. Docker starts all other services at the same time."""
 ReadContent = Callable[[Mapping[str, Any]], Content]
@@ -58,10 +59,9 @@ class Stack:
 def convert_project(project: Project, read: ReadContent, ignored: Collection[str] = ()) -> Stack:
     """Return the stack of a project. `read` returns the content of a config or secret by its options, or raises OSError.
 
-    `ignored` has the options that are dangerous to ignore, and that the user allows to ignore. The others are problems.
+    `ignored` is the option `ignore` of the stack.
     """
     jobs = frozenset(name for service in project.services.values() for name in _completing(service))
-    warnings, problems = find_unsupported(project, ignored, jobs)
     waves = _waves(project)
     tally = Tally()
     try:
@@ -72,7 +72,7 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         raise InvalidFile(*error.args) from None
     learn_contents(secrets)
     names = tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves)
-    all_warnings = (*project.warnings, *warnings, *tally.warnings)
+    doubts = (*project.doubts, *find_unsupported(project, jobs), *(doubt.message for doubt in tally.doubts))
     return Stack(
         project.name,
         tuple(_networks(project)),
@@ -80,10 +80,8 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         configs,
         services,
         names,
-        all_warnings,
-        problems,
-        _dependencies(project),
-        source_fixes=project.source_fixes,
+        problems=not_accepted(doubts, ignored),
+        dependencies=_dependencies(project),
     )
 
 
@@ -183,7 +181,7 @@ def _contents(project: Project, family: Family, read: ReadContent, tally: Tally)
             found["template_driver"] = options["template_driver"]
         if options.get("file", "").endswith(SUFFIX) and TEMPLATE not in options:
             fix = f"To render it, add `{TEMPLATE}: true` to this {family.noun}. To keep it as it is, add `{TEMPLATE}: false`."
-            tally.warn(project.message(path, f"the file ends with {SUFFIX}, but is deployed without rendering. {fix}"))
+            tally.doubt(project.message(path, f"the file ends with {SUFFIX}, but would be deployed without rendering. {fix}", path))
         try:
             yield {**found, **_content(options, family, read, partial(project.message, path))}
         except OSError as error:
@@ -191,7 +189,6 @@ def _contents(project: Project, family: Family, read: ReadContent, tally: Tally)
             if name in used or not isinstance(error, FileNotFoundError):
                 fix = "Create the file" if isinstance(error, FileNotFoundError) else "Check its path"
                 raise InvalidFile(project.message(f"{path}.file", f"{problem} {fix}.")) from None
-            tally.warn(project.message(f"{path}.file", f"{problem} No service uses this {family.noun}, and it is ignored."))
 
 
 def _content(options: Mapping[str, Any], family: Family, read: ReadContent, message: Callable[[str], Message]) -> Json:

@@ -7,19 +7,24 @@
 from __future__ import annotations
 
 import base64
+import re
+from collections import ChainMap
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from .interpolate import substitute
+from .interpolate import Incomplete, bare_names, substitute
 from .limits import MAX_NAME
-from .model import SUFFIX, Json, Place
+from .model import SUFFIX, Json, Message, Place
 from .scalars import NULLS, Plain
 
 _YAML = "tag:yaml.org,2002:"
 _RESOLVED = ("", "!", "!override", *(_YAML + name for name in ("int", "float", "bool", "null", "timestamp")))
 """The tags of scalars that need not be strings."""
 _RESET = object()
+_REFERENCES = ("volumes", "networks", "secrets", "configs")
+_REFERENCE = re.compile(r"\0*\w[\w.\0-]*(:[^\0]*)?")
+"""The name of an object, and the rest of a mount. A zero byte stands for an unset variable."""
 
 
 @dataclass
@@ -56,7 +61,7 @@ def read_document(node: YamlNode, place: Place, variables: Mapping[str, str]) ->
     """Return the document with this root node. Raises InvalidFile."""
     if node.tag in ("!reset", "!override"):
         raise place.error(f"{node.tag} is not valid for a whole file. Put it before the value of an option.")
-    reader = _Reader(place, variables)
+    reader = _Reader(variables)
     return YamlDocument(place, reader.value(node, place, ()), reader.replaced)
 
 
@@ -82,9 +87,8 @@ def within(replaced: Any, *path: str) -> Any:
 
 
 class _Reader:
-    def __init__(self, root: Place, variables: Mapping[str, str]) -> None:
+    def __init__(self, variables: Mapping[str, str]) -> None:
         self.replaced: Json = {}
-        self._root = root
         self._variables = variables
 
     def value(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Any:
@@ -108,24 +112,39 @@ class _Reader:
         except ValueError:
             raise place.error("the value of !!binary is not a text in Base64. Write the text without !!binary.") from None
         place.tally.count(place, written.count("$"), len(written))
+        unset: list[str] = []
         try:
-            value = substitute(written, self._variables, self._unset, place.tally.absent)
+            value = substitute(written, self._variables, unset.append, place.tally.absent)
         except ValueError as error:
             raise place.error(str(error)) from None
+        if unset and not self._is_reference(written, unset, place):
+            for name in dict.fromkeys(unset):
+                place.tally.doubt(self._unset(name, written, place), place)
         place.tally.count(place, characters=max(len(value) - len(written), 0))
         if "$" in written or node.tag not in _RESOLVED or (node.quoted and not node.tag.startswith(_YAML)):
             return value
         return None if value in NULLS else Plain(value)
 
-    def _unset(self, name: str) -> None:
-        """Warn about a variable without a value. Raises ValueError, without the name, if it is a part of a value from Jinja."""
-        if self._root.file.endswith(SUFFIX) and name in self._root.tally.inserted_names:
-            raise ValueError(
-                "the template inserts a text with a $ before a name that is not set, so the value would lose that part. "
-                "To keep the dollar sign, add the filter `| replace('$', '$$')`. For a variable of Compose, write ${NAME}."
-            )
-        text = f"the variable {name} is not set, and an empty string replaces it. Set it, or use ${{{name}:-default}}."
-        self._root.tally.warn(self._root.message(text, variable=name), unset=True)
+    def _is_reference(self, written: str, unset: list[str], place: Place) -> bool:
+        """Return whether the variables are only in the name of an object that the file must define, as in `${PREFIX}db:/data`."""
+        path = place.path[:-1] if place.path[-1:] == ("source",) else place.path
+        if len(path) != 4 or path[2] not in _REFERENCES or not isinstance(path[3], int):
+            return False
+        marked = ChainMap[str, Any](dict.fromkeys(unset, "\0"), self._variables)  # type: ignore[arg-type]
+        return bool(_REFERENCE.fullmatch(substitute(written, marked, lambda _name: None)))
+
+    def _unset(self, name: str, written: str, place: Place) -> Message:
+        """Return the message about a variable without a value. It has no name that can be the rest of a password."""
+        value = self._variables.get(name)
+        if isinstance(value, Incomplete):
+            return value.cause
+        lost = "a $ before a name that is not set, so the value would lose that part. To keep the dollar sign,"
+        variable = "For a variable of Compose, write ${NAME}."
+        if place.file.endswith(SUFFIX) and name in place.tally.inserted_names:
+            raise place.error(f"the template inserts a text with {lost} add the filter `| replace('$', '$$')`. {variable}")
+        if place.file in place.tally.encrypted and name in bare_names(written):
+            return place.message(f"the text has {lost} write $$. {variable}")
+        return Message("", place.file, variable=name)
 
     def _mapping(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Json:
         own: Json = {}

@@ -12,11 +12,10 @@ from __future__ import annotations
 
 import re
 from collections import ChainMap
-from collections.abc import Callable, Iterator, Mapping
-from functools import partial
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from .interpolate import substitute
+from .interpolate import Incomplete, substitute
 from .model import NOT_TEXT, Place
 
 _BLANK = "[ \t\v\f\x85\xa0]"
@@ -38,7 +37,7 @@ def parse_env_file(text: str, variables: Mapping[str, str], found: dict[str, str
         if written is None and name not in variables:
             continue
         try:
-            value = variables[name] if written is None else _value(quote, written, known, partial(_unset, place.at(line), name))
+            value = variables[name] if written is None else _value(name, quote, written, known, place.at(line))
         except ValueError as error:
             raise place.at(line).error(str(error)) from None
         place.tally.count(place, characters=len(value))
@@ -58,13 +57,11 @@ def _statements(text: str, place: Place) -> Iterator[tuple[int, str, str, str | 
             raise place.at(line).error(f"line {line} is not valid. Use NAME=value, with the same quote before and after the value.")
         if last >= 0 and text.find("\n", last, position) < 0:
             place.tally.count(place, 1)
-            place.at(line).warn("the text after the closing quote is not a part of the value. Put the whole value in quotes.")
+            place.at(line).doubt("the text after the closing quote is not a part of the value. Put the whole value in quotes.")
         quote, written, position = _written(text, start.end(), line, place) if start[2] else ("", None, start.end())
         last = position
         if start[1]:
             yield line, start[1], quote, written
-        else:
-            place.at(line).warn(f"line {line} has no name, and is ignored. Use NAME=value, or begin a comment with #.")
 
 
 def _written(text: str, start: int, line: int, place: Place) -> tuple[str, str, int]:
@@ -76,22 +73,25 @@ def _written(text: str, start: int, line: int, place: Place) -> tuple[str, str, 
             raise place.at(line).error(f"the value has no closing quote. Add {quote} after it.")
         return quote, text[start + 1 : end], end + 1
     if quote == "#" and text[start - 1].isspace():
-        place.at(line).warn("Docker reads the comment as the value, since no value is before it. Use NAME='' # comment.")
+        place.at(line).doubt("Docker reads the comment as the value, since no value is before it. Use NAME='' # comment.")
     end = text.find("\n", start)
     end = len(text) if end < 0 else end
     return "", text[start:end].partition(" #")[0].rstrip(), end
 
 
-def _value(quote: str, written: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
+def _value(name: str, quote: str, written: str, variables: Mapping[str, str], place: Place) -> str:
     if quote == "'":
         return written.replace("\\'", "'")
-    return substitute(_ESCAPE.sub(_unescape, written) if quote else written, variables, unset)
-
-
-def _unset(place: Place, name: str, _variable: str) -> None:
-    """Warn about an unset variable without its name, since the name after a dollar sign can be the rest of a password."""
+    unset: list[str] = []
+    value = substitute(_ESCAPE.sub(_unescape, written) if quote else written, variables, unset.append)
+    if not unset:
+        return value
+    # the name after a dollar sign can be the rest of a password
     fix = "Put the value in single quotes to keep the dollar sign, or set the variable."
-    place.tally.warn(place.message(f"the value of {name} has a $ before a name that is not set, and loses that part. {fix}"), unset=True)
+    own = place.message(f"the value of {name} has a $ before a name that is not set, and would lose that part. {fix}")
+    incomplete = Incomplete(value)
+    incomplete.cause = getattr(variables.get(unset[0]), "cause", own)
+    return incomplete
 
 
 def _unescape(found: re.Match[str]) -> str:
@@ -118,14 +118,12 @@ def parse_raw_file(text: str, variables: Mapping[str, str], place: Place) -> dic
 
 def parse_short_file(text: str, variables: Mapping[str, str], found: dict[str, str], place: Place) -> None:
     """Add the variables of `env_file: FILE` to `found`. It has the rules of `docker stack deploy`, unless that refuses the file."""
-    if line := _line_that_is_not_raw(text):
-        fix = "To choose these rules, write the entry of env_file as `- path: FILE`"
-        place.warn(f"docker stack deploy refuses line {line}, so the file is read with the rules of docker compose. {fix}.")
+    if _line_that_is_not_raw(text):
         parse_env_file(text, variables, found, place)
         return
     if line := next((line for line, _name, value in _raw_lines(text) if _MEANT_FOR_COMPOSE.search(value or "")), 0):
         fix = "To remove them as docker compose does, write the entry of env_file as `- path: FILE`. To keep them, add `format: raw` to it"
-        place.at(line).warn(f"quotes, comments and spaces are a part of the value, as with docker stack deploy. {fix}.")
+        place.at(line).doubt(f"quotes, comments and spaces are a part of the value, as with docker stack deploy. {fix}.")
     found.update(parse_raw_file(text, variables, place))
 
 

@@ -15,15 +15,24 @@ from dataclasses import dataclass
 from typing import Callable
 
 from .limits import MAX_FILE, MAX_LEVELS, MIB
+from .model import Message
 
 _VARIABLE = re.compile(r"\$(?:(\$)|([A-Za-z_][A-Za-z0-9_]*)|\{)")
 _BRACED = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(?:(:?)([-+?])|\Z)")
 
 
+class Incomplete(str):
+    """A value of an env file that has lost a part to an unset variable. Its `cause` is a problem only if the stack uses the value."""
+
+    __slots__ = ("cause",)
+    cause: Message
+
+
 def substitute(text: str, variables: Mapping[str, str], unset: Callable[[str], None], absent: set[str] | None = None) -> str:
     """Return the text with the values of its variables.
 
-    Calls `unset` with the name of each variable that has neither a value nor a default. `absent` also gets those with a default.
+    Calls `unset` with the name of each variable that has neither a value nor a default, or whose value is Incomplete.
+    `absent` gets all variables without a value.
     Raises ValueError if the text is not valid, or if it requires a variable that is not set.
     """
     if "$" not in text:
@@ -91,8 +100,9 @@ class _Template:
 
     def _value(self, name: str) -> str:
         if name not in self.variables:
-            self.unset(name)
             self.absent.add(name)
+        if name not in self.variables or isinstance(self.variables[name], Incomplete):
+            self.unset(name)
         return self.variables.get(name, "")
 
     def _braced(self, start: int, stop: int, level: int) -> Iterator[str]:
@@ -111,6 +121,6 @@ class _Template:
             reason = self.text[found.end() : stop] or f"Set {name}."
             raise ValueError(f"the variable {name} is {'empty or ' if colon else ''}not set. {reason}")
         elif present != (operator == "+"):
-            yield value or ""
+            yield self._value(name) if present else ""
         else:
             yield from self.parts(found.end(), stop, level + 1)

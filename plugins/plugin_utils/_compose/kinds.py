@@ -20,7 +20,7 @@ from ...module_utils._base.core import values
 from ...module_utils._base.core.errors import OptionErrors, SwarmError
 from ...module_utils._base.core.private import hide
 from .model import Json, Place
-from .scalars import DATE, Plain, docker_text, number_of
+from .scalars import Plain, docker_text, number_of
 
 MAX_SHOWN = 200
 """No port, number, duration or size is as long. A longer value is not parsed, and no message repeats it."""
@@ -69,9 +69,7 @@ def _resolved(value: Any, place: Place) -> str:
     found = docker_text(value) if isinstance(value, Plain) else text(value, place)
     if isinstance(value, Plain) and found.lower() != value.lower():
         # without the value, which can be a password
-        place.warn("Docker reads the value as a number and changes it, such as 1.10 to 1.1. Put the value in quotes.")
-    elif isinstance(value, Plain) and DATE.fullmatch(value):
-        place.warn("the date stays as it is written, but newer versions of Docker change its format. Put the value in quotes.")
+        place.doubt("Docker reads the value as a number and changes it, such as 1.10 to 1.1. Put the value in quotes.")
     return str(found)
 
 
@@ -187,7 +185,7 @@ def command(value: Any, place: Place) -> list[str] | None:
 def listed(entry: Kind, key: Callable[[Any], Any] = lambda item: item, what: str = "") -> Kind:
     """Return the kind for a list, or a single entry.
 
-    A later entry replaces one with the same key. `what` is the key in the warning about such an entry.
+    A later entry replaces one with the same key. `what` is the key in the message about such an entry.
     """
 
     def parse(value: Any, place: Place) -> list[Any]:
@@ -198,7 +196,7 @@ def listed(entry: Kind, key: Callable[[Any], Any] = lambda item: item, what: str
                 parsed = entry.parse(item, place.entry(index))
                 for one in parsed if isinstance(parsed, list) else [parsed]:
                     if what and found.get(key(one), one) != one:
-                        place.entry(index).warn(f"the {what} is in several entries, and the last one is used. Remove the others.")
+                        place.entry(index).doubt(f"the {what} is in several entries, and only the last one would count. Remove the others.")
                     found[key(one)] = one
         errors.check()
         return list(found.values())
@@ -221,6 +219,8 @@ def pairs(empty: str | None = "") -> Kind:
         found: dict[str, str | None] = {}
         for index, item in enumerate(value):
             name, equals, content = text(item, place.entry(index)).partition("=")
+            if ": " in name or name != name.rstrip():
+                place.entry(index).doubt("Docker reads all before the equal sign as the name. Write NAME=value without spaces.")
             found[name] = content if equals else empty
         return found
 

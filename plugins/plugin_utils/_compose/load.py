@@ -40,7 +40,7 @@ def load_project(
     Relative paths in `files` begin at the folder of the first file, as with Docker's CLI, those in an included or extended file at its own
     folder. `read` returns the text of a file by its path, or raises OSError. `environment` has the variables for the files; the file
     `.env` beside the first file has default values. `name` replaces the name in the files. Raises SwarmError with a line for each mistake.
-    `tally` gets the warnings, also if the files have mistakes.
+    `tally` gets the doubts, also if the files have mistakes.
     """
     if not files:
         raise SwarmError("The list of Compose files is empty. Add a file.")

@@ -51,7 +51,7 @@ def check_env_file(values: Collection[str], place: Place) -> None:
 def _report(value: Inserted, place: Place, message: str) -> None:
     if value.is_credential and not value.has_own_quotes:
         raise place.error(message)
-    place.warn(message)
+    place.doubt(message)
 
 
 def _where(value: Inserted) -> str:

@@ -17,7 +17,7 @@ from .document import YamlDocument, YamlNode, read_document, within, without
 from .env_file import parse_env_file, parse_raw_file, parse_short_file
 from .limits import MAX_LEVELS
 from .lost_values import check_env_file
-from .model import Json, OverLimit, Place, Tally
+from .model import Doubt, Json, OverLimit, Place, Tally
 from .schema import COMPOSE, OBJECTS, SERVICE
 
 Extended = dict[tuple[str, str, str], tuple[Json, int]]
@@ -84,6 +84,9 @@ class Files:
         merged: Json = {}
         for file in files:
             for document in self._documents(file, place or self.place(file)):
+                # a file that includes this one overrides it
+                if not self.chain:
+                    self.tally.doubts = {doubt: None for doubt in self.tally.doubts if not _overrides(document, doubt)}
                 later = self._complete(document)
                 _remove(merged, document)
                 both = [name for name in later["services"] if name in merged.get("services", ())]
@@ -127,8 +130,6 @@ class Files:
         place = document.place.option("services").option(name).option("env_file")
         found = self.read_env_files([{**entry, "required": False} for entry in later.get("env_file", ()) if entry.get("short")], {}, place)
         names = [variable for variable in found if variable in earlier["environment"] and variable not in later.get("environment", ())]
-        if changed := ", ".join(variable for variable in names if found[variable] != earlier["environment"][variable]):
-            place.warn(f"this replaces {changed} in `environment` of an earlier file, unlike with docker compose. Set each only once.")
         return {**earlier, "environment": without(earlier["environment"], dict.fromkeys(names, True))}
 
     def read_env_files(self, entries: Sequence[Json], environment: Mapping[str, str], place: Place) -> dict[str, str]:
@@ -213,6 +214,7 @@ class Files:
         place = document.place.option("services").option(name).option("extends")
         base, file = service["extends"]["service"], service["extends"].get("file", document.place.file)
         chain = (*chain, (document.place.file, name))
+        self.tally.extended.add(base)
         if (file, base) in chain:
             raise place.error(f"service {base} extends itself. Remove one of the `extends`.")
         source = document if file == document.place.file else self._other_file(file, place)
@@ -242,6 +244,15 @@ class Files:
             self.known[key] = YamlDocument(there.place(file), merged, replaced)
         found: YamlDocument = self.known[key]
         return found
+
+
+def _overrides(document: YamlDocument, doubt: Doubt) -> bool:
+    """Return whether a document replaces the value of an earlier file that a doubt is about."""
+    values = document.values
+    for step in doubt.path:
+        values = values.get(step) if isinstance(values, dict) else None
+    is_replaced = isinstance(values, str) or within(document.replaced, *map(str, doubt.path)) is True
+    return is_replaced and doubt.file != document.place.file
 
 
 def _remove(merged: Json, document: YamlDocument) -> None:

@@ -12,9 +12,9 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from ...module_utils._base.core.errors import InvalidOptions, SwarmError
 from .inserted import Inserted
@@ -27,6 +27,7 @@ SUFFIX = ".j2"
 TEMPLATE, DECRYPT = "x-template", "x-decrypt"
 """Our options for the file of a secret or config. Docker ignores them."""
 Json = dict[str, Any]
+OptionPath = tuple["str | int", ...]
 Section = Mapping[str, Mapping[str, Any]]
 """The services, networks, volumes, configs or secrets of a project, by name."""
 
@@ -60,13 +61,12 @@ class Project:
     volumes: Section = field(repr=False)
     configs: Section = field(repr=False)
     secrets: Section = field(repr=False)
-    warnings: tuple[Message, ...] = ()
-    source_fixes: Mapping[str, str] = field(default_factory=dict)
-    """The fix for each source of a bind mount that the user has probably not meant."""
+    doubts: tuple[Message, ...] = ()
+    """What is valid, but probably not meant. The project has the values that Docker would take."""
 
-    def message(self, path: str, text: str) -> Message:
+    def message(self, path: str, text: str, accepted_by: str = "") -> Message:
         """Return a message about the option at a path, which any of the files can have."""
-        return Message(f"stack {self.name}: {path}: {text}", path=path)
+        return Message(f"stack {self.name}: {path}: {text}", path=path, accepted_by=accepted_by)
 
 
 @dataclass(frozen=True)
@@ -86,6 +86,8 @@ class Message:
     path: str = ""
     line: int = 0
     variable: str = ""
+    accepted_by: str = ""
+    """The entry of the stack's `ignore` with which this is no problem."""
 
     def __str__(self) -> str:
         adds_line = self.line and not self.text.startswith(f"line {self.line} ")
@@ -107,16 +109,26 @@ def messages_of(error: SwarmError) -> Iterator[Message]:
             yield from (replace(message, text=first), *map(Message, others))
 
 
+class Doubt(NamedTuple):
+    """A message with the file and the path of the option that has its value. Only the whole project shows whether that is in use."""
+
+    message: Message
+    file: str = ""
+    path: OptionPath = ()
+
+
 class OverLimit(Exception):
     """Ends the load with its messages. It is no SwarmError, since those are collected while the work continues."""
 
 
 @dataclass
 class Tally:
-    """What the files of a project have used of the limits, and the messages about them. `unset` has the warnings about variables."""
+    """What the files of a project have used of the limits, and the messages about them."""
 
-    warnings: list[Message] = field(default_factory=list)
-    unset: list[Message] = field(default_factory=list)
+    doubts: dict[Doubt, None] = field(default_factory=dict)
+    """An ordered set."""
+    extended: set[str] = field(default_factory=set)
+    """The services that others extend."""
     mistakes: list[Message] = field(default_factory=list)
     values: int = 0
     characters: int = 0
@@ -158,14 +170,32 @@ class Tally:
             raise OverLimit(*self.mistakes, Message(f"The files have more than these {MAX_MESSAGES} mistakes. Correct these first."))
         self.mistakes.append(message)
 
-    def warn(self, message: Message, unset: bool = False) -> None:
-        """Add a warning, once."""
-        if len(self.warnings) >= MAX_MESSAGES:
-            message = Message(f"The Compose files have more warnings than the first {MAX_MESSAGES}. Correct these first.")
-            unset = False
-        if message not in self.warnings:
-            self.warnings.append(message)
-            self.unset += [message] if unset else []
+    def doubt(self, message: Message, where: Place | None = None) -> None:
+        """Record a value that is valid, but probably not meant."""
+        self.doubts[Doubt(message, where.file, where.path) if where else Doubt(message)] = None
+
+    def warn(self, message: Message) -> None:
+        """Record a doubt about the entry of the stack."""
+        self.doubt(message)
+
+    @property
+    def unset(self) -> list[Message]:
+        """The messages about variables without a value, which can be the cause of any mistake."""
+        return summarized(doubt.message for doubt in self.doubts if not doubt.message.accepted_by)
+
+
+def summarized(messages: Iterable[Message]) -> list[Message]:
+    """Return the first messages, with a single one for all unset variables."""
+    unique = list(dict.fromkeys(messages))
+    others = [message for message in unique if not message.variable][:MAX_MESSAGES]
+    unset = [message for message in unique if message.variable]
+    if not unset:
+        return others
+    names = list(dict.fromkeys(message.variable for message in unset))[:MAX_MESSAGES]
+    subject = f"the variable {names[0]} is" if len(names) == 1 else f"the variables {', '.join(names)} are"
+    empty = ", ".join(f'{name}: ""' for name in names)
+    fix = f"Set each in `env` of the stack, in the environment or in .env. For empty values, write `env: {{{empty}}}`."
+    return [replace(unset[0], text=f"{subject} not set. {fix} For a dollar sign, write $$."), *others]
 
 
 @dataclass
@@ -179,7 +209,7 @@ class Place:
     folder: str
     home: str
     tally: Tally = field(default_factory=Tally, repr=False)
-    path: tuple[str | int, ...] = ()
+    path: OptionPath = ()
     line: int = 0
 
     def option(self, name: str) -> Place:
@@ -193,7 +223,7 @@ class Place:
     def absolute(self, path: str) -> str:
         """Return the absolute path of a path in this file. Windows paths and URLs stay as they are."""
         if re.match("~[^/]", path):
-            self.warn("Docker replaces ~ with your own home folder, also before the name of a user. Use an absolute path.")
+            self.doubt("Docker replaces ~ with your own home folder, also before the name of a user. Use an absolute path.")
         if path.startswith("~"):
             path = self.home + path[1:]
         if re.match(r"/|[A-Za-z]:[\\/]|\\\\|[a-z-]+://", path):
@@ -204,19 +234,20 @@ class Place:
         """Return the place of a line of this file."""
         return replace(self, line=line)
 
-    def message(self, text: str, variable: str = "") -> Message:
+    def message(self, text: str) -> Message:
         """Return a message about this place. `text` says what is wrong, and how to fix it. A short form of the inventory has no file."""
         path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in self.path).removeprefix(".")
-        return Message(f"{path}: {text}", self.file, path) if path and self.file else Message(text, self.file, "", self.line, variable)
+        return Message(f"{path}: {text}", self.file, path) if path and self.file else Message(text, self.file, "", self.line)
 
     def error(self, text: str) -> InvalidFile:
         """Return the error for the value at this place."""
         self.tally.mistake(self.message(text))
         return InvalidFile(self.message(text))
 
-    def warn(self, text: str) -> None:
-        """Add a warning about the value at this place, once."""
-        self.tally.warn(self.message(text))
+    def doubt(self, text: str) -> None:
+        """Record that Docker ignores the value at this place, or reads it as something else. The stack can accept its option or file."""
+        name = ".".join(map(str, self.path[:3])) or posixpath.basename(self.file)
+        self.tally.doubt(replace(self.message(text), accepted_by=name), self)
 
 
 def object_name(project: Project, section: str, name: str) -> str:

@@ -28,8 +28,8 @@ _OPTIONS: dict[str, Json] = {
     **{word: {"consistency": word} for word in ("consistent", "cached", "delegated")},
 }
 """What the options of the short syntax are in the long syntax."""
-_TMPFS_DEFAULTS = ("", "defaults", "nosuid", "nodev", "rprivate")
-"""The Engine mounts each tmpfs with these options."""
+_TMPFS_DEFAULTS = ("", "defaults", "nosuid", "nodev", "rprivate", "noatime", "relatime")
+"""The Engine mounts each tmpfs with these options, or they change nothing that a program needs."""
 
 
 def permissions(value: Any, place: Place) -> int:
@@ -37,9 +37,8 @@ def permissions(value: Any, place: Place) -> int:
     number = number_of(value) if isinstance(value, Plain) else None
     if isinstance(number, int) and re.fullmatch("[1-9][0-9]*", value) and not _usual(f"{number:o}"):
         if re.fullmatch("[0-7]{3,4}", value):
-            place.warn(f"{value} is used as the mode 0{value}, although Docker reads it as 0{number:o}. Write 0{value}.")
             return int(value, 8)
-        place.warn(f"{value} is a decimal number, and so the mode 0{number:o}. Write a mode with a leading zero, such as 0440.")
+        place.doubt(f"{value} is a decimal number, and so the mode 0{number:o}. Write a mode with a leading zero, such as 0440.")
     try:
         return values.permissions(f"{number:04o}" if isinstance(number, int) else text(value, place).replace("0o", "0", 1))
     except ValueError:
@@ -82,6 +81,8 @@ def _parse_volume(value: Any, place: Place) -> Json:
         if not found.get("source"):
             raise place.error("a bind mount has no source. Add the path on the host.")
         found["source"] = place.absolute(found["source"])
+    if found.get("bind", {}).get("recursive") in ("readonly", "writable"):
+        place.doubt("Docker decides whether the mounts below the source are writable. Remove `recursive`, or set it to disabled.")
     return found
 
 
@@ -96,11 +97,14 @@ def _parse_short(value: str, place: Place) -> Json:
     if source:
         found["source"] = source
     found["target"] = match["target"]
-    for word in dict.fromkeys(filter(None, (match["options"] or "").split(","))):
+    words = dict.fromkeys(filter(None, (match["options"] or "").split(",")))
+    if "ro" in words and "rw" in words:
+        place.doubt("the mount options ro and rw exclude each other. Remove one of them.")
+    for word in words:
         if word not in _OPTIONS and not source:
             raise invalid(place, "an absolute path in the container, such as /path/on/host:/data", value)
         if word not in _OPTIONS:
-            place.warn(f"the mount option {word} is unknown and ignored. Remove it.")
+            place.doubt(f"the mount option {word} is unknown. Write ro for a read-only mount, or remove it.")
         for name, setting in _OPTIONS.get(word, {}).items():
             if isinstance(setting, dict):
                 found[name] = {**found.get(name, {}), **setting}
@@ -127,7 +131,7 @@ def _parse_tmpfs(value: Any, place: Place) -> Json:
             found["read_only"] = word == "ro"
         elif word not in _TMPFS_DEFAULTS:
             fix = "Remove it, and leave out `mode`, so that all users can write" if name in ("uid", "gid") else "Remove it"
-            place.warn(f"Docker Swarm does not support the tmpfs option {name}, and it is ignored. {fix}.")
+            place.doubt(f"Docker Swarm does not support the tmpfs option {name}. {fix}.")
     return found
 
 

@@ -11,7 +11,6 @@ from typing import Any
 
 from ...module_utils._base.core.errors import InvalidOption
 from ...module_utils._services.rollout.on_failure import POLICIES
-from .unsupported import DANGEROUS, DANGEROUS_VALUES
 
 DEPLOY_OPTIONS = ("failure_timeout", "check_image")
 """The options of a stack or a service that decide how each run tests it. Docker does not store them."""
@@ -27,7 +26,7 @@ def stack_options() -> dict[str, Any]:
         "keep_env": {"type": "list", "elements": "str"},
         "profiles": {"type": "list", "elements": "str", "default": []},
         "prune": {"type": "bool", "default": False},
-        "ignore": {"type": "list", "elements": "str", "choices": [*DANGEROUS, *DANGEROUS_VALUES], "default": []},
+        "ignore": {"type": "list", "elements": "str", "default": []},
         "team": {"type": "str"},
         "on_failure": {"type": "str", "choices": POLICIES, "default": "fail"},
         "failure_timeout": {"type": "int"},

@@ -9,19 +9,19 @@ from __future__ import annotations
 import os
 import posixpath
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
 
 from ...module_utils._base.core.errors import OptionErrors
+from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION
 from .document import name_in
+from .doubts import check_shell_paths, complete, doubts_in_use
 from .interpolate import substitute
 from .kinds import invalid
 from .merge_files import Files, Texts
 from .model import DECRYPT, TEMPLATE, Json, Place, Project, Tally, references
 
-OF_SHELL = ("HOME", "PWD", "USER", "LOGNAME", "HOSTNAME")
-"""A shell sets these on its own, and they override those of `.env`."""
 NAME = "COMPOSE_PROJECT_NAME"
 PROFILES = "COMPOSE_PROFILES"
 RESTART = re.compile("(no|always|unless-stopped|on-failure)(:[0-9]{0,9})?|")
@@ -63,10 +63,9 @@ def build_project(
             defined = {name: options for name, options in merged[section].items() if name not in left_out}
             sections[section] = _complete_objects(section, defined, used, place)
     errors.check()
-    fixes = source_fixes(services.values(), overridden(defaults, files.variables, os.environ))
-    for fix, source in {fix: source for source, fix in fixes.items()}.items():
-        place.warn(f"a service mounts {source}. {fix}")
-    return Project(files.variables[NAME], services, **sections, warnings=tuple(tally.warnings), source_fixes=fixes)
+    check_shell_paths(services, defaults, files.variables, place)
+    project = Project(files.variables[NAME], services, sections["networks"], sections["volumes"], sections["configs"], sections["secrets"])
+    return replace(project, doubts=doubts_in_use(project, tally))
 
 
 def _check_lost_defaults(files: Files, dotenv: Place, uses_profiles: bool) -> None:
@@ -76,7 +75,6 @@ def _check_lost_defaults(files: Files, dotenv: Place, uses_profiles: bool) -> No
         unset.append(PROFILES)
     if unset:
         raise dotenv.error(f"the target of this link is missing, and can set {', '.join(unset)}. Correct or remove the link.")
-    dotenv.warn("the target of this link is missing. Correct or remove the link.")
 
 
 def _active(services: Mapping[str, Json], profiles: set[str], place: Place) -> dict[str, Json]:
@@ -123,10 +121,8 @@ def _complete_service(options: Json, services: Mapping[str, Json], files: Files,
     environment = {**files.read_env_files(options.get("env_file", ()), known, place.option("env_file")), **own}
     label_files = [{"path": file} for file in options.get("label_file", ())]
     labels = {**files.read_env_files(label_files, {}, place.option("label_file")), **options.get("labels", {})}
-    service.update({name: value for name, value in {"environment": environment, "labels": labels}.items() if value})
-    if "network_mode" in service and service.get("networks"):
-        place.warn("the options network_mode and networks exclude each other. Remove one of them.")
-    elif "network_mode" not in service and "provider" not in service:
+    service.update({name: complete(value, place) for name, value in {"environment": environment, "labels": labels}.items() if value})
+    if "network_mode" not in service and "provider" not in service:
         service["networks"] = service.get("networks") or {DEFAULT: {}}
     dependencies = dict(_dependencies(service, services, place.option("depends_on")))
     service.pop("depends_on", None)
@@ -147,8 +143,6 @@ def _dependencies(service: Json, services: Mapping[str, Json], place: Place) -> 
             yield name, dependency
         elif dependency["required"] and dependency["condition"] != "service_started":
             raise place.option(name).error(f"service {name} does not exist or has an inactive profile. Add it, or set `required: false`.")
-        else:
-            place.option(name).warn(f"service {name} does not exist or has an inactive profile. The dependency is ignored.")
 
 
 def _without_cycles(services: dict[str, Json], place: Place) -> dict[str, Json]:
@@ -165,7 +159,6 @@ def _without_cycles(services: dict[str, Json], place: Place) -> dict[str, Json]:
         awaited[name] = {**options, "depends_on": required}
     if cycle := _cycle(awaited):
         raise place.option("services").error(f"these services wait for each other: {cycle}. Remove one of the dependencies.")
-    place.option("services").warn(f"these services depend on each other: {_cycle(services)}. Dependencies without a condition are ignored.")
     return awaited
 
 
@@ -205,10 +198,8 @@ def _complete_objects(section: str, defined: Mapping[str, Json], used: Collectio
                 found[name] = _external(section, name, options, there)
             elif problem and name in used:
                 raise there.error(problem)
-            elif problem:
-                there.warn(f"{problem} No service uses this {SECTIONS[section]}, and it is ignored.")
-            else:
-                found[name] = {option: value for option, value in options.items() if option != "external"}
+            elif not problem:
+                found[name] = complete({option: value for option, value in options.items() if option != "external"}, there)
     errors.check()
     return found
 
@@ -226,8 +217,8 @@ def _external(section: str, name: str, options: Json, place: Place) -> Json:
     if ignored and section == "volumes":
         # a node without the volume creates one with the local driver
         raise place.error(f"an external volume cannot have {ignored}. Remove these options, or remove `external`.")
-    if ignored:
-        place.warn(f"{ignored}: ignored, because the {SECTIONS[section]} is external.")
+    if options.get("internal") or ENCRYPTED_OPTION in options.get("driver_opts", ()):
+        place.doubt("Docker ignores `internal` and `encrypted` of an external network. Move them to its entry in swarm_networks.")
     return allowed
 
 
@@ -243,24 +234,3 @@ def _missing_content(options: Json) -> str:
     if not given and "driver" not in options:
         return "the content is missing. Set file, environment or content."
     return f"the variable {options['environment']} is not set. Set it." if "environment" in options else ""
-
-
-def overridden(defaults: Mapping[str, str], variables: Mapping[str, str], shell: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables of the shell that replace other values of `.env`."""
-    names = [name for name in OF_SHELL if name in defaults and shell.get(name)]
-    return {name: shell[name] for name in names if variables[name] == shell[name] != defaults[name]}
-
-
-def source_fixes(services: Iterable[Json], variables: Mapping[str, str]) -> dict[str, str]:
-    """Return the cause and the fix for each source that has one of these variables.
-
-    The sources of bind mounts are paths on the nodes, but these variables are from the controller's shell.
-    """
-    sources = [mount["source"] for service in services for mount in service.get("volumes", ()) if mount["type"] == "bind"]
-    fixes: dict[str, str] = {}
-    for name, value in variables.items():
-        fix = f"The path has ${{{name}}} of the controller, and .env has another value. Set {name} in `env` of the stack."
-        for source in sources:
-            if f"/{value.strip('/')}/" in f"{source}/":
-                fixes.setdefault(source, fix)
-    return fixes

@@ -107,17 +107,17 @@ def _syntax_problem(path: str, source: str, line: int) -> Message:
     return Message(f"the template has a syntax error{place}. {fix}", path)
 
 
-def find_files(names: Sequence[str], template: Template | None, warn: Callable[[str], None]) -> list[str]:
-    """Return the absolute paths. The current directory comes first, then the search path of Ansible.
+def find_files(names: Sequence[str], template: Template | None, _unused: object = None) -> list[str]:
+    """Return the absolute paths. A file is in the current directory or in the search path of Ansible, and not in both.
 
-    So a Compose file can be in the role or beside the playbook that names it.
+    So a Compose file can be in the role or beside the playbook that names it. Raises SwarmError.
     """
     folders = [Path(folder) for folder in template(SEARCH_PATH)] if template else []
     of_user = [folder for folder in folders if not _is_ours(folder)]
-    return [_find_file(os.path.expanduser(str(name)), of_user, warn) for name in names]
+    return [_find_file(os.path.expanduser(str(name)), of_user) for name in names]
 
 
-def _find_file(name: str, folders: Sequence[Path], warn: Callable[[str], None]) -> str:
+def _find_file(name: str, folders: Sequence[Path]) -> str:
     given = os.path.abspath(name)
     relative = _outside_of_our_role(name)
     places = [folder / subfolder / relative for folder in folders for subfolder in SUBFOLDERS]
@@ -130,7 +130,7 @@ def _find_file(name: str, folders: Sequence[Path], warn: Callable[[str], None]) 
     if not os.path.exists(given):
         return found
     if not os.path.samefile(given, found):
-        warn(f"{name}: the run uses {given} in the current directory. To use {found}, give its full path.")
+        raise SwarmError(f"the file {name} can be {given} or {found}. Give its full path.")
     return given
 
 

@@ -14,8 +14,6 @@ NULLS = ("", "~", "null", "Null", "NULL")
 _BOOLEANS = {form: word for word in ("true", "false") for form in (word, word.upper(), word.capitalize())}
 _INTEGER = re.compile(r"([-+]?)(?:(0|[1-9][0-9]{0,19})|0o?([0-7]+)|0x([0-9a-f]+)|0b([01]+))", re.IGNORECASE)
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
-DATE = re.compile(r"[0-9]{4}-(0?[1-9]|1[0-2])-[0-3]?[0-9]([Tt][0-9:.]+(Z|[-+][0-9:]{5})| +[0-9]+:[0-9]+:[0-9.]+)?")
-"""Newer versions of Docker write a date as "2026-01-31 00:00:00 +0000 UTC". Older ones keep its text, and so do we."""
 
 
 class Plain(str):

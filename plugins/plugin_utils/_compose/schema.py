@@ -9,6 +9,7 @@ Source: 05-services.md, 06-networks.md to 09-secrets.md and deploy.md of the Com
 
 from __future__ import annotations
 
+import difflib
 import re
 from collections.abc import Mapping
 from typing import Any
@@ -44,6 +45,9 @@ from .model import DECRYPT, TEMPLATE, Json, Place
 from .mounts import CONFIGS, DEVICES, SECRETS, TMPFS, VOLUMES
 from .ports import PORTS
 
+BRIDGE_OPTION = "com.docker.network.bridge."
+BRIDGE_ADDRESS = f"{BRIDGE_OPTION}host_binding_ipv4"
+
 
 def _healthcheck_test(value: Any, place: Place) -> list[str]:
     if not isinstance(value, list):
@@ -61,8 +65,8 @@ def _hosts(value: Any, place: Place) -> dict[str, list[str]]:
     found: dict[str, list[str]] = {}
     for index, line in enumerate(TEXTS.parse(value, place)):
         name, *addresses = re.split("[=:]", line, maxsplit=1)
-        if not addresses:
-            place.entry(index).warn(f"{line!r} has no address, and Docker ignores it. Use NAME=ADDRESS.")
+        if name and not addresses:
+            place.entry(index).doubt(f"{line!r} has no address, and Docker ignores it. Use NAME=ADDRESS.")
         for address in addresses:
             place.tally.count(place, address.count(","))
             found.setdefault(name, []).extend(one.strip("[] ") for one in address.split(","))
@@ -229,14 +233,22 @@ def _volume(value: Any, place: Place) -> Json:
     return found
 
 
+def resembles_encrypted(option: str) -> bool:
+    """Return whether a driver option is meant to encrypt an overlay network, and does not."""
+    word = option.lower().rpartition(".")[2].strip()
+    return option != ENCRYPTED_OPTION and (word == "secure" or bool(difflib.get_close_matches(word, [ENCRYPTED_OPTION], 1, 0.73)))
+
+
 def _network_options(value: Any, place: Place) -> dict[str, str]:
     """Return the driver options of a network. For `encrypted` and `dsr`, the overlay driver only checks if the option is present."""
     found: dict[str, str] = PAIRS.parse(value, place)
     for name, content in found.items():
         if name in (ENCRYPTED_OPTION, "dsr") and content.lower() in ("false", "no", "off", "0", "n", "f"):
-            place.option(name).warn(f"Docker enables {name} with any value, also with {content}. To disable it, remove the option.")
-        elif name != ENCRYPTED_OPTION and name.lower().rpartition(".")[2].strip() in (ENCRYPTED_OPTION, "encrypt", "encryption", "secure"):
-            place.option(name).warn(f"this option does not encrypt an overlay network. Use the name {ENCRYPTED_OPTION}.")
+            place.option(name).doubt(f"Docker enables {name} with any value, also with {content}. To disable it, remove the option.")
+        elif resembles_encrypted(name):
+            place.option(name).doubt(f"this option does not encrypt an overlay network. Use the name {ENCRYPTED_OPTION}.")
+        elif (name, content.lower()) == (f"{BRIDGE_OPTION}enable_icc", "false") or (name == BRIDGE_ADDRESS and content != "0.0.0.0"):
+            place.option(name).doubt("the services get an overlay network, which this option does not protect. Remove it.")
         elif name == MTU_OPTION and not re.fullmatch("[0-9]{0,9}", content):
             raise invalid(place.option(name), "a whole number such as 1450", content)
         elif name == VNI_OPTION and not re.fullmatch("( ?[0-9]{1,9}(,|$)){0,1000}", content):

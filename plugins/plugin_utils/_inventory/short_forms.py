@@ -29,8 +29,8 @@ _LONG_OPTION = re.compile(r"--[\w.-]+(?:\s+\S|=\S*\s+-)")
 def _compose(kind: Kind, text: str) -> Any:
     place = Place(file="", folder="/", home="~")
     found = kind.parse(text, place)
-    if place.tally.warnings:
-        raise ValueError(place.tally.warnings[0].text.replace(" and ignored", ""))
+    if place.tally.doubts:
+        raise ValueError(" ".join(doubt.message.text for doubt in place.tally.doubts))
     return found
 
 

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 
@@ -17,7 +17,6 @@ from ...module_utils._services.rollout.fingerprints import differing, places
 from ...module_utils._services.rollout.history import Deploy
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
-from .._compose.model import Message
 
 LAST_DEPLOY = "_last_deploy"
 """A private key of an entry: the `kept` values in the swarm, those of its completed `jobs`, and the names that the run has `set`."""
@@ -52,8 +51,6 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     last = entry.get(LAST_DEPLOY) or {}
     names = entry.get("keep_env") or ()
     variables = {**shell, **env}
-    where = f"stack {entry['name']}"
-    warnings = _hidden_variables(entry, env, shell)
     inherited = []
     for name in names:
         if name in last.get("set", ()):
@@ -64,11 +61,8 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
             continue
         inherited.append(name)
         kept = last.get("kept", {}).get(name)
-        if kept is None:
-            continue
-        variables[name] = kept
-        if name in env and env[name] != kept:
-            warnings.append(f"{where}: {name} stays {kept}, as in the last deploy. To deploy {env[name]}, set {name} in the environment.")
+        if kept is not None:
+            variables[name] = kept
 
     stack = load(variables)
     values = {name: variables[name] for name in names if name in variables}
@@ -78,20 +72,20 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
         return load({**variables, **others})
 
     deploy = Deploy(values, inherited=[name for name in inherited if name in values])
-    stack = _with_completed_jobs(_with_deploy(stack, deploy, load_with), last.get("jobs", {}), deploy, load_with)
-    return replace(stack, warnings=(*stack.warnings, *map(Message, warnings)))
+    return _with_completed_jobs(_with_deploy(stack, deploy, load_with), last.get("jobs", {}), deploy, load_with)
 
 
-def _hidden_variables(entry: Document, env: Mapping[str, str], shell: Mapping[str, str]) -> list[str]:
-    """Return a warning for each variable of the shell that has no effect. It has no value, which can be a secret."""
-    explicit = (entry.get(LAST_DEPLOY) or {}).get("set", ())
-    from_shell = set(entry.get("keep_env") or ()).difference(explicit)
-    warnings = []
-    for name, value in env.items():
-        if shell.get(name) and shell[name] != value and name not in from_shell and name not in OF_EACH_SHELL:
-            fix = "To use it, remove it from env, or add it to keep_env if it is no secret"
-            warnings.append(f"stack {entry['name']}: the environment variable {name} is ignored, because env has another value. {fix}.")
-    return warnings
+def hidden_variables(entry: Document, shell: Mapping[str, str], explicit: Collection[str]) -> Iterator[str]:
+    """Yield a problem for each variable of the shell that `env` overrides. It has no value, which can be a secret.
+
+    The run has set the `explicit` variables with -e.
+    """
+    harmless = {*OF_EACH_SHELL, *explicit, *(entry.get("keep_env") or ()), *(entry.get("ignore") or ())}
+    for name, value in (entry.get("env") or {}).items():
+        text = str(value).lower() if isinstance(value, bool) else str(value)
+        if name not in harmless and shell.get(name) and shell[name] != text:
+            fix = f"To use the environment, remove {name} from `env`, or add it to `keep_env` if it is no secret."
+            yield f"stack {entry['name']}: {name} has another value in the environment. {fix} To use `env`, add {name} to `ignore`."
 
 
 def _refuse_secrets(stack: Stack, values: Mapping[str, str]) -> None:

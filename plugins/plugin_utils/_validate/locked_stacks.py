@@ -47,9 +47,9 @@ class PartlyLocked(StackFiles):
                 raise
             self._note(path, error)
             return ""
+        self.variables.update(names_without_default(text), _CONTENT_VARIABLE.findall(text))
         if not _is_compose_file(path):
             return text
-        self.variables.update(names_without_default(text), _CONTENT_VARIABLE.findall(text))
         text = _VAULT_VALUE.sub(lambda found: self._vault_value(path, found), text)
         return _without_options(text, self.left_out) if self.left_out else text
 

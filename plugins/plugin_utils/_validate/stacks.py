@@ -51,7 +51,7 @@ def stack_objects(own: Variables, report: Report) -> dict[str, list[Entry]]:
 def _compose_files(own: Variables, stack: Entry) -> list[str]:
     """Return the paths of the files of a stack. Its load reports what is wrong with them."""
     try:
-        return find_files(stack.options.get("files") or (), own.template, lambda _warning: None)
+        return find_files(stack.options.get("files") or (), own.template)
     except SwarmError:
         return []
 

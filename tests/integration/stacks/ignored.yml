@@ -8,4 +8,3 @@ services:
     container_name: shop-web
     expose: ["8080"]
     build: .
-    shm_size: 64M

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -27,9 +28,14 @@ def container(request: StackRequest, name: str = "s_a") -> Any:
     return specs(request)[name]["TaskTemplate"]["ContainerSpec"]
 
 
-def warned(request: StackRequest, text: str) -> None:
-    """The stack has one warning with this text, or none if the text is empty."""
-    assert [text in str(warning) for warning in request.warnings] == ([True] if text else []), request.warnings
+def accepted(folder: Path, files: dict[str, str], refusal: str) -> StackRequest:
+    """The stack after the user has followed its only refusal, which has this text. Without a text, it has none."""
+    problems = load_folder(folder, files).problems
+    assert [refusal in str(problem) for problem in problems] == ([True] if refusal else []), problems
+    names = [re.findall(r"add (\S+) to `ignore`", str(problem))[0] for problem in problems]
+    request = load_folder(folder, files, ignore=names)
+    assert request.problems == ()
+    return request
 
 
 @pytest.mark.parametrize(
@@ -47,17 +53,16 @@ def warned(request: StackRequest, text: str) -> None:
         ("18446744073709551616", "1.8446744073709552e+19"),
     ],
 )
-def test_unquoted_value_is_that_of_docker_with_a_warning_if_it_changes(tmp_path: Path, typed: str, value: str) -> None:
-    request = load_folder(tmp_path, service(f"environment:\n      A: {typed}"))
+def test_unquoted_value_is_refused_if_docker_changes_it(tmp_path: Path, typed: str, value: str) -> None:
+    refusal = "" if typed == value else "services.a.environment.A: Docker reads the value as a number"
+    request = accepted(tmp_path, service(f"environment:\n      A: {typed}"), refusal)
     assert container(request)["Env"] == [f"A={value}"]
-    warned(request, "" if typed == value else "services.a.environment.A: Docker reads the value as a number")
 
 
 @pytest.mark.parametrize("typed", ["2024-01-02", "2024-1-2", "2024-01-02 03:04:05", "2024-01-02T03:04:05.120+02:00"])
-def test_unquoted_date_stays_as_with_docker_26_with_a_warning(tmp_path: Path, typed: str) -> None:
+def test_unquoted_date_stays_as_with_docker_26(tmp_path: Path, typed: str) -> None:
     request = load_folder(tmp_path, service(f"environment:\n      A: {typed}"))
     assert container(request)["Env"] == [f"A={typed}"]
-    warned(request, "services.a.environment.A: the date stays as it is written, but newer versions of Docker change its format.")
 
 
 @pytest.mark.parametrize(
@@ -74,7 +79,6 @@ def test_unquoted_date_stays_as_with_docker_26_with_a_warning(tmp_path: Path, ty
 def test_value_of_an_option(tmp_path: Path, options: str, field: str, value: Any) -> None:
     request = load_folder(tmp_path, service(options))
     assert container(request)[field] == value
-    warned(request, "")
 
 
 @pytest.mark.parametrize(
@@ -98,31 +102,27 @@ def test_alias_refers_to_the_last_anchor_with_its_name(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "mode", "warning"),
+    ("typed", "mode", "refusal"),
     [
         *((typed, 0o400, "") for typed in ("0400", "0o400", "'0400'", "'400'", "256")),
         ("292", 0o444, ""),
         ("511", 0o777, ""),
-        ("400", 0o400, "secrets[0].mode: 400 is used as the mode 0400, although Docker reads it as 0620. Write 0400."),
-        ("500", 0o500, "Write 0500."),
-        ("644", 0o644, "Write 0644."),
+        *((typed, int(typed, 8), "") for typed in ("400", "500", "644")),
         ("289", 0o441, "289 is a decimal number, and so the mode 0441."),
     ],
 )
-def test_mode_of_a_secret(tmp_path: Path, typed: str, mode: int, warning: str) -> None:
-    request = load_folder(tmp_path, service(f"secrets: [{{source: k, mode: {typed}}}]", "secrets: {k: {content: x}}"))
+def test_mode_of_a_secret(tmp_path: Path, typed: str, mode: int, refusal: str) -> None:
+    request = accepted(tmp_path, service(f"secrets: [{{source: k, mode: {typed}}}]", "secrets: {k: {content: x}}"), refusal)
     assert container(request)["Secrets"][0]["File"]["Mode"] == mode
-    warned(request, warning)
 
 
 @pytest.mark.parametrize(
-    ("source", "path", "warning"),
+    ("source", "path", "refusal"),
     [("~", "/home/ops", ""), ("~/data", "/home/ops/data", ""), ("~bob/data", "/home/opsbob/data", "Use an absolute path.")],
 )
-def test_home_folder(tmp_path: Path, source: str, path: str, warning: str) -> None:
-    request = load_folder(tmp_path, service(f"volumes: ['{source}:/data']"))
+def test_home_folder(tmp_path: Path, source: str, path: str, refusal: str) -> None:
+    request = accepted(tmp_path, service(f"volumes: ['{source}:/data']"), refusal)
     assert container(request)["Mounts"][0]["Source"] == path
-    warned(request, warning)
 
 
 def test_home_folder_in_the_device_of_a_volume(tmp_path: Path) -> None:
@@ -131,15 +131,14 @@ def test_home_folder_in_the_device_of_a_volume(tmp_path: Path) -> None:
 
 
 def test_tmpfs_has_only_options_that_the_engine_accepts(tmp_path: Path) -> None:
-    request = load_folder(tmp_path, service("tmpfs: ['/tmp:rw,exec,noexec,nosuid,uid=1000']"))
+    request = accepted(tmp_path, service("tmpfs: ['/tmp:rw,exec,noexec,nosuid,uid=1000']"), "does not support the tmpfs option uid.")
     assert container(request)["Mounts"][0]["TmpfsOptions"] == {"Options": [["noexec"]]}
-    warned(request, "services.a.tmpfs[0]: Docker Swarm does not support the tmpfs option uid, and it is ignored.")
 
 
 def test_restart_counts_only_without_a_restart_policy(tmp_path: Path) -> None:
     request = load_folder(tmp_path, service("restart: never\n    deploy: {restart_policy: {condition: none}}"))
     assert specs(request)["s_a"]["TaskTemplate"]["RestartPolicy"]["Condition"] == "none"
-    warned(load_folder(tmp_path, service("restart: no")), "Docker Swarm ignores these options: restart: no (a).")
+    accepted(tmp_path, service("restart: no"), "Docker Swarm does not support restart (no)")
 
 
 @pytest.mark.parametrize(
@@ -182,20 +181,20 @@ def test_compose_profiles_counts_unless_the_stack_has_profiles(tmp_path: Path) -
 def test_objects_of_inactive_services_are_left_out(tmp_path: Path) -> None:
     rest = "  b: {image: b, profiles: [extra], secrets: [k], env_file: missing.env}\nsecrets: {k: {file: missing.txt}}"
     request = load_folder(tmp_path, service("", rest))
-    assert (set(specs(request)), request.stacks[0].secrets, request.warnings) == ({"s_a"}, (), ())
+    assert (set(specs(request)), request.stacks[0].secrets) == ({"s_a"}, ())
 
 
 def test_unused_secret_is_created_if_its_file_exists(tmp_path: Path) -> None:
     request = load_folder(tmp_path, {**service("", "secrets: {k: {file: k.txt}, m: {file: missing.txt}}"), "k.txt": "x"})
     assert [secret["name"] for secret in request.stacks[0].secrets] == ["s_k"]
-    warned(request, "No service uses this secret, and it is ignored.")
+    assert request.problems == ()
 
 
 def test_cycle_of_dependencies_without_a_condition_is_accepted(tmp_path: Path) -> None:
     rest = "  b: {image: b, depends_on: [a]}\n  c: {image: c, depends_on: {a: {condition: service_healthy}}}"
     request = load_folder(tmp_path, service("depends_on: [b]", rest))
     assert request.stacks[0].waves == (("s_a", "s_b"), ("s_c",))
-    warned(request, "these services depend on each other: a > b > a.")
+    assert request.problems == ()
 
 
 def test_folder_named_dotenv_is_skipped(tmp_path: Path) -> None:
@@ -230,25 +229,24 @@ def test_env_of_the_stack_stays_text(tmp_path: Path) -> None:
     assert (found["Image"], found["Env"]) == ("nginx:1.10", ["COUNTRY=NO", "UMASK=022"])
 
 
-def test_number_in_env_of_the_stack_with_an_unknown_text_is_a_warning(tmp_path: Path) -> None:
-    request = load_folder(tmp_path, service("environment: [A, B, C]"), env={"A": 1.10, "B": 3, "C": True})
-    assert container(request)["Env"] == ["A=1.1", "B=3", "C=true"]
-    warned(request, "stack s: env.A: YAML reads the value as a number")
+def test_number_in_env_of_the_stack_with_an_unknown_text_is_refused(tmp_path: Path) -> None:
+    files = service("environment: [A, B]")
+    assert container(load_folder(tmp_path, files, env={"A": 3, "B": True}))["Env"] == ["A=3", "B=true"]
+    (problem,) = load_folder(tmp_path, files, env={"A": 1.10}).problems
+    assert "stack s: env.A: YAML reads the value as a number" in str(problem)
 
 
 @pytest.mark.parametrize("line", ["export A=1", "A = 1", "A: 1"])
 def test_env_file_that_only_docker_compose_reads_has_its_rules(tmp_path: Path, line: str) -> None:
     request = load_folder(tmp_path, {**service("env_file: e.env"), "e.env": f'B="2"\n{line}\n'})
     assert container(request)["Env"] == ["A=1", "B=2"]
-    warned(request, "e.env: docker stack deploy refuses line 2, so the file is read with the rules of docker compose.")
 
 
 @pytest.mark.parametrize("value", ['"x"', "'x'", "x # note", "x "])
-def test_env_file_keeps_what_docker_compose_removes_with_a_warning(tmp_path: Path, value: str) -> None:
-    for entry, warning in (("e", "e: line 2: quotes, comments and spaces are a part of the value"), ("{path: e, format: raw}", "")):
-        request = load_folder(tmp_path, {**service(f"env_file: [{entry}]"), "e": f"A=a b#c\nB={value}\n"})
+def test_env_file_keeps_what_docker_compose_removes_only_on_request(tmp_path: Path, value: str) -> None:
+    for entry, refusal in (("e", "e: line 2: quotes, comments and spaces are a part of the value"), ("{path: e, format: raw}", "")):
+        request = accepted(tmp_path, {**service(f"env_file: [{entry}]"), "e": f"A=a b#c\nB={value}\n"}, refusal)
         assert container(request)["Env"] == ["A=a b#c", f"B={value}"]
-        warned(request, warning)
 
 
 def test_env_file_uses_its_own_variables_and_those_of_the_service(tmp_path: Path) -> None:
@@ -256,14 +254,11 @@ def test_env_file_uses_its_own_variables_and_those_of_the_service(tmp_path: Path
     assert container(load_folder(tmp_path, files))["Env"] == ["A=b", "B=bc", "C=c"]
 
 
-@pytest.mark.parametrize(
-    ("entry", "value", "warning"), [("e.env", "file", "this replaces A in `environment`"), ("{path: e.env}", "base", "")]
-)
-def test_env_file_of_a_later_file(tmp_path: Path, entry: str, value: str, warning: str) -> None:
+@pytest.mark.parametrize(("entry", "value"), [("e.env", "file"), ("{path: e.env}", "base")])
+def test_env_file_of_a_later_file(tmp_path: Path, entry: str, value: str) -> None:
     files = {**service("environment: {A: base, B: base}"), "override.yml": f"services: {{a: {{env_file: [{entry}]}}}}", "e.env": "A=file"}
     request = load_folder(tmp_path, files)
     assert container(request)["Env"] == [f"A={value}", "B=base"]
-    warned(request, warning)
 
 
 def test_later_file_replaces_the_target_of_a_published_port(tmp_path: Path) -> None:
@@ -273,16 +268,19 @@ def test_later_file_replaces_the_target_of_a_published_port(tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize(
-    ("options", "encrypted", "warning"),
+    ("options", "encrypted", "refusal"),
     [
         *((f"encrypted: {value}", True, "") for value in ("", "''", "true", "'true'", "1")),
         *((f"encrypted: {value}", True, "Docker enables encrypted with any value") for value in ("false", "'false'", "0", "no")),
         ("com.docker.network.driver.encrypted: 'true'", False, "this option does not encrypt an overlay network."),
+        *((f"{name}: 'true'", False, "does not encrypt") for name in ("encrypt", "Encrypted", "encripted", "encryption", "secure")),
+        ("com.docker.network.bridge.enable_icc: 'false'", False, "which this option does not protect"),
+        ("com.docker.network.bridge.host_binding_ipv4: 127.0.0.1", False, "which this option does not protect"),
+        ("com.docker.network.bridge.name: shop0", False, ""),
         ("dsr: 'false'", False, "Docker enables dsr with any value"),
     ],
 )
-def test_network_is_encrypted_if_the_option_is_present(tmp_path: Path, options: str, encrypted: bool, warning: str) -> None:
-    request = load_folder(tmp_path, service("", f"networks:\n  default:\n    internal: 'false'\n    driver_opts:\n      {options}"))
+def test_network_is_encrypted_if_the_option_is_present(tmp_path: Path, options: str, encrypted: bool, refusal: str) -> None:
+    request = accepted(tmp_path, service("", f"networks:\n  default:\n    internal: 'false'\n    driver_opts:\n      {options}"), refusal)
     (network,) = request.stacks[0].networks
     assert (network.get("encrypted", False), network["internal"]) == (encrypted, False)
-    warned(request, warning)

@@ -15,15 +15,14 @@ def files(source):
 
 
 @pytest.mark.parametrize("source", ["${HOME}", "~"])
-def test_the_plan_names_the_home_of_the_controller(tmp_path, monkeypatch, source):
+def test_the_home_of_the_controller_is_refused(tmp_path, monkeypatch, source):
     monkeypatch.setenv("HOME", "/home/ci")
-    request = load_folder(tmp_path, files(source), env={})
-    fix = request.stacks[0].source_fixes["/home/ci/acme.json"]
-    assert "${HOME} of the controller" in fix and "`env` of the stack" in fix
-    assert sum(fix in str(warning) for warning in request.warnings) == 1
+    (problem,) = map(str, load_folder(tmp_path, files(source), env={}).problems)
+    assert "/home/ci/acme.json has ${HOME} of the controller" in problem and "`env` of the stack" in problem
+    assert load_folder(tmp_path, files(source), env={}, ignore=["services.a.volumes"]).problems == ()
 
 
 def test_env_of_the_stack_is_the_fix(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", "/home/ci")
     (stack,) = load_folder(tmp_path, files("${HOME}"), env={"HOME": "/home/admin"}).stacks
-    assert (stack.services[0]["mounts"][0]["source"], stack.source_fixes) == ("/home/admin/acme.json", {})
+    assert (stack.services[0]["mounts"][0]["source"], stack.problems) == ("/home/admin/acme.json", ())

@@ -117,7 +117,7 @@ def test_a_missing_file_of_a_secret_is_an_error() -> None:
         ({"cap_add": ["all", "SYS_TIME"], "cap_drop": ["MKNOD"]}, "cap_add", ["ALL"]),
         ({"security_opt": ["no-new-privileges=true"]}, "no_new_privileges", True),
         ({"dns_opt": ["ndots:2"], "dns": "10.0.0.2"}, "dns", {"nameservers": ["10.0.0.2"], "options": ["ndots:2"]}),
-        ({"dns": "$UNSET", "dns_search": "example.com"}, "dns", {"search": ["example.com"]}),
+        ({"dns": "${UNSET:-}", "dns_search": "example.com"}, "dns", {"search": ["example.com"]}),
         ({"healthcheck": {"test": ["NONE"]}}, "healthcheck", {"disable": True}),
         ({"build": ".", "image": None}, "image", "shop-web:latest"),
     ],
@@ -170,20 +170,18 @@ def test_services_start_after_those_that_must_be_healthy_or_complete() -> None:
     assert {each["name"]: each["mode"] for each in stack.services if each["mode"] != "replicated"} == {"shop_migration": "replicated-job"}
 
 
-def test_ignored_options_are_one_warning() -> None:
-    services = {"web": {"image": "x", "container_name": "web", "shm_size": "1g"}, "db": {"build": ".", "container_name": "db"}}
-    stack = converted({"services": services})
-    assert stack.problems == ()
-    assert tuple(map(str, stack.warnings)) == (
-        "stack shop: Docker Swarm ignores these options: build (db), container_name (web, db), shm_size (web).",
-        "stack shop: these images have no name in the file: shop-db. Build them, and load them on all nodes.",
-    )
+def test_options_that_a_swarm_does_not_need_pass_in_silence() -> None:
+    web = {"image": "x", "container_name": "web", "links": ["db"], "volumes": ["/a:/a:z"], "oom_kill_disable": False}
+    assert converted({"services": {"web": web, "db": {"build": "."}}}).problems == ()
 
 
 @pytest.mark.parametrize(
     ("written", "option", "shown"),
     [
         ({"privileged": True}, "privileged", "privileged, and the containers would run without these privileges"),
+        ({"shm_size": "1g"}, "shm_size", "shm_size, and /dev/shm would have 64 MiB"),
+        ({"pid": "host"}, "pid", "pid, and the containers would run without this setting"),
+        ({"networks": {"default": {"ipv4_address": "10.0.0.5"}}}, "ipv4_address", "ipv4_address (network default), and Docker would"),
         ({"devices": ["/dev/sda"]}, "devices", "devices, and the containers would have no access to these devices"),
         ({"ports": ["127.0.0.1:80:80"]}, "host_ip", "host_ip (127.0.0.1:80:80), and the port would be open on all addresses of the nodes"),
         ({"network_mode": "none"}, "network_mode", "network_mode (none), and the containers would be on another network"),
@@ -195,9 +193,8 @@ def test_options_that_are_dangerous_to_ignore_are_problems(written: dict[str, An
     content = {"services": {"web": {"image": "nginx", **written}}}
     (problem,) = map(str, converted(content).problems)
     assert problem.startswith(f"stack shop: services.web: Docker Swarm does not support {shown}")
-    assert problem.endswith(f"Remove the option, or add {option} to `ignore` to deploy the service without it.")
-    allowed = converted(content, option)
-    assert allowed.problems == () and f"{option} (web)" in " ".join(map(str, allowed.warnings))
+    assert problem.endswith(f"Remove the option. To deploy the file as it is, add {option} to `ignore` of the stack.")
+    assert converted(content, option).problems == ()
 
 
 def test_a_macvlan_network_must_exist() -> None:

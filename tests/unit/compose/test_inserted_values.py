@@ -51,7 +51,7 @@ def load(folder, option, password):
 def test_no_password_is_lost_in_silence(tmp_path, place):
     for password in PASSWORDS:
         request = load(tmp_path, place, password)
-        messages = " ".join(map(str, [*request.problems, *request.warnings]))
+        messages = " ".join(map(str, request.problems))
         assert "tide" not in messages
         assert messages or request.stacks[0].services[0]["env"]["A"] == password, password
 
@@ -65,7 +65,7 @@ def test_a_lost_value_is_refused_with_its_fix(tmp_path, password):
 def test_the_fix_keeps_each_password(tmp_path):
     for password in PASSWORDS:
         request = load(tmp_path, "environment:\n      A: {{ password | to_json }}", password)
-        assert (request.stacks[0].services[0]["env"], request.warnings) == ({"A": password}, ())
+        assert (request.stacks[0].services[0]["env"], request.problems) == ({"A": password}, ())
 
 
 @pytest.mark.parametrize(
@@ -83,4 +83,4 @@ def test_the_fix_keeps_each_password(tmp_path):
 )
 def test_syntax_that_the_user_inserts_on_purpose_passes(tmp_path, option, value):
     request = load(tmp_path, option, value)
-    assert (request.problems, request.warnings) == ((), ())
+    assert request.problems == ()

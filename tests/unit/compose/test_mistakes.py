@@ -180,9 +180,3 @@ def test_password_that_looks_like_an_alias_is_not_in_the_message(monkeypatch: py
     with pytest.raises(SwarmError, match="line 1: found undefined alias") as error:
         load_files({"compose.yml": "x-password: *s3cret"})
     assert "s3cret" not in str(error.value)
-
-
-def test_unset_variable_is_a_warning() -> None:
-    assert tuple(map(str, load_files({"compose.yml": "services: {web: {image: 'a:$TAG$TAG'}}"}).warnings)) == (
-        "/shop/compose.yml: the variable TAG is not set, and an empty string replaces it. Set it, or use ${TAG:-default}.",
-    )

@@ -41,9 +41,7 @@ def test_configs_and_secrets_have_content_or_a_file() -> None:
     project = load_files({"compose.yml": file}, environment={"DEBUG": "1", "TOKEN": "s3cret"})
     assert project.configs == {"inline": {"content": "debug=1"}, "page": {"file": "/shop/index.html"}}
     assert project.secrets == {"token": {"content": "s3cret"}}
-    assert tuple(map(str, project.warnings)) == (
-        "/shop/compose.yml: configs.unused: the variable MISSING is not set. Set it. No service uses this config, and it is ignored.",
-    )
+    assert project.doubts == ()
     assert "s3cret" not in repr(project)
 
 
@@ -74,9 +72,7 @@ def test_dependency_on_a_missing_service_is_ignored_if_no_condition_needs_it() -
     file = "services: {web: {image: a, depends_on: [db]}, db: {image: b, profiles: [full]}}"
     project = load_files({"compose.yml": file})
     assert "depends_on" not in project.services["web"]
-    assert tuple(map(str, project.warnings)) == (
-        "/shop/compose.yml: services.web.depends_on.db: service db does not exist or has an inactive profile. The dependency is ignored.",
-    )
+    assert project.doubts == ()
 
 
 def test_relative_device_of_a_local_volume_is_a_path() -> None:

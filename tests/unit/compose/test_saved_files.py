@@ -54,7 +54,7 @@ SAVED: dict[str, Callable[[str], bytes]] = {
 def test_saved_files_give_the_same_service(tmp_path: Path, save: Callable[[str], bytes]) -> None:
     request = load_folder(tmp_path, {name: save(text) for name, text in FILES.items()})
     container = specs(request)["s_web"]["TaskTemplate"]["ContainerSpec"]
-    assert (container["Image"], container["Env"], request.warnings) == ("shop:1.10", ENV, ())
+    assert (container["Image"], container["Env"]) == ("shop:1.10", ENV)
 
 
 @pytest.mark.parametrize(("name", "line"), [("compose.yml", 1), (".env", 4), ("raw.env", 3), ("quoted.env", 3)])

@@ -8,28 +8,38 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import ROLES, find_files
 
 
 @pytest.mark.parametrize(
-    ("name", "existing", "expected", "warns"),
+    ("name", "existing", "expected"),
     [
-        ("compose.yml", ["app/files/compose.yml", "plays/compose.yml"], "app/files/compose.yml", False),
-        ("compose.yml.j2", ["app/templates/compose.yml.j2"], "app/templates/compose.yml.j2", False),
-        ("stacks/shop.yml", ["plays/stacks/shop.yml"], "plays/stacks/shop.yml", False),
-        (f"{ROLES}/stacks/files/compose.yml", ["app/files/compose.yml"], "app/files/compose.yml", False),
-        ("compose.yml", ["compose.yml", "app/files/compose.yml"], "compose.yml", True),
-        ("compose.yml", ["compose.yml"], "compose.yml", False),
-        ("main.yml", [], "main.yml", False),
+        ("compose.yml", ["app/files/compose.yml", "plays/compose.yml"], "app/files/compose.yml"),
+        ("compose.yml.j2", ["app/templates/compose.yml.j2"], "app/templates/compose.yml.j2"),
+        ("stacks/shop.yml", ["plays/stacks/shop.yml"], "plays/stacks/shop.yml"),
+        (f"{ROLES}/stacks/files/compose.yml", ["app/files/compose.yml"], "app/files/compose.yml"),
+        ("compose.yml", ["compose.yml"], "compose.yml"),
+        ("main.yml", [], "main.yml"),
     ],
-    ids=["role", "template", "playbook", "role_path", "two files", "current directory", "no file of ours"],
+    ids=["role", "template", "playbook", "role_path", "current directory", "no file of ours"],
 )
-def test_the_order(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str, existing: list[str], expected: str, warns: bool) -> None:
+def test_the_order(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str, existing: list[str], expected: str) -> None:
     monkeypatch.chdir(tmp_path)
     for path in map(Path, existing):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.touch()
     folders = [ROLES / "stacks", tmp_path / "app", ROLES / "stacks" / "tasks", tmp_path / "plays"]
-    warnings: list[str] = []
-    assert find_files([name], lambda _template: folders, warnings.append) == [str(tmp_path / expected)]
-    assert bool(warnings) == warns
+    assert find_files([name], lambda _template: folders) == [str(tmp_path / expected)]
+
+
+def test_a_name_of_two_files_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    ours, of_role = tmp_path / "compose.yml", tmp_path / "app" / "compose.yml"
+    of_role.parent.mkdir()
+    ours.touch()
+    of_role.touch()
+    with pytest.raises(SwarmError, match=f"can be {ours} or {of_role}. Give its full path."):
+        find_files(["compose.yml"], lambda _template: [of_role.parent])
+    assert find_files([str(ours)], lambda _template: [of_role.parent]) == [str(ours)]
+    assert find_files(["compose.yml"], lambda _template: [tmp_path]) == [str(ours)]

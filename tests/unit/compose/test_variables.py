@@ -96,7 +96,7 @@ def test_parse_env_file() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "expected", "warning"),
+    ("text", "expected", "doubt"),
     [
         ("P=#abc", {"P": "#abc"}, ""),
         ("P=a#b\tc\t#d #e", {"P": "a#b\tc\t#d"}, ""),
@@ -105,17 +105,17 @@ def test_parse_env_file() -> None:
         ('P="a"#comment', {"P": "a"}, ""),
         ('P="a" Q=b', {"P": "a", "Q": "b"}, "line 1: the text after the closing quote is not a part of the value"),
         ("\nP='it's\n", {"P": "it"}, "line 2: the text after the closing quote"),
-        ("=====\nP=a", {"P": "a"}, "line 1 has no name"),
+        ("=====\nP=a", {"P": "a"}, ""),
         (r'P="\0123 \012 \c \\n"', {"P": r"S \12 \c \n"}, ""),
         ("export\tP\xa0=\xa0a\nexport=b\nexported=c", {"P": "a", "export": "b", "exported": "c"}, ""),
         ("P=1\nP=${P}2\nPASSED=no\nQ=$PASSED", {"P": "12", "PASSED": "no", "Q": "yes"}, ""),
         ("# caf\udce9\nP=a # caf\udce9", {"P": "a"}, ""),
     ],
 )
-def test_lines_have_the_values_of_docker_compose(text: str, expected: dict[str, str], warning: str) -> None:
+def test_lines_have_the_values_of_docker_compose(text: str, expected: dict[str, str], doubt: str) -> None:
     place = Place(".env", "/", "/")
     assert parsed(text, place) == expected
-    assert [warning in str(each) for each in place.tally.warnings] == ([True] if warning else [])
+    assert [doubt in str(each.message) for each in place.tally.doubts] == ([True] if doubt else [])
 
 
 def test_raw_format_keeps_quotes_and_dollar_signs() -> None:

@@ -89,7 +89,7 @@ def test_a_password_that_a_template_would_cut_is_refused_and_not_shown(tmp_path:
     request = rendered(tmp_path, {"compose.yml.j2": APP + '    environment: {A: "{{ password }}"}\n'}, password=password)
     (problem,) = map(str, request.problems)
     assert "services.app.environment.A: the template inserts a text with a $" in problem
-    assert "hidden" not in f"{problem} {request.warnings}"
+    assert "hidden" not in f"{problem}"
 
 
 def test_the_advised_filter_keeps_a_password_whole(tmp_path: Path) -> None:
@@ -98,7 +98,7 @@ def test_the_advised_filter_keeps_a_password_whole(tmp_path: Path) -> None:
 
 
 def test_variables_of_compose_still_work_in_a_template(tmp_path: Path) -> None:
-    files = {"compose.yml.j2": APP + '    environment: {A: "$SHOP_UNSET", B: "{{ tag }}"}\n', ".env": "SHOP_TAG=2"}
+    files = {"compose.yml.j2": APP + '    environment: {A: "$SHOP_EMPTY", B: "{{ tag }}"}\n', ".env": "SHOP_TAG=2\nSHOP_EMPTY="}
     assert environment(rendered(tmp_path, files, tag="$SHOP_TAG")) == {"A": "", "B": "2"}
 
 
@@ -175,14 +175,14 @@ def test_a_mistake_in_a_template_has_its_file_and_no_secret(tmp_path: Path, valu
 
 
 @pytest.mark.parametrize(
-    ("option", "content", "warns"),
+    ("option", "content", "is_refused"),
     [("x-template: true", b"a\\n=1\n", False), ("x-template: false", b"a\\n={{ a }}\n", False), ("", b"a\\n={{ a }}\n", True)],
 )
-def test_a_secret_is_rendered_only_on_request(tmp_path: Path, option: str, content: bytes, warns: bool) -> None:
+def test_a_secret_is_rendered_only_on_request(tmp_path: Path, option: str, content: bytes, is_refused: bool) -> None:
     files = {"compose.yml.j2": f"{APP}secrets:\n  a:\n    file: a.j2\n    {option}\n", "a.j2": vault("a\\n={{ a }}\n")}
     request = rendered(tmp_path, files, a=1)
-    assert secret(request) == content
-    assert any("add `x-template: true`" in str(warning) for warning in request.warnings) is warns
+    assert is_refused or secret(request) == content
+    assert any("add `x-template: true`" in str(problem) for problem in request.problems) is is_refused
 
 
 @pytest.mark.parametrize("options", ["content: a, x-template: true", "file: a, x-template: true, x-decrypt: false"])

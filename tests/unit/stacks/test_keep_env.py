@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import hidden_variables
 from fakes.week import App
 
 
@@ -22,9 +23,7 @@ def test_a_run_from_a_laptop_keeps_the_image_of_the_pipeline_and_runs_no_migrati
     app.deploy(APP_IMAGE="app:3")
     result = app.deploy()
     assert not result["changed"]
-    assert result["warnings"] == [
-        "stack app: APP_IMAGE stays app:3, as in the last deploy. To deploy app:1, set APP_IMAGE in the environment."
-    ]
+    assert result["warnings"] == []
 
 
 def test_another_change_keeps_the_image(app):
@@ -41,11 +40,12 @@ def test_the_environment_sets_a_kept_variable(app, monkeypatch):
     assert set(app.images().values()) == {"app:5"}
 
 
-def test_a_hidden_variable_of_the_environment_gets_a_warning_without_its_value(app, monkeypatch):
-    monkeypatch.setenv("DB_PASSWORD", "planted-other")
-    (warning,) = map(str, app.load().warnings)
-    assert "the environment variable DB_PASSWORD is ignored" in warning
-    assert "planted" not in warning
+def test_a_hidden_variable_of_the_environment_is_a_problem_without_its_value(app):
+    shell = {"DB_PASSWORD": "planted-other", "APP_IMAGE": "app:5"}
+    (problem,) = hidden_variables(app.entry, shell, ())
+    assert "DB_PASSWORD has another value in the environment" in problem and "planted" not in problem
+    assert not list(hidden_variables({**app.entry, "ignore": ["DB_PASSWORD"]}, shell, ()))
+    assert not list(hidden_variables(app.entry, {"DB_PASSWORD": "planted-password"}, ()))
 
 
 def test_a_rollback_lasts_and_its_job_runs_only_with_the_next_release(app):

@@ -128,7 +128,7 @@ def test_all_problems_are_reported_before_the_first_change(deploy: Deploy, engin
     assert (result["failed"], result["changed"]) == (True, False)
     assert result["msg"].splitlines() == [
         "stack shop: services.web: Docker Swarm does not support privileged, and the containers would run without these privileges. "
-        "Remove the option, or add privileged to `ignore` to deploy the service without it.",
+        "Remove the option. To deploy the file as it is, add privileged to `ignore` of the stack.",
         "service shop_api: network 'front' does not exist in the swarm. Create it first, or use an existing network: bridge, host.",
     ]
     assert not names(engine, "networks")

@@ -57,9 +57,9 @@ def test_a_variable_that_is_not_set_is_named_if_the_file_is_not_valid(tmp_path: 
     assert "the variable MEDIA is not set" in variable
 
 
-def test_problems_and_warnings_of_files_are_in_the_plan(tmp_path: Path) -> None:
+def test_problems_of_files_are_in_the_plan(tmp_path: Path) -> None:
     found = request(tmp_path, {"image": "web:1", "privileged": True, "container_name": "web"})
     assert [problem.partition(" does")[0] for problem in found.problems] == ["stack shop: services.web: Docker Swarm"]
-    assert found.warnings == ["stack shop: Docker Swarm ignores these options: container_name (web)."]
+    assert found.warnings == []
     plans = {"stack_services": {"problems": ["service shop_web: no image."], "warnings": []}}
     assert explained(run_of({"m1": {}}), found, plans)["stack_services"]["problems"] == ["service shop_web: no image."]

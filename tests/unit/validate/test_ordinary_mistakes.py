@@ -171,10 +171,8 @@ def test_each_message_is_in_the_file_of_its_option() -> None:
     }
     stacks = {"proxy": "proxy.yml", "app": "app.yml", "ov": "base.yml, over.yml", "syn": "syn.yml", "shop": "shop.yml.j2"}
     report = project("swarm_stacks:", *(f"  - {{name: {name}, files: [{own}]}}" for name, own in stacks.items()), files=files)
-    assert_messages(
-        report.problems, ("base.yml:6", "constraint"), ("proxy.yml:5", "app.yml:4"), ("syn.yml:4", "':'"), ("shop.yml.j2:6", "prots")
-    )
-    assert_messages(report.warnings, ("app.yml:2", "Traefik"), ("app.yml:6", "container_name"), ("app.yml:7", "NOT_SET"))
+    in_files = (("base.yml:6", "constraint"), ("proxy.yml:5", "app.yml:4"), ("syn.yml:4", "':'"), ("shop.yml.j2:6", "prots"))
+    assert_messages([*report.problems, *report.warnings], *in_files, ("app.yml:2", "Traefik"), ("app.yml:7", "NOT_SET"))
 
 
 def test_a_stack_above_the_limit_is_not_parsed_again(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -31,9 +31,9 @@ MISTAKES = {
     "env file": ({"compose.yml": WEB, ".env": "A=1\nB='2\n"}, ".env:2"),
     "unset variable": ({"compose.yml": f"{WEB}    user: app$NOT_SET\n"}, "compose.yml:4"),
     "undefined variable": ({"compose.yml.j2": f"{WEB}    user: {{{{ not_defined }}}}\n"}, "compose.yml.j2:4"),
-    "ignored option": ({"compose.yml": f"{WEB}    restart: 'no'\n"}, "compose.yml:4"),
+    "ignored option": ({"compose.yml": f"{WEB}    volumes: [/a:/a:readonly]\n"}, "compose.yml:4"),
     "dangerous option": ({"compose.yml": f"{WEB}    privileged: true\n"}, "compose.yml:2"),
-    "missing content": ({"compose.yml": f"{WEB}secrets:\n  key:\n    file: key.txt\n"}, "compose.yml:6"),
+    "missing content": ({"compose.yml": f"{WEB}    secrets: [key]\nsecrets:\n  key:\n    file: key.txt\n"}, "compose.yml:7"),
     "whole file": ({"compose.yml": "networks: {}\n"}, "group_vars/swarm.yml:1"),
 }
 WORDINGS = ("other words.", "line 1: services.web.image: the variable A is not set.", "services.web.image: services[0] (a) is wrong.")

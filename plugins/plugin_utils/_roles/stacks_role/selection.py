@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import difflib
+import os
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -27,7 +28,7 @@ from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.variables import OF_INVENTORY, Variables
 from ..._results.objects import STACKS_HOSTS, STACKS_SELECTION
-from ..._stacks.kept_env import LAST_DEPLOY
+from ..._stacks.kept_env import LAST_DEPLOY, hidden_variables
 from ..entries import names, present
 from ..networks_role.requested import stack_networks
 from ..volume_backups_role.service_backups import backups_option
@@ -260,6 +261,10 @@ def _check(own: Selected, kind: str, chosen: Sequence[str]) -> Iterator[str]:
     missing = [name for name in chosen if name not in known]
     if missing and not (given.get("files") or given.get("state") == "absent"):
         raise SwarmError("\n".join(_unknown(own, kind, name) for name in missing))
+    # `TAG=2 ansible-playbook` is meant for the named stacks. The shell of `site` can have any variable
+    stacks = present(own.stacks_list) if kind == "stack" else ()
+    if hidden := [problem for entry in stacks for problem in hidden_variables(entry, os.environ, given.get("env", ()))]:
+        raise SwarmError("\n".join(hidden))
     options = _passing_overrides(own, given) if given and known else []
     if options:
         yield f"stack {chosen[0]}: this run overrides {', '.join(options)}. The next run without this applies the inventory again."

@@ -58,6 +58,15 @@ def test_a_stack_has_the_options_of_its_entry_and_variables_override_parts(shop)
     assert "this run overrides env.TAG" in run.selection["notes"][0]
 
 
+def test_a_variable_of_the_shell_does_not_lose_against_env_in_silence(shop, monkeypatch):
+    monkeypatch.setenv("TAG", "2")
+    with pytest.raises(SwarmError, match="stack shop: TAG has another value in the environment"):
+        selected("stack", stack="shop", swarm_stacks=[shop])
+    assert api(selected("stack", stack="shop", swarm_stacks=[{**shop, "keep_env": ["TAG"]}]))[0] == "shop:2"
+    assert api(selected("stack", stack="shop", swarm_stacks=[{**shop, "ignore": ["TAG"]}]))[0] == "shop:1.2"
+    assert api(selected("stack", stack="shop", swarm_stacks=[shop], stack_options={"env": {"TAG": "3"}}))[0] == "shop:3"
+
+
 def test_a_service_brings_what_it_uses_and_nothing_is_exclusive():
     networks = [{"name": "front", "replace": "rolling"}, {"name": "new"}, {"name": "other", "mtu": "large"}]
     secrets = [{"name": name, "content": "x"} for name in ("key", "other")]
