@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from pathlib import PurePath
 from typing import Any, Callable
 
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
@@ -31,9 +32,11 @@ from ...module_utils._services.secrets.model import CONFIG, SECRET
 from ...module_utils._services.volumes import apply as volumes
 from .._compose.options import stack_options
 from .._runtime.known_secrets import learn_contents
-from .names import PREFIX, meant_variable
+from .facts import OF_ALL_HOSTS
+from .names import FORMER, OF_OPERATIONS, PREFIX, meant_variable
 from .reader import TEXT, Reader, Spec
 from .source import located, where
+from .template_names import referenced_names
 from .templates import UNKNOWN
 
 GUESSES = {
@@ -167,19 +170,36 @@ def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -
     return problems
 
 
-def unknown_variables(variables: Mapping[str, Any], known: Collection[str]) -> list[str]:
-    """Return the problems of variables whose names are misspellings of the known ones."""
+def unknown_names(variables: Mapping[str, Any], known: Collection[str]) -> dict[str, str]:
+    """Return the variables that are misspelled, guessed or of an earlier version, each with the known one that it stands for."""
     ours, groups = frozenset(known), variables.get("groups") or ()
-    problems = []
+    found, guesses = {}, {}
     for name in variables:
         if name in ours or name in groups:
             continue
-        meant = meant_variable(str(name), variables[name], ours)
-        has_plural = meant in variables and meant in _plurals(str(name))
-        if meant and not has_plural:
-            meant = guessed_variable(str(name), VARIABLES, ours) or meant
+        meant = FORMER.get(name) or meant_variable(str(name), variables[name], ours)
+        guess = guessed_variable(str(name), VARIABLES, ours)
+        if meant and not (meant in variables and meant in _plurals(str(name))):
+            found[name] = guess or meant
+        elif guess and not meant and not _is_of_role(where(variables, name)):
+            guesses[name] = guess
+    used = referenced_names([value for name, value in variables.items() if name not in OF_ALL_HOSTS]) if guesses else ()
+    return {**found, **{name: guess for name, guess in guesses.items() if name not in used}}
+
+
+def unknown_variables(variables: Mapping[str, Any], known: Collection[str], only: Collection[str] | None = None) -> list[str]:
+    """Return the problems of the unknown variables, or of `only` these."""
+    problems = []
+    for name, meant in unknown_names(variables, known).items():
+        counts = name not in OF_OPERATIONS if only is None else name in only
+        if counts:
             problems.append(located(where(variables, name), f"{name}: unknown variable. Did you mean {meant}?"))
     return problems
+
+
+def _is_of_role(place: str) -> bool:
+    folders = PurePath(place).parts[:-1]
+    return "defaults" in folders[-2:] or ("vars" in folders[-2:] and "roles" in folders)
 
 
 def _plurals(name: str) -> tuple[str, ...]:

@@ -34,7 +34,7 @@ def with_own_entries(raw: Mapping[str, Any], call: Call) -> Mapping[str, Any]:
 
 
 def hidden_entries(own: Variables, role: str, call: Call) -> Iterator[str]:
-    """Yield a warning for each list of this call that our `role` does not get."""
+    """Yield a problem for each list of this call that our `role` does not get."""
     for name in _hiding(own.raw, call):
         if name.startswith(f"{role}_") and own.source(name) == name:
             hidden = OF_INVENTORY[name]

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -72,9 +72,9 @@ class Site:
             if is_acting or name not in OF_MANAGER:
                 self[host].value(name)
 
-    def unknown_variables(self, hosts: Iterable[str]) -> list[str]:
+    def unknown_variables(self, hosts: Iterable[str], only: Collection[str] | None = None) -> list[str]:
         """Return a message for each variable of these hosts that looks like one of ours, but is none."""
-        return [f"{problem} {HINT}" for problem in unknown_variables(self.variables_of_all(hosts), known_variables())]
+        return [f"{problem} {HINT}" for problem in unknown_variables(self.variables_of_all(hosts), known_variables(), only)]
 
     def variables_of_all(self, hosts: Iterable[str]) -> dict[str, Any]:
         """Return the variables that any of these hosts has, without the ignored ones."""

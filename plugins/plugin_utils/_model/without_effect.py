@@ -6,25 +6,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import PurePath
-from typing import Any
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._firewall.rules.model import port_range
 from ...module_utils._services.spec.ports import Port
-from .._inventory.facts import OF_ALL_HOSTS
 from .._inventory.file_kinds import YAML_SUFFIXES
 from .._inventory.gaps import ALL_PORTS, Gap
-from .._inventory.names import meant_variable
 from .._inventory.read_unparsed import copy_warnings, unparsed_sources
 from .._inventory.read_unused import dangling_links, misspelled_groups, unused_files
-from .._inventory.source import located, short_path, where
+from .._inventory.source import short_path, where
 from .._inventory.template_names import referenced_names
-from .._inventory.variables import VARIABLES, guessed_variable
+from .._inventory.variables import VARIABLES
 from .._runtime.loaded_inventory import inventory_of_task
-from .site import Site, known_variables
-from .variables import FOREIGN_VALUES, HINT, ROLES_OF_SITE, Variables, variables_by_role
+from .site import Site
+from .variables import FOREIGN_VALUES, ROLES_OF_SITE, Variables, variables_by_role
 
 
 def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
@@ -35,7 +32,7 @@ def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
     warnings = [gap.message for gap in inventory_gaps(own)]
     if inventory := inventory_of_task(own.raw):
         warnings += copy_warnings(inventory)
-    return list(dict.fromkeys([*warnings, *_guesses(site.variables_of_all(hosts))]))
+    return list(dict.fromkeys(warnings))
 
 
 def inventory_gaps(own: Variables) -> list[Gap]:
@@ -94,24 +91,3 @@ def _names_for_us(own: Variables) -> set[str]:
         names.update(variables_by_role()[role])
     names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
     return names.difference(own.ignored, FOREIGN_VALUES)
-
-
-def _guesses(variables: Mapping[str, Any]) -> Iterator[str]:
-    known = known_variables()
-    guesses = {}
-    for name in variables:
-        meant = guessed_variable(str(name), VARIABLES, known)
-        # a typo has its own message
-        if meant and not meant_variable(name, variables[name], known) and not _is_of_role(where(variables, name)):
-            guesses[name] = meant
-    if not guesses:
-        return
-    used = referenced_names([value for name, value in variables.items() if name not in OF_ALL_HOSTS])
-    for name, meant in guesses.items():
-        if name not in used:
-            yield located(where(variables, name), f"{name}: this variable has no effect. Use {meant}. {HINT}")
-
-
-def _is_of_role(place: str) -> bool:
-    folders = PurePath(place).parts[:-1]
-    return "defaults" in folders[-2:] or ("vars" in folders[-2:] and "roles" in folders)

@@ -78,12 +78,12 @@ def whole_plan(run: Run) -> SitePlan:
 
 
 def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]], unknown: Sequence[str]) -> list[str]:
-    """Return the problems with the hosts and their variables. For a deploy, `unknown` variables are only warnings."""
+    """Return the problems with the hosts and their variables. `unknown` variables stop no restart and no rollback."""
     problems = list(_failures(run))
     compared = list(run.active)
     if run.selection:
         compared += run.site.groups.managers
-    else:
+    if "action" not in run.selection:
         problems += unknown
     for result in results.values():
         problems += result["mistakes"]

@@ -40,6 +40,7 @@ def site_warnings(run: Run) -> Iterator[str]:
         yield from result["notes"]
     if run.selection:
         yield from deploy_warnings(run, run.result(STACKS_HOSTS))
+    if "action" in run.selection:
         yield from run.site.unknown_variables(run.active)
     yield from variables_without_effect(run.site, run.active)
     yield from missed_limits(run, manager or run.host)

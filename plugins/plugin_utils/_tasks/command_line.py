@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -24,9 +24,9 @@ from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES
 from .._model.variables import role_variables, variables_by_role
 from .._runtime.ansible_internals import extra_variables, has_quotes, words_of
+from .._runtime.command_plays import command_plays, runs_alone
 from .._runtime.output import warn
 
-COLLECTION = "meshwork.swarm."
 QUOTE_TWICE = """Quote a command with arguments twice: -e "exec_command='PROGRAM ARGUMENT'"."""
 
 
@@ -54,10 +54,9 @@ def check_extra_variables(name: str, variables: Mapping[str, Any], loader: Any, 
     mistakes = [mistyped for mistyped in find_mistyped(command) if not _is_vault(mistyped.extra.file)]
     if not mistakes:
         return
-    plays = list(_plays(loader))
-    used = referenced_names([plays, *_inventory_values(variables, loader)])
+    used = referenced_names([command_plays(loader), *_inventory_values(variables, loader)])
     # the user's own tasks, and our other playbooks, can read any variable
-    alone = len(plays) == 1 and _imported(plays[0]).startswith(COLLECTION)
+    alone = runs_alone(loader)
     problems = []
     for mistyped in mistakes:
         is_users_own = mistyped.extra.name in used and not mistyped.extra.name.startswith("ansible_")
@@ -140,19 +139,3 @@ def _inventory_values(variables: Mapping[str, Any], loader: Any) -> list[Mapping
     inventory = InventoryManager(loader, variables["ansible_inventory_sources"])
     manager = VariableManager(loader, inventory)
     return [manager.get_vars(host=host) for host in inventory.hosts.values()]
-
-
-def _plays(loader: Any) -> Iterator[Any]:
-    """Yield the plays of the command line. Each of our playbooks counts as one import."""
-    for argument in context.CLIARGS.get("args") or ():
-        path = Path(argument).resolve()
-        if not path.is_file():
-            yield {"import_playbook": argument}
-        elif path.parent == SPECS.parent:
-            yield {"import_playbook": COLLECTION + path.stem}
-        else:
-            yield from loader.load_from_file(str(path), cache="none")
-
-
-def _imported(play: Mapping[str, Any]) -> str:
-    return str(play.get("import_playbook") or play.get("ansible.builtin.import_playbook") or "")

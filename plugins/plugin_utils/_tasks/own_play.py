@@ -12,28 +12,22 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.template import Templar
-from ansible.vars.manager import VariableManager
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._firewall.limits import without
 from .._model.call_variables import hidden_entries
 from .._model.run import SWARM_ROLES, OwnPlay, Run
 from .._model.tasks import ModuleTask
-from .._model.variables import Variables
 from .._model.without_effect import variables_without_effect
 from .._plan.phases import PHASES
 from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
-from .._roles.firewall_role.limits import limit_mistakes, missed_limits, requested_limits
-from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, inventory_of, role_of
+from .._roles.firewall_role.limits import missed_limits
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
 from .._runtime.output import in_our_playbook
-from .declared import parsed_variables
+from .unknown_names import name_problems
 
 CALL_FACT = "__live_manager_entered"
-PUBLISHED = "firewall_published"
-LIMITS = ("swarm_published", PUBLISHED)
-REMOVALS = ("remove", "disconnect")
 
 
 def our_roles(variables: Mapping[str, Any]) -> list[str]:
@@ -73,47 +67,12 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
 
 
-def limits_of_tasks(task: Any, variables: Mapping[str, Any], host: str) -> Json:
-    """Return the limits of ports that tasks such as include_vars have set for a host. Other hosts have not run these tasks."""
-    with_tasks = variables["hostvars"].raw_get(host)
-    found = {name: with_tasks[name] for name in LIMITS if name in with_tasks}
-    if not found:
-        return {}
-    inventory = inventory_of(task)
-    of_inventory = VariableManager(task.get_loader(), inventory).get_vars(host=inventory.get_host(host))
-    return {name: value for name, value in found.items() if value != of_inventory.get(name)}
-
-
-def with_loaded_limits(action: Any, raw: Mapping[str, Any], caller: Variables, loaded: Json) -> Mapping[str, Any]:
-    """Return the variables of a host with the limits that tasks have `loaded` for the `caller`. Its own limit of a port wins."""
-    source = caller.source(PUBLISHED)
-    own = parsed_variables(action, raw)
-    kept = requested_limits(own)
-    # a template that needs swarm_published fails without it
-    alone = parsed_variables(action, {name: value for name, value in raw.items() if name == PUBLISHED or name not in loaded})
-    merged = {**raw, **loaded}
-    if own.source(PUBLISHED) == PUBLISHED and (source not in loaded or alone.problems_of(PUBLISHED)):
-        # its own firewall_published decides what becomes of a loaded swarm_published
-        if not kept:
-            return merged
-    elif own.problems_of(PUBLISHED) or (own.value(PUBLISHED) and not kept):
-        return raw
-    else:
-        source = source if source in loaded else next(iter(loaded))
-        merged[PUBLISHED] = loaded[source]
-    of_tasks = parsed_variables(action, merged)
-    # a template can need facts that only the hosts of the play have, or name a loaded port again
-    added = without(requested_limits(caller if limit_mistakes(of_tasks) else of_tasks), kept)
-    return {**raw, own.source(PUBLISHED) or source: [limit.shown() for limit in (*kept, *added)]}
-
-
-def play_warnings(task: Any, run: Run, declared: ModuleTask[Any]) -> list[str]:
+def play_warnings(run: Run, declared: ModuleTask[Any]) -> list[str]:
     """Return a warning for each input that a role does not use."""
     play = run.own_play
     if not play:
         return []
-    hosts = dict.fromkeys([run.caller, run.host])
-    warnings = [*run.site.unknown_variables(hosts), *hidden_entries(run.own, play.role, call_of(task))]
+    warnings = []
     phase = next((phase.name for phase in PHASES if phase.options is declared), "")
     if run.changes_swarm:
         if phase in exclusive.ROLES:
@@ -121,6 +80,12 @@ def play_warnings(task: Any, run: Run, declared: ModuleTask[Any]) -> list[str]:
     elif phase in SWARM_ROLES and not any(map(play.allows, run.site.groups.managers)):
         warnings.append(no_manager_warning(run.hosts.manager))
     return warnings
+
+
+def call_problems(task: Any, run: Run, hosts: Iterable[str]) -> list[str]:
+    """Return what a call of a role has for these hosts, and the role would ignore."""
+    hidden = hidden_entries(run.own, run.own_play.role, call_of(task)) if run.own_play else ()
+    return [*name_problems(task, run, hosts), *hidden]
 
 
 def inventory_warnings(run: Run) -> list[str]:
@@ -134,14 +99,12 @@ def inventory_warnings(run: Run) -> list[str]:
 
 
 def step_lines(task: Any, run: Run, result: Json) -> list[str]:
-    """Return what a role has removed. In check mode, return all that it would change."""
+    """Return the steps that a role has applied, or would apply in check mode."""
     # a task with changed_when only plans for the next one
     if not run.own_play or not result.get("changed") or task.no_log or task.changed_when:
         return []
-    steps = result.get("steps", ())
-    if run.check_mode:
-        return [f"would {step['description']}" for step in steps]
-    return [step["description"] for step in steps if step["action"] in REMOVALS]
+    lines = [step["description"] + (f" ({step['impact']})" if step.get("impact") else "") for step in result.get("steps", ())]
+    return [f"would {line}" for line in lines] if run.check_mode else lines
 
 
 def _conditions(task: Any) -> list[Any]:

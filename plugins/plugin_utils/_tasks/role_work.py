@@ -45,9 +45,7 @@ def _cluster(run: Run) -> Json:
 def _networks(run: Run) -> Json:
     if _must_read(run) or run.hosts.newly_encrypted or uses_local_networks(run) or run.site.problems:
         return {"prepares": True}
-    # the other tasks of the role read only the variables of the manager
-    misspelled = run.site.unknown_variables(run.active) if run.own_play else []
-    return {"prepares": False, "warnings": [*misspelled, *run.site.warnings]}
+    return {"prepares": False, "warnings": run.site.warnings}
 
 
 def _services(run: Run) -> Json:

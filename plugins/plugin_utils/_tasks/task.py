@@ -36,7 +36,8 @@ from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed,
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .declared import find_declared, keep_unread_entries, record_entries
-from .own_play import limits_of_tasks, our_roles, play_warnings, read_own_play, skipping_hosts, step_lines, with_loaded_limits
+from .own_entries import with_only_own_entries
+from .own_play import call_problems, our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
 from .whole_inventory import module_refusal, role_refusal
 
@@ -89,18 +90,12 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
     skipping = skipping_hosts(variables)
     active = [host for host in variables["ansible_play_batch"] if host not in skipping]
 
-    limits_of = functools.cache(functools.partial(limits_of_tasks, action._task, variables))
-
     def variables_of(host: str) -> Variables:
         raw = variables if host == caller else host_variables(action._task, host, variables)
         if play:
             if play.role in SWARM_ROLES and host not in targeted:
                 raw = with_those_of_play(raw, variables)
             raw = with_own_entries(raw, call_of(action._task))
-            # a port opens on all nodes, so its limit also counts for those that are not in this batch
-            is_left_out = play.role in ("services", "stacks") and host not in variables["ansible_play_batch"]
-            if is_left_out and limits_of(caller) and not limits_of(host):
-                raw = with_loaded_limits(action, raw, variables_of(caller), limits_of(caller))
         return Variables(raw, lambda value: templar(host, raw).template(value), strict=planning)
 
     templars: dict[str, Any] = {caller: action._templar}
@@ -126,7 +121,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         own_play=play,
         declared=functools.cache(lambda role: find_declared(action, run, role)),
     )
-    return limited(with_last_deploy(run))
+    return with_only_own_entries(action._task, limited(with_last_deploy(run)))
 
 
 def planning_run(action: Any, variables: Mapping[str, Any]) -> Run:
@@ -228,7 +223,8 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
         run = replace(run, check_mode=True)
     options, problems = _phase_options(task, run)
     if not task.only_reads:
-        warn_once(filter(None, [gate.warning, *play_warnings(action._task, run, task)]))
+        problems += call_problems(action._task, run, [run.caller, run.host])
+        warn_once(filter(None, [gate.warning, *play_warnings(run, task)]))
     if problems:
         return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
     # module_defaults can add options, such as docker_host

@@ -228,10 +228,10 @@ def test_a_module_task_gets_its_typed_ports_and_follows_the_limits(play: Play) -
     assert done.of("nodes")["m1"]["nodes"] == [{"name": "w1", "state": "absent"}]
 
 
-def test_entries_that_the_other_name_hides_are_reported(play: Play) -> None:
+def test_entries_that_the_other_name_hides_are_refused(play: Play) -> None:
     tasks = [include(SERVICES, swarm_services=entries("chat"))]
     done = play(playbook({"vars": {"services_list": entries("wiki")}, "tasks": tasks}), ONE)
-    assert deployed(done) == ["wiki"]
+    assert (done.returncode, done.changes) == (2, []), done.output
     assert "services_list is set, so the role services ignores swarm_services" in done.text
 
 

@@ -40,6 +40,13 @@ def inventory_of(node: Any) -> Any:
     return node.get_variable_manager()._inventory
 
 
+def inventory_variables(task: Any, host: str) -> Mapping[str, Any]:
+    """Return the variables that the inventory and `-e` give a host, without those of plays and tasks."""
+    inventory = inventory_of(task)
+    found: Mapping[str, Any] = VariableManager(task.get_loader(), inventory).get_vars(host=inventory.get_host(host))
+    return found
+
+
 @reads_inventory
 def inventory_behind(variables: Mapping[str, Any]) -> Any:
     """Return the InventoryManager behind the variables of a host. None if they come from none."""

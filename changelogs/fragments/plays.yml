@@ -1,0 +1,15 @@
+breaking_changes:
+  - >-
+    A call of the role ``services`` or ``networks`` with its own entries takes from the other lists of the inventory only what these entries use.
+    So a play with one service leaves the other secrets and configs alone. If it needs them, as for a stack, add ``services_secrets: "{{ swarm_secrets }}"``
+    to the ``vars`` of the call, or the same for ``services_configs``, ``services_list``, ``networks_local`` and ``networks_list``.
+  - >-
+    The roles, and the playbooks ``stack`` and ``service``, refuse a misspelled variable with "unknown variable", as ``site`` does. All of them also refuse
+    a guessed name such as ``swarm_published_ports``. Correct the name. If the variable is your own, write ``swarm_ignored_variables: [NAME]``.
+  - >-
+    A role refuses a call whose entries another variable hides, such as ``swarm_services`` beside ``services_list``. Use one of the names, under ``vars`` of the call.
+  - >-
+    The roles ``services`` and ``stacks`` refuse to publish ports if ``include_vars`` or ``set_fact`` has changed the limits, and a node is outside of the play
+    or in a later batch. Move ``swarm_published`` to ``group_vars``, or load it in a play on all nodes.
+minor_changes:
+  - Each role prints the steps that it applies, with their impact.

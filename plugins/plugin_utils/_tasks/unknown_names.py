@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The check for unknown variables in a role. Unlike `site`, a role also sees the variables of the user's own tasks and roles."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from .._inventory.facts import OF_ALL_HOSTS
+from .._inventory.names import OF_OPERATIONS
+from .._inventory.template_names import referenced_names
+from .._inventory.variables import VARIABLES, unknown_names
+from .._model.run import Run
+from .._model.site import known_variables
+from .._runtime.ansible_internals import call_of
+from .._runtime.command_plays import command_plays
+from .role_gate import CHANGING_ROLES
+
+
+def name_problems(task: Any, run: Run, hosts: Iterable[str]) -> list[str]:
+    """Return a problem for each unknown variable of these hosts that is meant for us. A typo elsewhere stops no operation."""
+    hosts = list(dict.fromkeys(hosts))
+    if not run.own_play or run.own_play.role not in CHANGING_ROLES:
+        former = [name for name in OF_OPERATIONS if run.roles and name.partition("_")[0] == run.roles[-1]]
+        return run.site.unknown_variables(hosts, only=former) if former and not run.with_plan else []
+    variables = run.site.variables_of_all(hosts)
+    unknown = {name: meant for name, meant in unknown_names(variables, known_variables()).items() if name not in OF_OPERATIONS}
+    if not unknown:
+        return []
+    values = [value for name, value in variables.items() if name not in OF_ALL_HOSTS]
+    of_user = {*referenced_names([values, command_plays(task.get_loader())]), variables.get("ansible_loop_var")}
+    of_user.update(*call_of(task).shared)
+    meant_for_us = [name for name, meant in unknown.items() if name not in of_user and _can_be(variables[name], meant)]
+    return run.site.unknown_variables(hosts, only=meant_for_us)
+
+
+def _can_be(value: Any, meant: str) -> bool:
+    """Return false for the result of a task, and for a single value such as `swarm_network: web` in place of a list."""
+    if isinstance(value, Mapping):
+        return "changed" not in value
+    return isinstance(value, list) or "{" in str(value) or VARIABLES.get(meant, {}).get("type") not in ("list", "dict")
