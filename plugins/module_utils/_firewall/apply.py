@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Callable, Protocol
 
@@ -16,6 +16,7 @@ from .._base.core.context import FirewallContext
 from .._base.core.errors import SwarmError
 from .._base.core.plan import Plan, Problem, Step
 from .._base.core.work import Reconciliation
+from .._base.kernel.ports import programs
 from .._base.system.host import Host
 from . import apply_rollback
 from .apply_guard_setup import pause_guard, read_guard
@@ -27,7 +28,7 @@ from .backends.apply_nftables import Nftables
 from .blocked import Blocked, ClosedPort
 from .guard_service.read_networks import read_unprotected
 from .guard_service.read_overlays import read_options_in_use
-from .limits import kept_limits, removal_warning, without
+from .limits import kept_limits, named_ports, without
 from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
 from .read_blocked import read_blocked
 from .read_published_ports import DockerRules, loss_message, open_to_all, read_docker_rules, read_losses
@@ -80,15 +81,15 @@ class FirewallWork(Reconciliation[Observed]):
     deadline = 20.0
     uninterruptible = True
 
-    def __init__(self, options: Mapping[str, Any], host: Host, warn: Callable[[str], None] = lambda _text: None) -> None:
+    def __init__(self, options: Mapping[str, Any], host: Host) -> None:
         """Parse the options of the module. Raises InvalidOption, CommandFailed."""
         self._host = host
-        self._warn = warn
         self._missing: list[str] = []
         self._docker: DockerRules | None = None
         self._lost: list[str] = []
-        self._removed_limits: list[Published] = []
-        self._kept_limits: list[tuple[Published, str]] = []
+        self._kept_limits: list[Published] = []
+        self._opened: Sequence[str] | None = FirewallContext.of(options).site.get("opened")
+        self._held: Sequence[str] | None = None
         self._closed_ports: list[ClosedPort] = []
         self._reloads = False
         self._pending = False
@@ -139,6 +140,9 @@ class FirewallWork(Reconciliation[Observed]):
         if self._guard and self._docker.runs:
             installed = replace(installed, unprotected=read_unprotected(self._host))
         found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
+        if self._opened is not None and self._held is None and self._unlisted_limits(found):
+            # Docker listens on a port until its last task has left it, also if no spec names it
+            self._held = [port for port in programs() if port not in self._opened]
         is_edge = self._options.get("role") == "edge" and not FirewallContext.of(self._options).only_limits
         has_unset = None in (self._options["encrypted"], self._options["data_path_port"])
         if self._desired.present and (is_edge or has_unset):
@@ -160,7 +164,8 @@ class FirewallWork(Reconciliation[Observed]):
         """Plan the steps from the current to the requested rules."""
         if self._desired.present:
             self._complete_options(found)
-            found = replace(found, problems=found.problems or ssh_problems(self._desired, self._connection, self._starts))
+            problems = found.problems or ssh_problems(self._desired, self._connection, self._starts) or self._refuse_encryption(found)
+            found = replace(found, problems=problems)
         own = plan(self._desired, found, self._backend)
         required = [step.call.package for step in own.steps if isinstance(step.call, Requires)]
         self._missing = required or list(found.missing)
@@ -173,33 +178,33 @@ class FirewallWork(Reconciliation[Observed]):
         complete = apply_rollback.with_rollback(planned, rollback, self._desired.confirm_within, os.getpid())
         self._pending |= len(complete.steps) > len(planned.steps)
         complete = self._with_guard(self._with_corrections(complete))
-        in_vain = [correction.describe() for correction in found.corrections if self._desired.present and not correction.lines]
         docker = self._docker or DockerRules()
-        published = docker.published | docker.published_in_ipv6
-        opened = [] if complete.problems else [removal_warning(limit, published) for limit in self._removed_limits]
-        kept = [warning for _limit, warning in self._kept_limits if warning]
         blocked: Blocked = found.blocked or Blocked()
         self._closed_ports = list(blocked.unused)
-        left_blocked = [] if complete.problems else blocked.warnings(has_steps=bool(own.steps))
-        complete = replace(
-            complete, warnings=(*self._file_warnings, *docker.warnings, *in_vain, *opened, *kept, *left_blocked, *self._warnings(found))
-        )
+        if not complete.problems:
+            has_no_guard = self._options.get("keep_rules") and self._desired.present and not self._systemd and not self._is_encrypted
+            warnings = (*self._file_warnings, *docker.warnings, *blocked.warnings(), *([guard.NO_SYSTEMD_WARNING] if has_no_guard else ()))
+            faults = (*blocked.faults(has_steps=bool(own.steps)), *self._cleartext(found))
+            complete = replace(complete, warnings=warnings, faults=faults)
         if self._desired.present or FirewallContext.of(self._options).without_swarm:
             return complete
         from .removal.plan import with_consequences
 
-        return with_consequences(complete, found.remaining, published)
+        return with_consequences(complete, found.remaining, docker.published | docker.published_in_ipv6)
+
+    def _unlisted_limits(self, found: Observed) -> list[Published]:
+        listed = self._options.get("published")
+        return [] if listed is None else without(parse_published(current_published(found)), parse_published(listed))
 
     def _complete_options(self, found: Observed) -> None:
-        """Add what must stay to the requested rules, and note the limits that do not."""
+        """Add what must stay to the requested rules, and note the limits that stay without an entry."""
         options = with_current(self._options, found)
         if found.blocked:
             options["opens_output"] = options["opens_output"] or found.blocked.needs_outgoing_rules
             options["openings"] = found.blocked.outgoing.openings
-        unlisted = without(parse_published(current_published(found)), parse_published(options["published"]))
-        self._kept_limits = kept_limits(unlisted, FirewallContext.of(options).leaving)
-        self._removed_limits = without(unlisted, [limit for limit, _warning in self._kept_limits])
-        kept = [limit.shown() for limit, _warning in self._kept_limits]
+        open_ports = [*FirewallContext.of(options).leaving, *named_ports(self._held or ())]
+        self._kept_limits = kept_limits(self._unlisted_limits(found), open_ports)
+        kept = [limit.shown() for limit in self._kept_limits]
         self._desired = parse_firewall({**options, "published": [*options["published"], *kept]})
 
     def _with_corrections(self, planned: Plan[Observed]) -> Plan[Observed]:
@@ -232,21 +237,33 @@ class FirewallWork(Reconciliation[Observed]):
         after = guard.Guard(installed=self._guard, enabled=self._guard, running=self._guard)
         return replace(planned, steps=steps, after=replace(planned.after, guard=after))
 
-    def _warnings(self, found: Observed) -> tuple[str, ...]:
-        if self._options.get("keep_rules") and self._desired.present and not self._systemd:
-            return (guard.NO_SYSTEMD_WARNING,)
-        warnings = []
-        if found.guard.unprotected and (self._has_applied or not found.guard.can_mark):
-            warnings.append(guard.unprotected_message(found.guard.unprotected, guard.JOURNAL_FIX))
-        if self._guard and not found.guard.can_mark and any(rule.subject == ESP for rule in self._desired.rules):
-            warnings.append(guard.NO_MARKS_WARNING)
-        return tuple(warnings)
+    @property
+    def _is_encrypted(self) -> bool:
+        return any(rule.subject == ESP for rule in self._desired.rules)
+
+    def _refuse_encryption(self, found: Observed) -> tuple[Problem, ...]:
+        """Refuse the first encrypted network of a host whose guard is known to be unable to protect it."""
+        last = last_options(found)
+        return tuple(self._cannot_guard(found)) if last and not last["encrypted"] and not self._has_applied else ()
+
+    def _cannot_guard(self, found: Observed) -> Iterator[Problem]:
+        if self._options.get("keep_rules") and self._is_encrypted:
+            if not self._systemd:
+                yield guard.NO_SYSTEMD
+            elif not found.guard.can_mark:
+                yield guard.CANNOT_MARK
+
+    def _cleartext(self, found: Observed) -> Iterator[Problem]:
+        """Yield why an encrypted network can send cleartext. Only a guard that has started knows what the kernel supports."""
+        yield from self._cannot_guard(found)
+        if found.guard.unprotected and self._has_applied and found.guard.can_mark:
+            yield Problem(guard.NAME, f"it has {guard.no_table(found.guard.unprotected)}, {guard.CLEARTEXT}", guard.JOURNAL_FIX)
+        has_guard = found.guard.running if self._guard is None else self._guard
+        if self._desired.present and not (has_guard and found.guard.can_mark):
+            yield from (correction.problem() for correction in found.corrections if not correction.lines)
 
     def final_results(self, found: Observed) -> Mapping[str, Any]:
         """Check what is known only after the last step. Raises SwarmError if the change has removed rules of Docker."""
-        # only a guard that has started knows what the kernel supports
-        for warning in self._warnings(found):
-            self._warn(warning)
         # with start_firewalld, the caller restarts Docker in any case
         if self._docker and not self._starts:
             self._lost = read_losses(self._docker, self._read_docker, self._reloads, found.guard.running)
@@ -260,7 +277,7 @@ class FirewallWork(Reconciliation[Observed]):
 
     def summary(self, planned: Plan[Observed]) -> list[Line]:
         """Return the lines that stand for the steps of the backend in the plan of `site`."""
-        return summarize(self._desired, planned)
+        return summarize(self._desired, planned, self._opened or ())
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises CommandFailed, and SwarmError if a package is not installed."""
@@ -293,8 +310,8 @@ class FirewallWork(Reconciliation[Observed]):
             "open_ports": open_to_all(docker.published | docker.published_in_ipv6, self._desired),
             "missing_packages": self._missing,
         }
-        if self._removed_limits:
-            results["_removed_limits"] = [limit.shown() for limit in self._removed_limits]
+        if self._kept_limits:
+            results["_kept_limits"] = [limit.shown() for limit in self._kept_limits]
         if self._closed_ports:
             results["_closed_ports"] = self._closed_ports
         if docker.user_rules:
@@ -330,10 +347,9 @@ def _describe(entry: Entry, texts: Mapping[str, str]) -> str:
 
 def build(module: Any) -> FirewallWork:
     """Pause the guard, unless in check mode, and choose the backend."""
-    if module.check_mode:
-        return FirewallWork(module.params, Host())
-    pause_guard()
-    return FirewallWork(module.params, Host(), module.warn)
+    if not module.check_mode:
+        pause_guard()
+    return FirewallWork(module.params, Host())
 
 
 def options() -> dict[str, Any]:

@@ -56,7 +56,7 @@ class LimitsWork(FirewallWork):
             return _refused(found, f"it lacks the package {' and '.join(self._missing)}, which the role firewall installs")
         if any(step.action == RELOAD for step in planned.steps):
             return _refused(found, "the role firewall has not run on this host")
-        return replace(planned, warnings=())
+        return replace(planned, warnings=(), faults=())
 
     def results(self, state: Observed) -> Mapping[str, Any]:
         """Return the limits that the host lacked, and the ports that its other rules close."""

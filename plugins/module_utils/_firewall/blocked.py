@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple, TypedDict
 
+from .._base.core.plan import Problem
 from .outgoing import Outgoing
 from .removal.commands import TO_KEEP, allow_commands
 from .removal.plan import Way, sent_packet
@@ -69,16 +70,18 @@ class Blocked:
     def needs_outgoing_rules(self) -> bool:
         return any(denial.can_open for denial in self.output)
 
-    def warnings(self, has_steps: bool) -> list[str]:
-        """Return what the run leaves blocked. Without steps, that includes what a rule denies before ours."""
-        warnings = [port["warning"] for port in self.in_use] + self.outgoing.warnings()
+    def warnings(self) -> list[str]:
+        """Return the listed clients that another firewall blocks, and the interfaces that are missing for now."""
+        return [port["warning"] for port in self.in_use] + self.outgoing.warnings()
+
+    def faults(self, has_steps: bool) -> Iterator[Problem]:
+        """Yield what this host cannot send to its peers. Without steps, that includes what a rule denies before ours."""
         left = [denial for denial in self.output if denial.is_certain and not (denial.can_open and has_steps)]
         if left:
             subjects = join_words([denial.subject for denial in left])
             peers = join_words([denial.packet.destination for denial in left])
             reason = f"{left[0].firewall} blocks outgoing {subjects} to {peers}, in a place that the rules of the collection cannot open"
-            warnings.append(f"This host does not reach its peers: {reason}. {_fix(left)}")
-        return warnings
+            yield Problem("firewall", f"this host does not reach its peers: {reason}", _fix(left))
 
 
 def denied_output(rules: HostRules, outgoing: Outgoing) -> list[Denial]:

@@ -13,11 +13,8 @@ from typing import Any
 from .rules.model import FAMILIES, Published, port_range
 from .ruleset.nftables_parse import format_addresses, subnet_ranges
 
-KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
-OPENS_PORT = (
-    "Port {}: it is published, and the run removes its limit, so any client can reach its service. "
-    "The list of limits is exact. To keep this one, add it to the list."
-)
+ANY_CLIENT = '`{{port: {}, protocol: {}, sources: [0.0.0.0/0, "::/0"]}}`'
+"""The entry that opens a port on purpose."""
 
 
 def limit_of(limits: Iterable[Published], port: int, protocol: str) -> Published | None:
@@ -39,22 +36,23 @@ def is_enforced(limit: Published, rules: Iterable[Published]) -> bool:
     return not without([limit], strict)
 
 
-def kept_limits(unlisted: Iterable[Published], ports: Sequence[Mapping[str, Any]]) -> list[tuple[Published, str]]:
-    """Return the limits that one of the `ports` keeps, each with its warning. The controller warns of a port with a `place`."""
-    kept = []
-    for limit in unlisted:
-        for port in ports:
-            if any(limit.covers(number, port["protocol"]) for number in port_range(port["port"])):
-                kept.append((limit, "" if "place" in port else KEPT_LIMIT.format(limit.subject)))
-                break
-    return kept
+def within(limits: Iterable[Published], others: Iterable[Published]) -> list[Published]:
+    """Return the parts of the limits whose ports one of the others has."""
+    whole = list(limits)
+    return without(whole, without(whole, others))
 
 
-def removal_warning(limit: Published, published: Iterable[tuple[int, str]]) -> str:
-    """Return the warning for a limit that a run removes. `published` are the ports of the host."""
-    if any(limit_of([limit], port, protocol) for port, protocol in published):
-        return OPENS_PORT.format(limit.subject)
-    return f"Port {limit.subject}: the run removes its limit. Docker forwards no such port on this host now."
+def kept_limits(unlisted: Iterable[Published], ports: Sequence[Mapping[str, Any]]) -> list[Published]:
+    """Return the parts of the limits that one of the `ports` keeps. The other ports of a range can belong to other services."""
+    ranges = [(port["protocol"], port_range(port["port"])) for port in ports]
+    keeping = [Published(protocol, numbers.start, {}, count=len(numbers)) for protocol, numbers in ranges if numbers]
+    return within((limit for limit in unlisted if not limit.is_public), keeping)
+
+
+def named_ports(names: Iterable[str]) -> list[dict[str, Any]]:
+    """Return names such as "80/tcp" as `port` and `protocol`."""
+    parts = (name.partition("/") for name in names)
+    return [{"port": int(number), "protocol": protocol} for number, _slash, protocol in parts if number.isdigit()]
 
 
 def _overlap(limit: Published, other: Published) -> bool:

@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from .._base.core.plan import Plan
-from .limits import is_enforced, without
+from .limits import is_enforced, kept_limits, named_ports, without
 from .rules.model import INSIDE_IPSEC, Desired, parse_published
 from .rules.plan import Observed, current_published, join_words
 
@@ -19,15 +19,18 @@ Line = tuple[str, str]
 FIRST_RULES = ("create", "allow the ports of the swarm only between its hosts, now and at boot")
 
 
-def summarize(desired: Desired, planned: Plan[Observed]) -> list[Line]:
-    """Return one line for each requested change. A repair, a removal and a switch of the backend have none, since their steps matter."""
+def summarize(desired: Desired, planned: Plan[Observed], opened: Sequence[str] = ()) -> list[Line]:
+    """Return one line for each requested change. A repair, a removal and a switch of the backend have none, since their steps matter.
+
+    `opened` are the ports that the inventory publishes.
+    """
     before, after = planned.before, planned.after
     if not (desired.present and desired.persistent and planned.steps) or before.previous or _needs_repair(before):
         return []
     if not _peers(before):
         outgoing = [("create", text) for text in _outgoing(after)]
-        return [FIRST_RULES, *outgoing, *_limits(desired, before)]
-    return [*_swarm_changes(before, after), *_limits(desired, before)]
+        return [FIRST_RULES, *outgoing, *_limits(desired, before, opened)]
+    return [*_swarm_changes(before, after), *_limits(desired, before, opened)]
 
 
 def _needs_repair(state: Observed) -> bool:
@@ -82,7 +85,7 @@ def _swarm_changes(before: Observed, after: Observed) -> Iterator[Line]:
     yield from (("remove", f"no longer {text}") for text in old if text not in new)
 
 
-def _limits(desired: Desired, before: Observed) -> Iterator[Line]:
+def _limits(desired: Desired, before: Observed, opened: Sequence[str]) -> Iterator[Line]:
     current = parse_published(current_published(before))
     for limit in desired.published:
         same_ports = [old for old in current if old.subject == limit.subject]
@@ -95,4 +98,5 @@ def _limits(desired: Desired, before: Observed) -> Iterator[Line]:
         else:
             yield action, f"block {limit.subject} for all clients"
     for limit in without(current, desired.published):
-        yield "remove", f"remove the limit of {limit.subject}"
+        effect = ", so that any client can reach it" if kept_limits([limit], named_ports(opened)) else ""
+        yield "remove", f"remove the limit of {limit.subject}{effect}"

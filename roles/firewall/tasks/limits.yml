@@ -11,6 +11,9 @@
     what: judge_limits
   run_once: true
   register: __firewall_lacking
+  vars:
+    # the other nodes get their limits first
+    __defers_faults: true  # noqa: var-naming[no-role-prefix]
 
 - name: Limit the clients before the ports open
   meshwork.swarm.firewall:
@@ -22,3 +25,10 @@
   delegate_to: "{{ firewall_request.host }}"
   run_once: true
   any_errors_fatal: true
+
+- name: Fail for the limits that miss a port or a node
+  meshwork.swarm._show:
+    faults: true
+  run_once: true
+  any_errors_fatal: true
+  when: site_phase is not defined and __firewall_lacking.faults | length > 0

@@ -61,7 +61,7 @@ def test_only_the_ports_of_the_swarm_open_to_the_peers(node: Any, options: dict[
     assert can_send() and can_send(PEER6) and can_send(port=4789)
     assert not can_send(STRANGER) and not can_send(port=53)
     again = planned(node, options, backend=backend, role="worker")
-    assert (again.steps, again.warnings) == ((), ())
+    assert (again.steps, again.warnings, again.faults) == ((), (), ())
     assert f"2377/tcp to {PEER} on eth0" in [entry.subject for entry in again.before.permanent[4].outgoing]
     apply(node, options, backend=backend, state="absent", _without_swarm=True)
     assert not can_send() and "meshwork" not in shell("nft list ruleset").lower()
@@ -134,11 +134,11 @@ def test_a_host_that_reaches_its_peers_sees_no_change(node: Any, options: dict[s
 @pytest.mark.parametrize(("backend", "other"), [("iptables", "nftables"), ("nftables", "iptables")])
 def test_the_output_of_another_firewall_gets_its_commands(node: Any, options: dict[str, Any], backend: str, other: str) -> None:
     shell(NO_OUTPUT[other])
-    (warning,) = planned(node, options, backend=backend).warnings
-    assert f"{other} blocks outgoing 2377/tcp" in warning
-    follow(warning)
+    (fault,) = planned(node, options, backend=backend).faults
+    assert f"{other} blocks outgoing 2377/tcp" in fault.reason
+    follow(fault.fix)
     assert can_send() and can_send(PEER6)
-    assert planned(node, options, backend=backend).warnings == ()
+    assert planned(node, options, backend=backend).faults == ()
 
 
 def test_firewalld_gets_a_second_policy(node: Any, options: dict[str, Any]) -> None:

@@ -62,10 +62,11 @@ def test_the_first_rules_open_what_docker_uses(host: Any, options: dict[str, Any
     assert planned(host, options, data_path_port=4790, encrypted=True).steps == ()
 
 
-def test_a_warning_names_each_port_that_loses_its_limit(host: Any, options: dict[str, Any]) -> None:
+def test_the_plan_says_which_port_becomes_public(host: Any, options: dict[str, Any]) -> None:
     apply(host, options)
-    warnings = planned(host, options, published=[limit("8081-8085", "peers")]).warnings
-    assert [warning.partition(":")[0] for warning in warnings] == ["Port 8080/tcp", "Port 8086-8089/tcp"]
+    work = FirewallWork({**options, "published": [limit("8081-8085", "peers")], "_site": {"opened": ["8080/tcp"]}}, host)
+    removals = [text for action, text in work.summary(work.plan(work.read())) if action == "remove"]
+    assert removals == ["remove the limit of 8080/tcp, so that any client can reach it", "remove the limit of 8086-8089/tcp"]
 
 
 @pytest.mark.parametrize("others", [UNUSUAL, {"role": "worker", "encrypted": False, "block_others": False}])
@@ -132,6 +133,14 @@ def test_a_limit_stays_until_its_service_has_left_the_port(host: Any, options: d
     assert planned(host, options, published=[limit(8401, "peers"), limit(8403)]).steps == ()
 
 
+@pytest.mark.parametrize(("opened", "left"), [([], [limit(8401)]), (["8401/tcp"], [])])
+def test_a_limit_stays_while_its_port_is_in_use(host: Any, options: Any, monkeypatch: Any, opened: Any, left: Any) -> None:
+    monkeypatch.setattr(f"{FirewallWork.__module__}.programs", lambda: {"8401/tcp": "dockerd", "8500/tcp": "dockerd"})
+    apply(host, options, published=[limit("8400-8409"), limit(8500, "0.0.0.0/0", "::/0")])
+    apply(host, options, published=[], _site={"opened": opened})
+    assert planned(host, options, published=left).steps == ()
+
+
 def test_a_node_does_not_become_an_edge_host(host: Any, options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     apply(host, options)
     assert planned(host, options, role="edge").steps
@@ -150,6 +159,5 @@ def test_a_host_in_no_swarm_needs_only_the_limits_of_its_own_ports(host: Any) ->
 def test_a_limit_in_a_file_without_effect_stays(host: Any, options: dict[str, Any]) -> None:
     apply(host, options, published=[limit(8401, "peers"), limit(8402)])
     unread = [{"port": port, "protocol": "tcp", "place": "apps.yml:3"} for port in ("8400-8401", "{{ port }}")]
-    assert "8401" not in "".join(planned(host, options, _leaving=unread).warnings)
     apply(host, options, published=[], _leaving=unread)
     assert planned(host, options, published=[limit(8401, "peers")]).steps == ()

@@ -362,14 +362,12 @@ def test_a_network_without_the_table_of_the_guard_is_in_each_plan(node, options,
     monkeypatch.setattr(apply, "read_unprotected", lambda _host: ["back"])
     monkeypatch.setattr(apply, "read_guard", lambda *_arguments: Guard(installed=True, enabled=True, running=True))
     node.files[UNIT_FILE] = unit_text("python3")
-    warnings = []
-    work = FirewallWork({**options, "keep_rules": True}, node, warnings.append)
+    work = FirewallWork({**options, "keep_rules": True}, node)
     (step,) = (step for step in work.plan(work.read()).steps if step.action == "guard")
     assert step.description == "restart meshwork-swarm-guard, which has no table for the encrypted network back"
     work.apply(step)
     assert step not in work.plan(work.read()).steps
-    work.final_results(work.read())
-    assert "no table for the encrypted network back" in warnings[0]
+    assert "no table for the encrypted network back" in work.plan(work.read()).faults[0].reason
 
 
 def test_a_namespace_that_docker_recreates_during_the_change_does_not_fail_it(node, options, monkeypatch):

@@ -70,11 +70,11 @@ class Swarm:
 
     def change(self, host, module, options):
         writer = getattr(self, f"change_{module}", lambda _host, _options: ())
-        result = {"steps": []}
+        result, self.results = {"steps": []}, {}
         for action, description, *more in writer(host, options):
             result["steps"].append({"action": action, "description": description})
             result.update(*more)
-        return {**result, "changed": bool(result["steps"])}
+        return {**result, **self.results, "changed": bool(result["steps"])}
 
     def change_firewall(self, host, options):
         own = self.hosts[host]
@@ -84,14 +84,15 @@ class Swarm:
                 own["limits"] = sorted({*own["limits"], *lacks})
                 yield "update", "limit ports", {"_lacks": [f"{port}/tcp" for port in lacks]}
             return
-        limits |= {port["port"] for port in options.get("_leaving", ())}.intersection(own["limits"])
+        kept = {port["port"] for port in options.get("_leaving", ())}.intersection(own["limits"]) - limits
+        limits |= kept
         peers = {*options["peers"], *([] if options["exclusive"] else own["peers"])}
         ports = [GOSSIP, *[ESP] * options["encrypted"], *[MANAGEMENT] * (options["role"] == "manager")]
         rules = {"peers": sorted(peers), "ports": sorted(ports), "limits": sorted(limits)}
-        removed = [{"port": str(port), "sources": []} for port in own["limits"] if port not in limits]
+        self.results = {"_kept_limits": [{"port": str(port), "sources": []} for port in kept]}
         if any(own[name] != value for name, value in rules.items()):
             own.update(rules)
-            yield "update", "change the rules", {"_removed_limits": removed}
+            yield "update", "change the rules"
 
     def change_membership(self, host, options):
         if not self.passes(host, self.managers[0], MANAGEMENT):

@@ -27,12 +27,12 @@ def listing(node: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("plans", [NO_CHANGES, {"*": {"*": {}, "firewall": {"steps": [{"action": "update", "description": "limit"}]}}}])
-def test_the_last_lines_of_site_name_the_open_port_and_the_removal(play: Play, plans: Any) -> None:
+def test_site_fails_for_the_open_port_and_names_the_removal(play: Play, plans: Any) -> None:
     done = play("site", HOSTS, listing=listing(OTHER), plans=plans, **LIMITED)
-    last_lines = done.text.partition("Left out: ")[2]
-    assert done.returncode == 0 and "as defined" not in done.text, done.output
-    assert last_lines.startswith("other: ") and "Still open on this node, unless it already had the limit: 8080/tcp." in last_lines
-    assert "meshwork.swarm.remove_node -e removal_node=id-other -e removal_force=true" in last_lines
+    assert done.returncode == 2 and "as defined" not in done.text, done.output
+    assert len(done.changes) == 2 * (plans != NO_CHANGES)
+    assert "any client can reach 8080/tcp, unless the node already had the limit" in done.text
+    assert "meshwork.swarm.remove_node -e removal_node=id-other -e removal_force=true" in done.text
 
 
 def test_a_check_for_drift_names_a_lost_manager_and_passes(play: Play, tmp_path: Path) -> None:
@@ -44,10 +44,10 @@ def test_a_check_for_drift_names_a_lost_manager_and_passes(play: Play, tmp_path:
     assert "It is down and still has a vote" in done.text and "remove_node with `-e removal_node=id-other`" in done.text
 
 
-@pytest.mark.parametrize("arguments", [("--tags", "firewall"), ("--tags", "services"), ("--limit", "w1")], ids=" ".join)
-def test_a_part_of_site_names_the_node(play: Play, arguments: Any) -> None:
+@pytest.mark.parametrize(("arguments", "code"), [(("--tags", "firewall"), 2), (("--tags", "services"), 0), (("--limit", "w1"), 2)])
+def test_a_part_of_site_names_the_node(play: Play, arguments: Any, code: int) -> None:
     done = play("site", HOSTS, *arguments, listing=listing(OTHER), plans=NO_CHANGES, **LIMITED)
-    assert done.returncode == 0 and "Still open on this node" in done.text and "removal_node=id-other" in done.text, done.output
+    assert done.returncode == code and "already had the limit" in done.text and "removal_node=id-other" in done.text, done.output
 
 
 @pytest.mark.parametrize("arguments", [(), ("--check",)], ids=["run", "check"])

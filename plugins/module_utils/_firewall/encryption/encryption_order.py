@@ -15,6 +15,7 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
+from ..._base.core.plan import Problem
 from ..._cluster.membership.ports import IPSEC_MARK
 from ..ruleset.chain_walk import Way, walk_chain
 from ..ruleset.iptables import SavedChain, parse_rule, split_table
@@ -51,17 +52,23 @@ class Correction(NamedTuple):
 
     def describe(self, network: str = "") -> str:
         """Return a line for the plan or the journal."""
-        subject = f"network {network}" if network else f"the network with VNI {self.key.vni}"
-        rule = "the rule of Docker that encrypts its packets" if self.key.table == MARKING else "the rule of Docker that drops cleartext"
-        cause = f"`-t {self.key.table} {self.cause}`"
+        subject, rule, cause = self._words(network)
         if not self.lines:
-            return (
-                f"{subject} can send cleartext without the tables of the guard: {cause} overrules {rule}, in any position. "
-                "Exclude its UDP port from your rule."
-            )
+            return str(self.problem(network))
         if self.cause:
             return f"{subject}: new position for {rule}, because {cause} overruled it"
         return f"{subject}: restored {rule}"
+
+    def problem(self, network: str = "") -> Problem:
+        """Return the harm of a rule that no position of Docker's rule overcomes."""
+        subject, rule, cause = self._words(network)
+        reason = f"it can send cleartext without the tables of the guard: {cause} overrules {rule}, in any position"
+        return Problem(subject, reason, "exclude its UDP port from your rule")
+
+    def _words(self, network: str) -> tuple[str, str, str]:
+        subject = f"network {network}" if network else f"the network with VNI {self.key.vni}"
+        rule = "the rule of Docker that encrypts its packets" if self.key.table == MARKING else "the rule of Docker that drops cleartext"
+        return subject, rule, f"`-t {self.key.table} {self.cause}`"
 
 
 class Marking(NamedTuple):

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The problems and warnings of `state: absent`."""
+"""The problems, the warnings and the impact of `state: absent`."""
 
 from __future__ import annotations
 
@@ -71,14 +71,14 @@ def with_consequences(planned: Plan[Observed], remaining: Remaining | None, publ
     if planned.problems:
         return planned
     found = planned.before
-    warnings = [*planned.warnings, *_opened_limits(found, published)]
+    impacts = list(_opened_limits(found, published))
     options = last_options(found)
     if remaining is None or not options.get("data_path_port"):
-        return replace(planned, warnings=tuple(warnings))
+        return _with_impact(planned, impacts)
     rules = _needed_rules(options, remaining.member)
     if options["block_others"]:
-        warnings += _opened_ports(rules, remaining)
-    warnings += _unread(found.backend, rules, remaining)
+        impacts += _opened_ports(rules, remaining)
+    warnings = [*planned.warnings, *_unread(found.backend, rules, remaining)]
     blocked = [each for rule in rules for each in _blocked(rule, remaining, _packet)]
     if options.get("opens_output"):
         sent = _needed_rules(options, remaining.member, outgoing=True)
@@ -89,14 +89,20 @@ def with_consequences(planned: Plan[Observed], remaining: Remaining | None, publ
         warnings.append(str(_problem(found.backend, "may block", possible)))
     if certain:
         return Plan(before=found, after=found, problems=(_problem(found.backend, "blocks", certain),), warnings=tuple(warnings))
-    return replace(planned, warnings=tuple(warnings))
+    return replace(_with_impact(planned, impacts), warnings=tuple(warnings))
+
+
+def _with_impact(planned: Plan[Observed], impacts: Sequence[str]) -> Plan[Observed]:
+    """Give the last step what opens."""
+    last = [replace(step, impact="; ".join(filter(None, (step.impact, *impacts)))) for step in planned.steps[-1:]]
+    return replace(planned, steps=(*planned.steps[:-1], *last))
 
 
 def _opened_limits(found: Observed, published: Collection[tuple[int, str]]) -> Iterator[str]:
     for limit in parse_published(current_published(found)):
         is_published = any(limit.covers(port, protocol) for port, protocol in published)
         service = "its service" if is_published else "a service that publishes it"
-        yield f"Port {limit.subject} opens: `absent` removes its limit, so any client can reach {service}."
+        yield f"port {limit.subject} opens, so any client can reach {service}"
 
 
 def _needed_rules(options: Mapping[str, Any], member: SwarmStatus, outgoing: bool = False) -> list[Rule]:
@@ -123,7 +129,7 @@ def _opened_ports(rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:
     ruleset = remaining.rulesets.get(4, NO_RULES)
     opened = [rule.subject for rule in rules if rule.port and not stays_blocked(ruleset, _packet(rule, way))]
     if opened:
-        yield f"`absent` opens {join_words(opened)} for hosts outside of the swarm. Limit these ports to the nodes in another firewall."
+        yield f"hosts outside of the swarm can reach {join_words(opened)}"
 
 
 def _unread(backend: str, rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:

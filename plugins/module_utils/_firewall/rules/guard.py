@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..._base.core.commands import Action, Command, Commands, RemoveFile, RemoveFolder, WriteFile
-from ..._base.core.plan import Step
+from ..._base.core.plan import Problem, Step
 
 OPTIONS = {"keep_rules": {"type": "bool"}}
 NAME = "meshwork-swarm-guard"
@@ -43,6 +43,10 @@ NO_DROP_WARNING = (
     "The kernel refuses the table that drops cleartext. Encrypted networks send cleartext for up to 2 s after `ip xfrm policy flush`, "
     "and while a rule overrules the mark of Docker. Use Linux 5.2 or newer, with CONFIG_NF_TABLES_INET."
 )
+CLEARTEXT = "so a flush of the firewall can cause cleartext"
+ACCEPT = "To accept that, set firewall_keep_rules: false for this host"
+CANNOT_MARK = Problem(NAME, f"the kernel has no nf_tables for bridges, {CLEARTEXT}", f"use a kernel with CONFIG_NF_TABLES_BRIDGE. {ACCEPT}")
+NO_SYSTEMD = Problem(NAME, f"this host does not run systemd, {CLEARTEXT}", ACCEPT)
 JOURNAL_FIX = f"`journalctl -u {NAME}` on this host shows the cause"
 UNPROTECTED_FIX = f"Run the playbook site or the role firewall. If that does not help, {JOURNAL_FIX}"
 NO_SYSTEMD_WARNING = (
@@ -74,7 +78,7 @@ def no_table(networks: Sequence[str]) -> str:
 
 def unprotected_message(networks: Sequence[str], fix: str = UNPROTECTED_FIX) -> str:
     """Return the message for encrypted networks that the guard does not protect."""
-    return f"{NAME} has {no_table(networks)}, so a flush of the firewall can cause cleartext. {fix}."
+    return f"{NAME} has {no_table(networks)}, {CLEARTEXT}. {fix}."
 
 
 def hidden_message(network: str) -> str:

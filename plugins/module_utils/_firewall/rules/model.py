@@ -123,6 +123,11 @@ class Published:
         """The port as users write it: "8080/tcp"."""
         return f"{range_text(self.ports)}/{self.protocol}"
 
+    @property
+    def is_public(self) -> bool:
+        """Whether the entry only says that the port is open on purpose."""
+        return ANY_SOURCE[4] in self.sources[4]
+
     def covers(self, port: int, protocol: str) -> bool:
         """Return whether the limit applies to a port."""
         return protocol == self.protocol and port in self.ports

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from ..._base.core.errors import SwarmError
 from ..._base.core.values import host_part
 from ..._cluster.membership.addresses import is_address, resolved
-from ..._cluster.nodes.stale import own_address, with_stale_names
+from ..._cluster.nodes.stale import own_address, with_stale_names, without_stale
 
 
 def peers(hosts: Sequence[Mapping[str, Any]], not_asked: Collection[str] = ()) -> list[str]:
@@ -78,11 +78,13 @@ class Strays(NamedTuple):
     """The addresses in the gossip or in a list of managers that no known node has. A removed node stays there while its Docker runs.
 
     The `former` ones are no peers. The `doubtful` ones can belong to the nodes with the hostnames `owners`, or to any if none is listed.
+    The `silent` nodes are down and have no host, so any peer of the firewalls can be their second address.
     """
 
     former: Sequence[str] = ()
     doubtful: Sequence[str] = ()
     owners: Sequence[str] = ()
+    silent: Sequence[str] = ()
 
 
 def strays(hosts: Sequence[Mapping[str, Any]]) -> Strays:
@@ -112,7 +114,12 @@ def strays(hosts: Sequence[Mapping[str, Any]]) -> Strays:
     candidates = {address: unread if address in data_paths else unplaced for address in unknown}
     doubtful = {address for address in unknown if candidates[address]}
     owners = {node["hostname"] for address in doubtful for node in candidates[address]}
-    return Strays(sorted(unknown - doubtful), sorted(doubtful), sorted(owners))
+    # a node leaves the gossip before the managers call it down
+    vanished = [] if doubtful or not gossip else [node["id"] for node in unplaced]
+    absent = [node for node in without_stale(list(nodes.values())) if node.get("state") == "down" or node["id"] in vanished]
+    of_hosts = {host_part(value) for host in hosts for value in (*_inventory_addresses(host), host.get("ansible_host") or "")}
+    silent = {node["hostname"] for node in absent if node["id"] not in read_ids and own_address(node) not in of_hosts}
+    return Strays(sorted(unknown - doubtful), sorted(doubtful), sorted(owners), sorted(silent))
 
 
 def _nodes(hosts: Sequence[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:

@@ -22,7 +22,8 @@ from ..._results.hosts import FIREWALL_RESULT
 from ..entries import present
 from ..services_role.ports import ports_of
 from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
-from .limits import RUN_THE_ROLE, WAY_AROUND, NeededLimits, deploys_services, inventory_problems, new_limits
+from .limits import RUN_THE_ROLE, WAY_AROUND, NeededLimits, deploys_services, limit_mistakes, misplaced_limits, new_limits
+from .missed_ports import Verdict, judge_ports
 
 UNLISTED = "the node is not in the inventory"
 
@@ -35,12 +36,13 @@ class _Findings:
     steps: dict[str, list[str]] = field(default_factory=dict)
     problems: dict[str, list[str]] = field(default_factory=dict)
     warnings: dict[str, list[str]] = field(default_factory=dict)
+    faults: dict[str, list[str]] = field(default_factory=dict)
     of_absent_nodes: list[str] = field(default_factory=list)
 
 
 @decision()
 def judge_limits(run: Run) -> Json:
-    """Return the `requests` to apply, their `steps` for the plan, and the problems and warnings."""
+    """Return the `requests` to apply, their `steps` for the plan, and the problems, faults and warnings."""
     answers = run.result(FIREWALL_LIMITS).get("results", ()) if run.hosts.limits else ()
     read = [answer for answer in answers if answer.get("_lacks") is not None]
     lacked = {subject for answer in read for subject in answer["_lacks"]}
@@ -48,17 +50,21 @@ def judge_limits(run: Run) -> Json:
     found = _Findings()
     for answer in answers:
         if answer.get("_lacks") is not None:
-            _judge_read(found, run, answer, lacked)
+            _judge_read(found, run, answer, nodes, lacked)
         elif answer.get("_error"):
-            _judge_unread(found, answer, nodes, lacked if read else None)
+            _judge_unread(found, run, answer, nodes, lacked if read else None)
     if nodes.unlisted and deploys_services(run) and run.changes_swarm:
-        _judge_unlisted(found, run, nodes, lacked)
+        _judge_unlisted(found, run, nodes)
     closed = closed_port_warnings(run, {answer["firewall_request"]["host"]: answer for answer in read})
     problems = _messages(found.problems, f"First run {RUN_THE_ROLE}. {WAY_AROUND}")
+    mistakes = [text for request in run.hosts.limits for text in limit_mistakes(run.site[request["host"]])]
+    # the plan has judged the entries, and the hosts can have changed since
+    missed = Verdict([], []) if run.in_site else judge_ports(run, run.hosts.manager)
     return {
         "requests": found.requests,
         "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in found.steps.items()],
-        "problems": [*inventory_problems(run), *problems, *found.of_absent_nodes],
+        "problems": [*mistakes, *misplaced_limits(run, run.hosts.manager), *missed.problems, *problems, *found.of_absent_nodes],
+        "faults": [*missed.faults, *_messages(found.faults, f"Any client can reach the port there. Run {RUN_THE_ROLE}.")],
         "warnings": [*_messages(found.warnings, f"Run {RUN_THE_ROLE}."), *closed],
     }
 
@@ -67,7 +73,12 @@ def _limits_of(request: NeededLimits) -> dict[str, Published]:
     return {limit.subject: limit for limit in parse_published(request["limits"])}
 
 
-def _judge_read(found: _Findings, run: Run, answer: Document, lacked_by_others: Collection[str]) -> None:
+def _of_existing_port(found: _Findings, run: Run, is_open: bool) -> dict[str, list[str]]:
+    """Return where the message about a port belongs that the run does not open. A restart or a rollback must pass in an incident."""
+    return found.faults if is_open and "action" not in run.selection else found.warnings
+
+
+def _judge_read(found: _Findings, run: Run, answer: Document, nodes: Nodes, lacked_by_others: Collection[str]) -> None:
     request: NeededLimits = answer["firewall_request"]
     host, lacks, limits = request["host"], answer["_lacks"], _limits_of(request)
     obstacle = answer.get("_error")
@@ -79,7 +90,9 @@ def _judge_read(found: _Findings, run: Run, answer: Document, lacked_by_others: 
         missing = lacks or lacked_by_others
         if request["without_swarm"]:
             missing = lacks or limits
-        messages = found.problems if set(request["opens"]).intersection(missing) else found.warnings
+        messages = _of_existing_port(found, run, bool(lacks) and host not in nodes.down)
+        if set(request["opens"]).intersection(missing):
+            messages = found.problems
         messages.setdefault(_cannot_set(lacks or list(limits), obstacle), []).append(host)
     elif lacks:
         found.requests.append(request)
@@ -88,7 +101,7 @@ def _judge_read(found: _Findings, run: Run, answer: Document, lacked_by_others: 
             found.steps.setdefault(f"limit {subject} to {clients}", []).append(host)
 
 
-def _judge_unread(found: _Findings, answer: Document, nodes: Nodes, lacked_by_others: Collection[str] | None) -> None:
+def _judge_unread(found: _Findings, run: Run, answer: Document, nodes: Nodes, lacked_by_others: Collection[str] | None) -> None:
     request: NeededLimits = answer["firewall_request"]
     host, opens, error = request["host"], request["opens"], answer["_error"]
     if not request["without_swarm"]:
@@ -100,27 +113,21 @@ def _judge_unread(found: _Findings, answer: Document, nodes: Nodes, lacked_by_ot
     elif opens and host in nodes.members:
         found.of_absent_nodes.append(absent_problem([host], opens, " ".join(error.split())))
         return
-    messages = found.problems if opens else found.warnings
+    is_open = host not in nodes.down and not set(_limits_of(request)).isdisjoint(lacked_by_others or ())
+    messages = found.problems if opens else _of_existing_port(found, run, is_open)
     messages.setdefault(_cannot_set(list(_limits_of(request)), error), []).append(host)
 
 
-def _judge_unlisted(found: _Findings, run: Run, nodes: Nodes, lacked: Collection[str]) -> None:
-    """Another inventory can manage these nodes. They lack a limit that is new to the manager."""
-    limits = new_limits(run, run.hosts.manager)
-    subjects = [limit.subject for limit in limits]
-    reported = run.info_of(run.hosts.manager).get("_limits")
-    is_new = any(subject in lacked for subject in subjects)
-    if reported is not None and _lacking(limits, reported):
-        is_new = True
-    reached = [name for name in nodes.unlisted if new_limits(run, run.hosts.manager, name, nodes.reported[name])]
-    refused = [name for name in reached if is_new or name in nodes.down]
+def _judge_unlisted(found: _Findings, run: Run, nodes: Nodes) -> None:
+    """No run can read whether these nodes have the limit of a new port."""
+    opened = {name: new_limits(run, run.hosts.manager, name, nodes.reported[name]) for name in nodes.unlisted}
+    subjects = sorted({limit.subject for limits in opened.values() for limit in limits if not limit.is_public})
     reason = UNLISTED
     if nodes.surplus < sum(len(nodes.reported[name]) for name in nodes.unlisted):
         reason = f"the inventory has no host for {nodes.surplus} of the nodes {list_names(sorted(nodes.unlisted))}"
-    if subjects and refused:
+    if subjects:
+        refused = [name for name, limits in opened.items() if limits]
         found.of_absent_nodes.append(absent_problem(refused, subjects, reason, "Add its host to the inventory and run site"))
-    elif subjects:
-        found.warnings[_cannot_set(subjects, reason)] = list(nodes.unlisted)
 
 
 def failed_node_problems(run: Run) -> list[str]:

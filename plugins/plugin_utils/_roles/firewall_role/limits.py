@@ -10,23 +10,22 @@ The run asks all nodes first, and changes none unless each one can get its limit
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, NamedTuple, TypedDict
+from typing import Any, TypedDict
 
 from ....module_utils._base.core.errors import InvalidOption
 from ....module_utils._base.core.table import Document, Json
-from ....module_utils._firewall.limits import is_enforced, limit_of, without
+from ....module_utils._firewall.limits import limit_of, within, without
 from ....module_utils._firewall.rules.model import Published, parse_published, port_range
 from ....module_utils._services.spec.ports import Port
 from ..._inventory.source import located, where
-from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._model.variables import Variables
 from ..._model.without_effect import unapplied_limits
 from ..._results.hosts import FIREWALL_RESULT
 from ..._runtime.messages import with_variables
-from ..services_role.ports import container_ports, listening_ports, ports_of, requested_ports, requested_services, swarm_ports
-from .absent_nodes import DOWN, absent_problem, is_down, lost_hosts, nodes_by_name, nodes_of, opening_on
+from ..services_role.ports import container_ports, ports_of, requested_ports, requested_services, swarm_ports
+from .absent_nodes import DOWN, absent_problem, is_down, nodes_by_name, opening_on
 
 RUN_THE_ROLE = "the playbook site with `--tags firewall`, or the role firewall, as root on all nodes"
 WAY_AROUND = "To continue without the limit, add `--skip-tags firewall`."
@@ -40,13 +39,6 @@ class NeededLimits(TypedDict):
     opens: list[str]
     without_swarm: bool
     """Whether the host needs them even if it is no node now, or its Docker does not run."""
-
-
-class Need(NamedTuple):
-    """The `ports` whose limits a host can lack. The run must not open the `new` ones without them."""
-
-    ports: Sequence[Port] = ()
-    new: Sequence[Port] = ()
 
 
 def limit_mistakes(own: Variables) -> list[str]:
@@ -74,103 +66,25 @@ def limits_for(limits: Iterable[Published], ports: Sequence[Port]) -> list[Publi
 
 def cut_to(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
     """Return the parts of the limits for these ports. The other ports of a range can belong to other services."""
-    applying = limits_for(limits, ports)
-    own = [Published(port.protocol, port.published, {}) for port in ports]
-    return without(applying, without(applying, own))
+    return within(limits_for(limits, ports), [Published(port.protocol, port.published, {}) for port in ports])
 
 
-def _is_role(run: Run) -> bool:
+def inherited_limits(run: Run, manager: str, host: str) -> list[Published]:
+    """Return the limits that the swarm has without an entry. A host that joins needs them, too."""
+    report = run.info_of(manager)
+    listed = [*requested_limits(run.site[manager]), *requested_limits(run.site[host])]
+    return cut_to(without(parse_published(report.get("_limits") or ()), listed), list(swarm_ports(report).values()))
+
+
+def is_deploying_role(run: Run) -> bool:
     return not run.selection and ("services" in run.roles or "stacks" in run.roles)
 
 
 def deploys_services(run: Run) -> bool:
     """Return whether this run or role deploys services or stacks."""
     if run.own_play:
-        return _is_role(run)
+        return is_deploying_role(run)
     return bool(run.selection) or run.selects("services") or run.selects("stacks")
-
-
-def _hosts_without_role(run: Run, manager: str) -> list[str]:
-    """Return the nodes on which the run publishes ports without running the role firewall first."""
-    if "firewall" in run.skipped_tags:
-        return []
-    if run.selection or _is_role(run):
-        return list(run.site.groups.hosts or run.targeted)
-    if manager not in run.targeted or not (run.selects("services") or run.selects("stacks")):
-        return []
-    covered = set(run.active) if run.selects("firewall") else set()
-    return [name for name in run.site.groups.hosts if name not in covered]
-
-
-def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
-    """Return whether the manager can lack a limit of these ports."""
-    own = run.site[manager]
-    needed = cut_to(requested_limits(own), ports)
-    reported = run.info_of(manager).get("_limits")
-    # an earlier role of the play can have changed the rules since the report
-    if reported is None or own.result(FIREWALL_RESULT).get("changed"):
-        return bool(needed) and _is_role(run)
-    current = parse_published(reported)
-    return not all(is_enforced(limit, current) for limit in needed)
-
-
-def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:
-    """Return the needs by host. A host has none if no limited port is new, and the live `manager` lacks no limit."""
-    published = run.info_of(manager).get("_published") if manager else None
-    hosts = _hosts_without_role(run, manager)
-    if published is None or not hosts:
-        return {}
-    services = requested_services(run.site[manager])
-    requested = ports_of(services)
-    ports = list(requested.values())
-    new = [port for name, port in requested.items() if name not in published]
-    is_outdated = bool(ports) and _is_outdated(run, manager, ports)
-    if not new and not is_outdated:
-        return {}
-    nodes = nodes_of(run, run.info_of(manager))
-    needs = {}
-    for host in hosts:
-        own = run.site[host]
-        if is_outdated or limit_mistakes(own) or limits_for(requested_limits(own), new):
-            needs[host] = Need(ports, opening_on(run, host, nodes.reported.get(host, ()), services, new))
-    return needs
-
-
-def _limited_hosts(run: Run, role: str) -> list[str]:
-    """Return the hosts with limits on which this role runs, unless `site` runs the role firewall first."""
-    if run.selection or "firewall" in run.skipped_tags:
-        return []
-    in_site = run.selects(role) and not run.selects("firewall")
-    runs_alone = run.own_play.role == role if run.own_play else in_site
-    if not runs_alone:
-        return []
-    return [host for host in run.active if run.site[host].source("firewall_published")]
-
-
-def _needs_of_containers(run: Run) -> dict[str, Need]:
-    needs = {}
-    for host in _limited_hosts(run, "containers"):
-        entries = partial_entries(run.site[host], "containers_list", ("name", "state", "publish")).value
-        ports = container_ports(entries or ())
-        in_use = listening_ports(run.info_of(host))
-        if ports:
-            needs[host] = Need(list(ports.values()), [port for name, port in ports.items() if name not in in_use])
-    return needs
-
-
-def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
-    """Return the needs of the hosts that join. The ports of the swarm open there at once."""
-    hosts = [host for host in _limited_hosts(run, "cluster") if not run.info_of(host).get("membership", {}).get("node_id")]
-    if not hosts:
-        return {}
-    manager = manager or next(iter(run.site.groups.managers), run.host)
-    ports = list(swarm_ports(run.info_of(manager)).values())
-    if run.own_play:
-        # the role firewall can follow, so an obstacle is only a warning
-        return dict.fromkeys(hosts, Need(ports))
-    if run.selects("services") or run.selects("stacks"):
-        ports += requested_ports(run.site[manager]).values()
-    return dict.fromkeys(hosts, Need(ports, ports))
 
 
 def misplaced_limits(run: Run, manager: str) -> list[str]:
@@ -185,11 +99,6 @@ def _new_open_ports(own: Variables, report: Mapping[str, Any]) -> dict[str, Port
     limits = [*requested_limits(own), *parse_published(report.get("_limits") or ())]
     new = {name: port for name, port in requested_ports(own).items() if name not in report.get("_published", ())}
     return {name: port for name, port in new.items() if not limits_for(limits, [port])}
-
-
-def _absent_members(run: Run, manager: str) -> set[str]:
-    nodes = nodes_of(run, run.info_of(manager))
-    return {*nodes.down, *(host for host in lost_hosts(run) if host in nodes.members)}
 
 
 def new_limits(run: Run, host: str, name: str = "", nodes: Sequence[Document] = ()) -> list[Published]:
@@ -211,38 +120,6 @@ def down_problems(run: Run, report: Document, limits: Sequence[Published], ports
     opened = {name: cut_to(limits, opening_on(run, name, nodes, services, ports)) for name, nodes in down.items() if nodes}
     subjects = sorted({limit.subject for own in opened.values() for limit in own})
     return [absent_problem([name for name, own in opened.items() if own], subjects, DOWN)] if subjects else []
-
-
-def inventory_problems(run: Run) -> list[str]:
-    """Return the mistakes that would leave a new port without its limit."""
-    mistakes = [text for request in run.hosts.limits for text in limit_mistakes(run.site[request["host"]])]
-    return [*mistakes, *misplaced_limits(run, run.hosts.manager)]
-
-
-def limit_requests(run: Run, manager: str, deploys: bool) -> list[NeededLimits]:
-    """Return what to ask of each host. `manager` is the live one. Only a run that `deploys` can read the entries of the services."""
-    of_services = _needs_of_services(run, manager) if deploys else {}
-    of_containers = _needs_of_containers(run)
-    of_new_nodes = _needs_of_new_nodes(run, manager)
-    absent = _absent_members(run, manager) if of_services else ()
-    requests = []
-    # The next run judges by the manager, so it comes last.
-    for host in sorted({**of_services, **of_containers, **of_new_nodes}, key=lambda name: name == manager):
-        needs = [by_host.get(host, Need()) for by_host in (of_services, of_containers, of_new_nodes)]
-        new = [port for need in needs for port in need.new]
-        limits = cut_to(requested_limits(run.site[host]), [port for need in needs for port in need.ports])
-        if limits or (new and limit_mistakes(run.site[host])):
-            request = NeededLimits(
-                host=host,
-                limits=[limit.shown() for limit in limits],
-                opens=[limit.subject for limit in limits_for(limits, new)],
-                without_swarm=host in of_containers or host in of_new_nodes or host in absent,
-            )
-            requests.append(request)
-    if deploys and not requests and _is_role(run) and misplaced_limits(run, manager):
-        # a role asks for the verdict only if it has a request
-        requests.append(NeededLimits(host=manager, limits=[], opens=[], without_swarm=False))
-    return requests
 
 
 @module_task()
@@ -309,3 +186,10 @@ def _missed_ports(own: Variables, limit: Published, unlimited: Sequence[Port]) -
         index = next((index for index, ports in enumerate(numbers) if limit.port in ports), 0)
         problem = f"nothing publishes {limit.subject}, and {port.published}/{port.protocol} is open to any client."
         yield located(where(own.raw, source, index), f"{source}: {problem} {fix}")
+
+
+def limit_requests(run: Run, manager: str, deploys: bool) -> list[NeededLimits]:
+    """Return what to ask of each host. See needs.py."""
+    from . import needs
+
+    return needs.limit_requests(run, manager, deploys)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
 
 from ansible.errors import AnsibleError
 
@@ -19,9 +20,11 @@ from ..._model.tasks import module_task
 from ..._results.common import SITE_HOST_PLAN, SITE_PHASE
 from ..services_role.ports import planned_ports
 from .hidden_clients import client_warnings
+from .kept_limits import kept_by, kept_message, with_kept_limits
 from .limit_verdict import host_warnings
 from .limits import limits_for, requested_limits
-from .moved_ports import old_limits
+from .missed_ports import Verdict, judge_ports
+from .moved_ports import closing_limits
 from .outdated_nodes import role_notes
 from .unlisted_nodes import stray_warnings, unlisted_nodes
 
@@ -38,7 +41,7 @@ def rule_options(run: Run) -> Json:
     options: Json = {
         "role": "manager" if manager else "worker",
         "peers": list(dict.fromkeys([*peers, *hosts.node_addresses])),
-        "exclusive": hosts.complete,
+        "exclusive": hosts.complete and not hosts.strays.get("silent"),
         "data_path_port": hosts.data_path_port,
         "encrypted": encrypted,
         # also where the Engine has its own rule for this, which a flush removes
@@ -76,6 +79,14 @@ def future_managers(run: Run) -> list[str]:
     return found
 
 
+def _verdict_of_role(run: Run) -> Verdict:
+    """Return for the role alone what the plan of `site` would say about the limits of this host."""
+    if not run.own_play or run.with_plan or run.own.value("firewall_state") == "absent":
+        return Verdict([], [])
+    problems, faults = judge_ports(replace(run, active=[run.host]), run.hosts.manager)
+    return Verdict(problems, [*faults, *(unlisted_nodes(run).faults if run.host == run.active[0] else ())])
+
+
 def firewall_problems(run: Run) -> list[str]:
     """Return the problems that stop the firewall. It needs the address of each host, and must know if a network is encrypted."""
     problems: list[str] = []
@@ -83,7 +94,7 @@ def firewall_problems(run: Run) -> list[str]:
         problems += run.hosts.address_problems
     if run.own.firewall_encrypted is None:
         problems += run.hosts.network_problems
-    return problems
+    return [*problems, *_verdict_of_role(run).problems]
 
 
 def _starts_firewalld(run: Run) -> bool:
@@ -107,6 +118,8 @@ def after_firewall(run: Run, result: Json) -> Json:
     start = bool(result.get("starts_firewalld") and result.get("failed")) and not _starts_firewalld(run)
     left = {"install": install, "start": start, "at_risk": at_risk} if install or start or at_risk else {}
     failed = bool(result.get("failed")) and not (install or start or lost)
+    if faults := _verdict_of_role(run).faults:
+        result["faults"] = [*result.get("faults", ()), *faults]
     return {**result, "failed": failed, "left": left, "notes": _firewall_notes(run, result, drops, restarts)}
 
 
@@ -116,6 +129,10 @@ def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: boo
     if not run.in_site and run.host == run.active[0]:
         unlisted = unlisted_nodes(run)
         notes += [*unlisted.warnings, *unlisted.open_ports, *stray_warnings(run)]
+    if not run.in_site:
+        notes += map(kept_message, kept_by(run, result))
+    elif run.variable(SITE_PHASE.name) == REMOVES_LATER:
+        notes += map(kept_message, closing_limits(run, run.host, result))
     missing = result.get("missing_docker_rules")
     if missing and not restarts:
         notes.append(
@@ -160,10 +177,16 @@ def _user_drops(run: Run, rules: str, docker_rules: Sequence[str]) -> list[Drop]
 
 @module_task(problems=firewall_problems, after=after_firewall)
 def apply_firewall_rules(run: Run) -> Json:
-    """Return the options of the module firewall. A port keeps its limit until its service has left it."""
-    options = rule_options(run)
-    if run.hosts.leaving_ports:
-        options["_leaving"] = run.hosts.leaving_ports
-    if run.in_site and "published" in options and run.variable(SITE_PHASE.name) != REMOVES_LATER:
-        options["published"] = [*options["published"], *old_limits(run, run.host)]
-    return options
+    """Return the options of the module firewall. A port keeps its limit until it has closed."""
+    return with_kept_limits(run, rule_options(run))
+
+
+def after_closed_ports(run: Run, result: Json) -> Json:
+    """Return whether a port is still `closing` on the host."""
+    return {"changed": False, "closing": bool(closing_limits(run, run.host, result))}
+
+
+@module_task(after=after_closed_ports, only_reads=True)
+def await_closed_ports(run: Run) -> Json:
+    """Return the same options, for a task in check mode."""
+    return with_kept_limits(run, rule_options(run))

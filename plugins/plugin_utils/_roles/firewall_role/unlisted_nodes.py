@@ -18,18 +18,23 @@ from ....module_utils._firewall.rules.model import parse_published
 from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._model.tasks import next_command
-from ..services_role.ports import ports_of, requested_services, swarm_ports
+from ..services_role.ports import ports_of, swarm_ports
 from .absent_nodes import is_down, opening_on
 from .limits import cut_to, requested_limits
+from .missed_ports import listed_services
 
 
 class Unlisted(NamedTuple):
-    """The hostnames of the nodes, the `warnings` of a plan, and for its last lines the `open_ports` and the commands for `removals`."""
+    """The hostnames of the nodes, the `warnings` of a plan, and for its last lines the `open_ports` and the commands for `removals`.
+
+    A ready node is among the `faults` if it serves a limited port, or can send cleartext.
+    """
 
     names: Sequence[str] = ()
     warnings: Sequence[str] = ()
     open_ports: Sequence[str] = ()
     removals: Sequence[str] = ()
+    faults: Sequence[str] = ()
 
 
 def unlisted_nodes(run: Run) -> Unlisted:
@@ -39,12 +44,18 @@ def unlisted_nodes(run: Run) -> Unlisted:
     if run.selection or surplus <= 0:
         return Unlisted()
     names = [node["hostname"] for node in nodes]
+    sets_limits = bool(run.own_play) or (run.with_plan and run.selects("firewall"))
+    failing = [node for node in nodes if sets_limits and not is_down(node)]
     if unread:
         reason = f"the inventory has no host for {surplus} of these nodes"
-        return Unlisted(names, [f"{list_names(names)}: {reason}. To see which, run site while it can read {list_names(unread)}."])
-    open_ports = [line for node in nodes for line in _open_ports(run, node)]
+        text = f"{list_names(names)}: {reason}. To see which, run site while it can read {list_names(unread)}."
+        if len(failing) > len(unread) and (subjects := _limited_ports(run, failing)):
+            return Unlisted(names, faults=[f"{text} Any client can reach {subjects} there, unless the node already had the limit."])
+        return Unlisted(names, [text])
+    open_ports = [line for node in nodes if node not in failing for line in _open_ports(run, node)]
+    faults = {node["id"]: fault for node in failing if (fault := _fault(run, node))}
     removals = [next_command(f"Add {node['hostname']} to the inventory, or remove it", f"remove_node {_options(node)}") for node in nodes]
-    return Unlisted(names, [_warning(node) for node in nodes], open_ports, removals)
+    return Unlisted(names, [_warning(run, node) for node in nodes if node["id"] not in faults], open_ports, removals, [*faults.values()])
 
 
 def _unmatched(run: Run) -> tuple[list[Document], list[str]]:
@@ -70,30 +81,51 @@ def _options(node: Document) -> str:
     return f"-e removal_node={node['id']}{force}"
 
 
-def _warning(node: Document) -> str:
+def _warning(run: Run, node: Document) -> str:
     impact = "The firewalls still allow it."
     if node.get("reachability") == "unreachable":
         impact = "It is down and still has a vote, so the swarm tolerates fewer failures of managers."
     elif is_down(node):
         impact = "It is down, and the firewalls still allow it."
+    if node["hostname"] in run.hosts.strays.get("silent", ()):
+        impact += " They remove no peer meanwhile, since this node can have further addresses."
+    return _message(node, impact)
+
+
+def _fault(run: Run, node: Document) -> str:
+    harms = []
+    if subjects := _limited_ports(run, [node]):
+        harms.append(f"No run can set a limit there, so any client can reach {subjects}, unless the node already had the limit.")
+    # Docker encrypts with the source of the connection to its manager, which is the listed address
+    if run.hosts.encrypted and node["hostname"] in run.hosts.strays.get("owners", ()):
+        addresses = list_names(run.hosts.strays["doubtful"])
+        harms.append(f"Docker also uses {addresses}, and with a second address, a node can send encrypted networks in cleartext.")
+    return _message(node, " ".join(harms)) if harms else ""
+
+
+def _message(node: Document, impact: str) -> str:
     fix = f"Add its host, or run the playbook remove_node with `{_options(node)}`."
     return f"{node['hostname']} ({node['role']}, {node['address']}): this node is in the swarm, but not in the inventory. {impact} {fix}"
 
 
-def _open_ports(run: Run, node: Document) -> Iterator[str]:
-    """Yield a line if the node serves ports that a host of the inventory limits. No run can read whether it has these limits."""
+def _limited_ports(run: Run, nodes: Sequence[Document]) -> str:
+    """Return the ports of these nodes that a host of the inventory limits. No run can read whether they have these limits."""
     report = run.info_of(run.hosts.manager)
     limits = [limit for host in run.active for limit in requested_limits(run.site[host])]
     if not run.site[run.hosts.manager].source("firewall_published"):
         limits += parse_published(report.get("_limits") or ())
-    # in a play of the user, the templates of the services can still be undefined
-    services = [] if run.own_play or not limits else requested_services(run.site[run.hosts.manager])
+    services = listed_services(run.site[run.hosts.manager], "placement") if limits else []
     requested = ports_of(services)
     ports = [requested.get(name, port) for name, port in swarm_ports(report).items()]
-    subjects = sorted({limit.subject for limit in cut_to(limits, opening_on(run, "", [node], services, ports))})
-    if subjects:
+    served = cut_to(limits, opening_on(run, "", nodes, services, ports))
+    subjects = sorted({limit.subject for limit in served if not limit.is_public})
+    return list_names(subjects) if subjects else ""
+
+
+def _open_ports(run: Run, node: Document) -> Iterator[str]:
+    if subjects := _limited_ports(run, [node]):
         state = "Open whenever its Docker runs" if is_down(node) else "Still open on this node"
-        yield f"{node['hostname']}: site cannot set a limit there. {state}, unless it already had the limit: {list_names(subjects)}."
+        yield f"{node['hostname']}: site cannot set a limit there. {state}, unless it already had the limit: {subjects}."
 
 
 def stray_warnings(run: Run) -> Iterator[str]:

@@ -120,13 +120,13 @@ def test_the_module_moves_the_rule_without_a_restart_of_docker(node: Any, option
     assert outcome.returned["missing_docker_rules"] == []
 
 
-def test_the_module_warns_if_no_position_helps(node: Any, options: dict[str, Any]) -> None:
+def test_the_module_fails_if_no_position_helps(node: Any, options: dict[str, Any]) -> None:
     node.tables[4].mangle |= {"OUTPUT": ["-j own", DOCKER], "own": [MARK, "-j ACCEPT"]}
     work = FirewallWork(options, node)
     plan = work.plan(work.read())
     assert plan.steps == ()
-    assert plan.warnings[0].startswith(
-        f"the network with VNI 4099 can send cleartext without the tables of the guard: `-t mangle -A own {MARK}` overrules"
+    assert str(plan.faults[0]).startswith(
+        f"the network with VNI 4099: it can send cleartext without the tables of the guard: `-t mangle -A own {MARK}` overrules"
     )
 
 

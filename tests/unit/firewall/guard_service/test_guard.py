@@ -106,12 +106,22 @@ def test_a_guard_stays_until_it_is_turned_off(guarded: Any, options: dict[str, A
     assert planned(guarded, options, keep_rules=True).steps[0].description.startswith("start ")
 
 
-def test_a_host_without_nf_tables_or_systemd_gets_a_warning(guarded: Any, new_host: Any, options: dict[str, Any]) -> None:
+def test_a_host_that_cannot_guard_an_encrypted_network_fails(guarded: Any, new_host: Any, options: dict[str, Any]) -> None:
     guarded.paths.add(guard.NO_MARKS)
-    assert planned(guarded, options, keep_rules=True).warnings == (guard.NO_MARKS_WARNING,)
+    assert planned(guarded, options, keep_rules=True).faults == (guard.CANNOT_MARK,)
+    assert planned(guarded, options, keep_rules=False).faults == planned(guarded, options, keep_rules=True, encrypted=False).faults == ()
     other = new_host()
     other.paths.remove("/run/systemd/system")
-    assert planned(other, options, keep_rules=True, persistent=False).warnings == (guard.NO_SYSTEMD_WARNING,)
+    assert planned(other, options, keep_rules=True, persistent=False).faults == (guard.NO_SYSTEMD,)
+    assert planned(other, options, keep_rules=True, persistent=False, encrypted=False).warnings == (guard.NO_SYSTEMD_WARNING,)
+
+
+def test_such_a_host_refuses_the_first_encrypted_network(guarded: Any, options: dict[str, Any]) -> None:
+    apply(guarded, options, encrypted=False)
+    guarded.paths.add(guard.NO_MARKS)
+    work = FirewallWork({**options, "keep_rules": True}, guarded)
+    assert work.plan(work.read()).problems == (guard.CANNOT_MARK,)
+    assert planned(guarded, options, keep_rules=False).problems == ()
 
 
 @pytest.mark.parametrize(
@@ -291,7 +301,7 @@ def test_the_guard_repairs_nothing_during_a_change(
 ) -> None:
     monkeypatch.setattr(guard, "LOCK", str(tmp_path / "lock"))
     monkeypatch.setattr(sys.modules[build.__module__], "Host", lambda: host)
-    build(SimpleNamespace(params=options, check_mode=check_mode, warn=print))
+    build(SimpleNamespace(params=options, check_mode=check_mode))
     lock = apply_guard.open_lock()
     may_repair = apply_guard.try_lock(lock, fcntl.LOCK_EX)
     os.close(lock)

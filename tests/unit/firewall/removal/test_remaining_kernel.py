@@ -112,7 +112,7 @@ def test_a_data_path_on_another_network_is_not_refused(removal: Any) -> None:
 
 def test_the_plan_names_each_port_that_opens(removal: Any) -> None:
     limits = [{"port": port, "protocol": "tcp", "sources": ["peers"]} for port in ("8082", "9000-9009")]
-    single, ports, of_swarm = removal("true", published=limits)().warnings
-    assert single.startswith("Port 8082/tcp opens")
-    assert ports.startswith("Port 9000-9009/tcp opens")
-    assert "opens 2377/tcp, 7946/tcp, 7946/udp and 4789/udp for hosts outside" in of_swarm
+    single, ports, of_swarm = removal("true", published=limits)().steps[-1].impact.split("; ")[-3:]
+    assert single.startswith("port 8082/tcp opens")
+    assert ports.startswith("port 9000-9009/tcp opens")
+    assert "outside of the swarm can reach 2377/tcp, 7946/tcp, 7946/udp and 4789/udp" in of_swarm

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -13,7 +14,7 @@ from ansible.template import trust_as_template
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import Layer
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.plan import Observed, with_current
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import rule_options
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import stray_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from fakes.site import report, run_of
 
 MEMBERS, STRAY = ["10.0.0.1", "10.0.0.2"], "10.0.0.3"
@@ -110,3 +111,25 @@ def test_the_outgoing_rules_know_each_host_that_becomes_a_manager(variables: Any
 def test_a_role_that_is_still_undefined_stops_no_comparison() -> None:
     run = swarm(nodes_role=trust_as_template("{{ not_defined_yet }}"))
     assert run.hosts.uses["managers"] == MEMBERS[:1]
+
+
+@pytest.mark.parametrize(
+    ("nodes", "stays"),
+    [
+        ([{**OTHER, "state": "down"}], True),
+        ([OTHER], True),
+        ([], False),
+        ([{**WORKER, "id": "old", "address": "10.0.0.7", "state": "down"}], False),
+    ],
+    ids=["down", "just switched off", "removed", "stale"],
+)
+def test_the_second_address_of_a_silent_node_stays_until_its_removal(nodes: Any, stays: bool) -> None:
+    layers = {4: Layer(peers=(*MEMBERS, "10.0.0.9", "10.1.0.9"))}
+    options = with_current(rule_options(swarm(nodes, heard=[])), Observed("iptables", runtime=layers, permanent=layers))
+    assert ("10.1.0.9" in options["peers"]) == stays
+
+
+@pytest.mark.parametrize(("heard", "encrypted", "fails"), [("10.1.0.9", True, True), ("10.1.0.9", False, False), ("10.0.0.9", True, False)])
+def test_site_fails_for_an_unlisted_node_that_encrypts_with_another_address(heard: str, encrypted: bool, fails: bool) -> None:
+    run = swarm([OTHER], [heard], swarm_networks=[{"name": "back", "encrypted": encrypted}])
+    assert ["cleartext" in fault for fault in unlisted_nodes(replace(run, planning=True)).faults] == [True] * fails

@@ -66,12 +66,10 @@ def test_other_deploys_go_on(way: str, case: Any) -> None:
     assert (found["problems"], found["warnings"]) == ([], [])
 
 
-@pytest.mark.parametrize(
-    ("in_force", "state", "kind"), [([], "ready", "problems"), ([LIMIT], "down", "problems"), ([LIMIT], "ready", "warnings")]
-)
-def test_a_node_outside_of_the_inventory_counts(in_force: Any, state: str, kind: str) -> None:
+@pytest.mark.parametrize(("in_force", "state"), [([], "ready"), ([LIMIT], "down"), ([LIMIT], "ready")])
+def test_a_node_outside_of_the_inventory_counts(in_force: Any, state: str) -> None:
     run = without_worker([READY, {**OTHER, "state": state}], {"_limits": in_force}, active=["m1", "w1"])
-    (message,) = limit_verdict.judge_limits(run)[kind]
+    (message,) = limit_verdict.judge_limits(run)["problems"]
     assert message.startswith("other: ") and "not in the inventory" in message
 
 

@@ -10,10 +10,9 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import removal_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, limits, moved_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall, apply_firewall_rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.preflight_role import encryption
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.ports import listeners_option
@@ -75,13 +74,15 @@ def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> 
         (ONE_DOWN, [DOWN, HAS], ["problems"]),
         (ONE_DOWN, [LACKS, HAS], ["steps"]),
         ({**ONE_DOWN, **OPEN}, [DOWN, LACKS], ["steps", "warnings"]),
-        (OPEN, [NO_ROOT, NO_ROOT], ["warnings"]),
+        (OPEN, [NO_ROOT, NO_ROOT], ["faults"]),
+        (OPEN, [DOWN, LACKS], ["steps", "faults"]),
+        (OPEN, [DOWN, HAS], ["warnings"]),
     ],
 )
 def test_a_run_stops_only_if_it_would_open_the_port(swarm: Any, answers: Any, kinds: list[str]) -> None:
     found = verdict(swarm, answers)
-    assert [kind for kind in ("steps", "problems", "warnings") if found[kind]] == kinds
-    assert all("--tags firewall" in text for text in found["problems"] + found["warnings"])
+    assert [kind for kind in ("steps", "problems", "faults", "warnings") if found[kind]] == kinds
+    assert all("--tags firewall" in text for text in found["problems"] + found["faults"] + found["warnings"])
 
 
 def test_a_host_outside_of_the_limit_does_not_change() -> None:
@@ -97,7 +98,7 @@ def test_a_mistake_in_a_limit_does_not_open_its_port(entry: Any) -> None:
 def plans_of_a_move() -> dict[str, Any]:
     sides = {"before": 9001, "after": 9000}
     diff = {side: {"admin": {"publish": [{"target_port": 80, "published_port": port}]}} for side, port in sides.items()}
-    return {"services": {"phase": "services", **plan_with("services", **diff)}, "firewall": {"results": {"_removed_limits": [OLD]}}}
+    return {"services": {"phase": "services", **plan_with("services", **diff)}, "firewall": {"results": {"_kept_limits": [OLD]}}}
 
 
 @pytest.mark.parametrize(
@@ -117,45 +118,10 @@ def test_a_rollback_does_not_open_a_limited_service(inventory: Any, in_force: An
     assert expected in str(problems)
 
 
-@pytest.mark.parametrize(("tasks", "ports"), [("apply", ["9000", "9001"]), ("old_limits", ["9000"])])
-def test_site_keeps_a_limit_until_the_service_has_left_its_port(tasks: str, ports: list[str]) -> None:
-    run = run_with({}, {"site_host_plan": {"plans": plans_of_a_move()}, "site_phase": {"role": "firewall", "tasks": tasks}})
-    assert [limit["port"] for limit in apply_firewall_rules(run)["published"]] == ports
-
-
 def test_a_play_on_one_manager_asks_its_rules_about_the_esp_of_the_others() -> None:
     options = {**ROLE, "roles": ["live_manager", "networks"]}
     run = run_with({"overlays": {"encrypted": []}}, {"swarm_networks": [{"name": "back", "encrypted": True}]}, **options)
     assert encryption.member_options(run)["_untested"] == ["10.0.0.2"]
-
-
-FIREWALL_ROLE = {"roles": ["live_manager", "firewall"], "own_play": OwnPlay("firewall")}
-
-
-@pytest.mark.parametrize(
-    ("entry", "options", "stays"),
-    [
-        ({"publish": ["9000:80"]}, FIREWALL_ROLE, True),
-        ({"publish": ["9000:80"]}, {"tags": ["firewall"]}, True),
-        ({"state": "absent"}, FIREWALL_ROLE, True),
-        ({"publish": ["9001:80"]}, FIREWALL_ROLE, False),
-        ({}, FIREWALL_ROLE, False),
-    ],
-)
-def test_the_firewall_alone_keeps_the_limit_of_a_port_that_its_service_will_leave(entry: Any, options: Any, stays: bool) -> None:
-    ports = [{"port": 9001, "protocol": "tcp"}]
-    run = run_with({"_service_ports": {"admin": ports}}, {"swarm_services": [{"name": "admin", **entry}]}, **options)
-    assert apply_firewall_rules(run).get("_leaving") == (ports if stays else None)
-
-
-@pytest.mark.parametrize("options", [{}, FIREWALL_ROLE], ids=["site", "role"])
-@pytest.mark.parametrize("state", ["updating", "paused", "rollback_started", "rollback_paused", "completed"])
-def test_an_old_port_keeps_its_limit_while_the_update_of_an_earlier_run_is_unfinished(options: Any, state: str) -> None:
-    programs = {"9000/tcp": "dockerd", "9001/tcp": "dockerd", "9002/tcp": "docker-proxy", "9003/tcp": "nginx"}
-    listeners = {"programs": programs, "containers": {"9002/tcp": "standalone"}}
-    run = run_with({"_published": {"9000/tcp": "ingress"}, "_updates": [state], "_listeners": listeners}, {}, **options)
-    kept = None if state == "completed" else [{"port": 9001, "protocol": "tcp"}]
-    assert apply_firewall_rules(run).get("_leaving") == kept
 
 
 def test_a_deploy_sets_only_its_own_ports_of_a_range() -> None:
@@ -187,23 +153,6 @@ def test_a_module_does_not_open_a_limited_port(monkeypatch: pytest.MonkeyPatch, 
     problems = module_limits.limit_problems(action, INVENTORY, run.own.services_list)
     assert (bool(problems), bool(warnings)) == (outcome == "refusal", outcome == "warning")
     assert all(("remove_node" if "nodes" in reports[0] else "role firewall") in text for text in problems + warnings)
-
-
-def test_a_rollback_warns_of_a_limit_that_the_inventory_lacks() -> None:
-    run = run_with({"_limits": [OLD, LIMIT]}, {"swarm_services": [], "swarm_published": [OLD]}, selection={"action": "rollback"})
-    (warning,) = moved_ports.plan_limits(run, {"m1": plans_of_a_move()})["warnings"]
-    assert warning.startswith("service admin: add 9000/tcp to swarm_published")
-
-
-def test_site_warns_only_of_a_port_that_stays_published() -> None:
-    staying, moving = limits.parse_published([{**OLD, "port": 80}, OLD])
-    warnings = [removal_warning(limit, [(limit.port, "tcp")]) for limit in (staying, moving)]
-    plans = plans_of_a_move()
-    plans["firewall"]["warnings"] = warnings
-    moved_ports.plan_limits(run_with({}, {"site_host_plan": {"plans": plans}}), {"m1": plans})
-    assert plans["firewall"]["warnings"] == warnings[:1]
-    assert "any client" in warnings[0]
-    assert "any client" not in removal_warning(staying, [])
 
 
 def containers(*publish: str) -> dict[str, Any]:

@@ -6,10 +6,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import Unlisted, unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.removal_role.tasks import check_node_is_down, plan_removal
@@ -72,9 +74,10 @@ def host_mode(constraint: str) -> dict[str, Any]:
     ],
     ids=["no limit", "range", "not published", "kept limit", "removed limit", "host mode elsewhere", "host mode there"],
 )
-def test_the_role_firewall_names_a_limited_port_of_the_node(case: Any, is_open: bool) -> None:
-    notes = after_firewall(swarm([WORKER, OTHER], **case), {})["notes"]
-    assert any(note.startswith("other: ") and note.endswith(": 8080/tcp.") for note in notes) == is_open
+def test_the_role_firewall_fails_for_a_limited_port_of_the_node(case: Any, is_open: bool) -> None:
+    run = replace(swarm([WORKER, OTHER], **case), own_play=OwnPlay("firewall"))
+    faults = after_firewall(run, {}).get("faults", [])
+    assert [fault.startswith("other (worker") and "can reach 8080/tcp" in fault for fault in faults] == [True] * is_open
 
 
 def test_a_node_whose_host_has_just_left_is_removed_without_force() -> None:
