@@ -13,6 +13,15 @@ breaking_changes:
     ``keep_env: [TAG]`` to use the environment, or ``ignore: [TAG]`` to use ``env``.
   - >-
     A relative name in ``files`` of a stack is refused if both the current directory and the role or playbook have such a file. Write its full path.
+  - >-
+    A value of an entry is refused if YAML or Ansible has changed its text. That is a boolean in ``args`` or in another text, a variable with ``yes`` or
+    ``no`` inside of a text, and a decimal fraction or a date from a template. In the task of a module, it is also a number such as ``1.10``, and a list or
+    a mapping in place of a text. Put the value in quotes, or add ``| string`` or ``| to_json`` to its template.
+  - >-
+    ``args`` as one string with spaces is refused, unless it begins with an option such as ``--port 80``. Write ``args: ["echo a"]`` to keep one argument.
+  - >-
+    ``validate`` fails for two hosts with the same address, a misspelled network driver, encryption with two interfaces, and an entry that defines a
+    service of a stack again. Correct the line that the message names.
 minor_changes:
   - >-
     Compose files give no warnings. ``build``, ``container_name``, ``links``, an unused secret without a file, and a value of ``keep_env`` that

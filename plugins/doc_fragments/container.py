@@ -14,8 +14,8 @@ CONTAINER_OPTIONS = r"""
         elements: str
       args:
         description:
-          - The arguments of the entrypoint. Use a list. A single string is split at commas, or at spaces if it begins with an option such
-            as V(--port 80).
+          - The arguments of the entrypoint. Use a list. A string with spaces is refused, unless it begins with an option such as
+            V(--port 80).
         type: list
         elements: str
       env:

@@ -6,22 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils._cluster.nodes.stale import MANAGER_ADDRESS
 
-CAPITAL_BOOLEAN = "Ansible begins the text of a boolean with a capital letter. Put the value in quotes."
-BOOLEAN_PROGRAM = "YAML reads the name of this program as a boolean. Put it in quotes."
-REMOVALS = {
-    "healthcheck": "{test: []} or {disable: true}",
-    "limits": "{memory: 0}",
-    "reservations": "{memory: 0}",
-    "placement": "{constraints: []}",
-    "logging": "{driver: '', options: {}}",
-    "dns": "{nameservers: []}",
-}
-"""How to remove a setting of these options."""
+BOOLEAN = "YAML reads this value as a boolean, whose text is True or False. Put it in quotes, or add `| string` to its template."
 STATUS = (
     ("id", "ports", "vips", "running", "desired", "stable", "completed"),
     ("id", "capacity", "ingress"),
@@ -47,15 +37,3 @@ def without_status(entry: Mapping[str, Any], options: Mapping[str, Any]) -> Mapp
 
 def _without(entry: Mapping[str, Any], *names: str) -> dict[str, Any]:
     return {name: value for name, value in entry.items() if name not in names}
-
-
-def empty_mappings(entry: Mapping[str, Any], options: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a warning for each option of a service or a container that is {}, which removes nothing."""
-    if "image" not in options or entry.get("exact"):
-        return
-    for name, value in entry.items():
-        if value == {} and options.get(name, {}).get("options"):
-            fix = "Set each option that must change."
-            if name in REMOVALS:
-                fix = f"To remove a setting, name it, as in {REMOVALS[name]}."
-            yield f"{name} is empty, so its current settings stay. {fix}"

@@ -7,11 +7,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
-
-from ansible.utils.display import Display
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._cluster.nodes import apply as nodes
@@ -37,26 +35,23 @@ _PAIRS = re.compile(r"\{|\w+=")
 """Ansible reads such a text as a mapping."""
 
 
-def long_forms(module: str, options: Mapping[str, Any], warn: Callable[[str], None] | None = None) -> dict[str, Any]:
+def long_forms(module: str, options: Mapping[str, Any]) -> dict[str, Any]:
     """Return the options with long forms in place of the short ones.
 
     Raises SwarmError with the place of a value that is not valid.
     """
     if module not in MODULES:
         return dict(options)
-    return _Expansion(module, warn or Display().warning).mapping(options, MODULES[module], "")
+    return _Expansion(module).mapping(options, MODULES[module], "")
 
 
 @dataclass(frozen=True)
 class _Expansion:
     module: str
-    warn: Callable[[str], None]
     sources: Sources = field(default_factory=Sources)
 
     def mapping(self, entry: Mapping[str, Any], options: Mapping[str, Spec], place: str) -> dict[str, Any]:
         found = dict(entry_rules.without_status(entry, options))
-        for warning in entry_rules.empty_mappings(found, options):
-            self.warn(f"{place}: {warning}")
         for name, value in found.items():
             if name in options and value is not None:
                 found[name] = self._value(value, options[name], name, f"{place}.{name}".lstrip("."))
@@ -94,9 +89,8 @@ class _Expansion:
                 self._check_number(inner, f"{place}.{name}")
 
     def _check_number(self, value: Any, place: str) -> None:
-        """Only warn, since a running service can depend on the text that the module has always got."""
         if isinstance(value, (int, float)) and self._typed(value) != str(value):
-            self.warn(f"{place}: YAML reads this value as a number, so the module gets a different text. Put it in quotes.")
+            raise SwarmError(f"{place}: YAML reads this value as a number, so the module would get a different text. Put it in quotes.")
 
     def _pairs(self, texts: list[Any], option: str, place: str) -> dict[str, str]:
         if self.module == "nodes":
@@ -125,25 +119,18 @@ class _Expansion:
 
     def _words(self, value: Any, option: str, place: str) -> Any:
         if isinstance(value, str) and value and option in short_forms.WORDS:
-            if warning := short_forms.split_warning(option, value):
-                self.warn(f"{place}: {warning}")
             return _short(place, short_forms.WORDS[option], value)
         words = value if isinstance(value, (list, tuple)) else [value]
-        if option == "command" and words and isinstance(words[0], bool):
-            raise SwarmError(f"{place}: {entry_rules.BOOLEAN_PROGRAM}")
         for index, word in enumerate(words):
-            # a program can take the text of a list, but no name has brackets
-            if isinstance(word, NESTED) and option not in short_forms.WORDS:
-                raise SwarmError(f"{place}[{index}]: {NOT_SINGLE} Write one entry for each value.")
             self._check_text(word, f"{place}[{index}]")
             self._check_number(word, f"{place}[{index}]")
         return value
 
     def _check_text(self, value: Any, place: str) -> None:
         if isinstance(value, bool):
-            self.warn(f"{place}: {entry_rules.CAPITAL_BOOLEAN}")
-        elif isinstance(value, NESTED):
-            self.warn(f"{place}: {NOT_SINGLE} Ansible makes one text of it. Put it in quotes, or add `| to_json`.")
+            raise SwarmError(f"{place}: {entry_rules.BOOLEAN}")
+        if isinstance(value, NESTED):
+            raise SwarmError(f"{place}: {NOT_SINGLE} Put it in quotes, or add `| to_json`.")
 
 
 def _is_short(entry: Any) -> bool:

@@ -132,7 +132,7 @@ class Reader:
     def _restored(self, at: At, text: str, raw: Any) -> str:
         text, unsure = self._templates.restored(text, raw)
         if unsure:
-            _add(self.warnings, at, f"YAML has not read the variable {unsure} as text, so its value can differ. Put it in quotes.")
+            self._problem(at, f"YAML has not read the variable {unsure} as text, so its value can differ. Put that value in quotes.")
         return text
 
     def _inner(self, at: At) -> Iterator[At]:
@@ -188,9 +188,7 @@ class Reader:
             choices = ", ".join(filter(None, map(str, spec["choices"])))
             return self._problem(at, f"{_shown(text)} is not valid. Use one of {choices}.{OTHER_CHOICES.get(option, '')}")
         if isinstance(value, bool) and text == str(value):
-            if option == "command" and at.key == 0:
-                return self._problem(at, entry_rules.BOOLEAN_PROGRAM)
-            _add(self.warnings, at, entry_rules.CAPITAL_BOOLEAN)
+            return self._problem(at, entry_rules.BOOLEAN)
         return text
 
     def _number(self, at: At, kind: str) -> Any:
@@ -219,7 +217,7 @@ class Reader:
         typed = self._sources.number(value)
         if typed is None and not isinstance(value, int):
             kind = "a number, so that 1.10 becomes 1.1" if isinstance(value, float) else "a date"
-            _add(self.warnings, at, f"Ansible has read this value as {kind}. Put it in quotes, or add `| string` to its template.")
+            self._problem(at, f"Ansible has read this value as {kind}. Put it in quotes, or add `| string` to its template.")
         return _plain(value) if typed is None or (isinstance(value, int) and typed == str(value)) else typed
 
     def _mode(self, at: At) -> Any:
@@ -232,7 +230,6 @@ class Reader:
             return int(FILE_MODE.parse(at.value))
         if not re.fullmatch("[0-7]{3,4}", str(at.value)):
             return self._problem(at, f"{_shown(at.value)} is not valid. Use a file mode in quotes, such as '0440'.")
-        _add(self.warnings, at, f"{at.value} is a decimal number, and the mode {at.value:04d} is used for it. Write '{at.value:04d}'.")
         return f"{at.value:04d}"
 
     def _list(self, at: At, spec: Spec, option: str) -> Any:
@@ -272,8 +269,6 @@ class Reader:
         if isinstance(typed, bool):
             return [At(typed, 0, at, True)]
         text = str(typed)
-        if warning := short_forms.split_warning(option, text):
-            _add(self.warnings, at, warning)
         split = short_forms.WORDS.get(option, lambda whole: whole.split(","))
         return [At(word, 0, at, True) for word in self._short(at, split, text)]
 
@@ -299,8 +294,6 @@ class Reader:
             return self._problem(at, f"must be a mapping of options, not {_kind(at.value)}. Write {{{example}: ...}}.")
         if not spec.get("options"):
             return self._data(at)
-        for warning in entry_rules.empty_mappings(at.value, spec["options"]):
-            _add(self.warnings, at, warning)
         entry = entry_rules.without_status(at.value, spec["options"])
         return self._options(at._replace(value=entry), spec["options"])
 

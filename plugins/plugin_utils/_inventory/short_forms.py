@@ -105,25 +105,13 @@ def command(text: str) -> list[str]:
     return list(_compose(COMMAND, text))
 
 
-def _is_command_line(text: str) -> bool:
-    return bool(_LONG_OPTION.match(text)) and not re.search(r",\s*-", text)
-
-
 def arguments(text: str) -> list[str]:
-    """Return the words of `args`. A text with spaces can be one argument, as for `sh -c`."""
-    if _is_command_line(text):
+    """Return the words of `args`. Only a text such as "--port 80" is plainly a command line."""
+    if _LONG_OPTION.match(text) and not re.search(r",\s*-", text):
         return list(_compose(COMMAND, text))
+    if " " in text:
+        raise ValueError("a string with spaces can be one argument or several. Write a list with one entry for each argument.")
     return text.split(",")
-
-
-def split_warning(option: str, text: str) -> str:
-    """Return how a text in place of a list is split, if it can mean something else."""
-    if option != "args" or " " not in text:
-        return ""
-    fix = "Write a list with one entry for each argument."
-    if _is_command_line(text):
-        return f"a string that begins with --OPTION is split at spaces, not at commas. {fix}"
-    return f"a string is split at commas, not at spaces. {fix}"
 
 
 def health_test(text: str) -> list[str]:

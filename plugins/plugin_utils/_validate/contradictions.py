@@ -15,7 +15,6 @@ from ...module_utils._base.core.bridge_subnets import ipv4
 from ...module_utils._base.core.values import host_part
 from ...module_utils._networks.definitions.model import BUILT_IN, is_encrypted
 from .._inventory.source import located, where
-from .._inventory.templates import UNKNOWN
 from .._model.run import Run
 from .._roles.cluster_role.member_addresses import ADDRESSES
 from .entries import Entry
@@ -37,19 +36,14 @@ def check_absent_objects(services: Sequence[Entry], listed: Mapping[str, Sequenc
 
 
 def check_names_of_stacks(services: Sequence[Entry], report: Report) -> None:
-    """Report an entry that defines a service of a stack again. With the same image, `site` accepts it once the stack exists."""
+    """Refuse an entry that defines a service of a stack again."""
     of_stacks = {entry.name: entry for entry in services if entry.stack}
     for entry in services:
         other = of_stacks.get(entry.name)
         if not other or entry.stack or entry.options.get("stack") or not entry.options.get("image"):
             continue
         fix = f"Use another name, or set `stack: {other.stack}` to change it."
-        message = located(entry.place(), f"service {entry.name}: the service belongs to stack {other.stack} ({other.place()}). {fix}")
-        images = {entry.options["image"], other.options.get("image")}
-        if len(images) > 1 and UNKNOWN not in str(images):
-            report.refuse([message])
-        else:
-            report.warn([message])
+        report.refuse([located(entry.place(), f"service {entry.name}: it belongs to stack {other.stack} ({other.place()}). {fix}")])
 
 
 def check_drivers(networks: Sequence[Entry], report: Report) -> None:
@@ -63,13 +57,13 @@ def check_drivers(networks: Sequence[Entry], report: Report) -> None:
             message = located(network.place(option), text)
             similar = difflib.get_close_matches(name.lower(), built_in, 1, 0.8)
             if similar:
-                report.warn([f"{message} Did you mean {similar[0]}?"])
+                report.refuse([f"{message} Did you mean {similar[0]}? Write a plugin with its tag, as in {name}:latest."])
             else:
                 report.skip(message)
 
 
 def check_addresses(run: Run, report: Report) -> None:
-    """Refuse an IPv4 address that no host can have, and warn about one that two hosts have."""
+    """Refuse an IPv4 address that no host can have, or that two hosts have."""
     owners: dict[str, str] = {}
     for host, variable in product(run.active, ADDRESSES):
         own = run.site[host]
@@ -80,11 +74,11 @@ def check_addresses(run: Run, report: Report) -> None:
         if not list(ipv4([address])):
             report.refuse([f"{place}: {address} is not valid. Use an IP address of {host}, or the name of its interface."])
         elif owners.setdefault(address, host) != host:
-            report.warn([f"{place}: {owners[address]} and {host} both have {address}. Set the address of each host in its own variables."])
+            report.refuse([f"{place}: {owners[address]} and {host} both have {address}. Set the address in the variables of each host."])
 
 
 def check_interfaces(run: Run, networks: Sequence[Entry], report: Report) -> None:
-    """Warn about encryption with two interfaces. Their addresses are unknown, but they differ."""
+    """Refuse encryption with two interfaces. Their addresses are unknown, but they differ."""
     encrypted = [network for network in networks if is_encrypted(network.options)]
     for host in run.active:
         own = run.site[host]
@@ -93,4 +87,4 @@ def check_interfaces(run: Run, networks: Sequence[Entry], report: Report) -> Non
             continue
         problem = f"Docker does not encrypt it, because swarm_address is {first} and swarm_data_path_addr is {second}."
         fix = "Use the same interface for both, or remove `encrypted`."
-        report.warn(located(network.place(), f"network {network.name}: {problem} {fix}") for network in encrypted)
+        report.refuse(located(network.place(), f"network {network.name}: {problem} {fix}") for network in encrypted)

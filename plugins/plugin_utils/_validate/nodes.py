@@ -53,7 +53,8 @@ def check_on_nodes(run: Run, services: Sequence[Entry], networks: Sequence[Entry
         report.refuse(problems)
     else:
         # an inventory that only deploys need not have the other nodes
-        report.warn(f"{problem} {ONLY_MANAGERS}" for problem in problems)
+        for problem in problems:
+            report.skip(f"{problem} {ONLY_MANAGERS}")
 
 
 def _node(run: Run, name: str) -> Item:

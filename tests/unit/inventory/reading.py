@@ -40,5 +40,5 @@ def service(options: str, before: str = "") -> Parsed:
 
 def clean(parsed: Parsed) -> Any:
     """The value of a variable without messages."""
-    assert (parsed.problems, parsed.warnings) == ((), ())
+    assert parsed.problems == ()
     return parsed.value

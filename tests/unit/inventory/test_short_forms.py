@@ -64,9 +64,9 @@ def test_a_text_that_ansible_converts_means_the_same_as_for_a_module(text: str, 
     assert clean(service(text)) == [{"name": "web", text.partition(":")[0]: long}]
 
 
-def test_one_string_of_arguments_stays_one_argument_with_a_warning() -> None:
-    parsed = service("args: sleep 5")
-    assert (parsed.value[0]["args"], len(parsed.warnings)) == (["sleep 5"], 1)
+def test_one_string_of_arguments_with_spaces_is_refused() -> None:
+    (problem,) = service("args: sleep 5").problems
+    assert "swarm_services[0].args: a string with spaces can be one argument or several. Write a list" in problem
 
 
 def test_the_labels_of_a_node_as_a_list() -> None:

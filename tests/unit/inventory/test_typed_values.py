@@ -58,10 +58,10 @@ def test_ordinary_integers_and_booleans_stay() -> None:
     assert (web["replicas"], web["tty"], web["init"]) == (3, True, False)
 
 
-def test_a_boolean_as_an_argument_keeps_the_text_of_ansible_with_a_warning() -> None:
-    parsed = service("args: [--debug, true]")
-    assert parsed.value[0]["args"] == ["--debug", "True"]
-    assert parsed.warnings[0].startswith("all.yml:2: swarm_services[0].args[1]: Ansible begins the text of a boolean with a capital")
+def test_a_boolean_as_an_argument_is_refused() -> None:
+    (problem,) = service("args: [--debug, true]").problems
+    assert problem.startswith("all.yml:2: swarm_services[0].args[1]: YAML reads this value as a boolean")
+    assert clean(service("args: [--debug, 'true', '{{ true | string }}']"))[0]["args"] == ["--debug", "true", "True"]
 
 
 def test_amounts_and_settings_of_the_daemon_stay_numbers() -> None:
@@ -100,20 +100,18 @@ def test_values_that_templates_pass_on() -> None:
 
 
 @pytest.mark.parametrize("value", ["'{{ 1.10 }}'", "'1.1-{{ tag }}'"])
-def test_a_number_whose_text_is_unknown_gets_a_warning_without_the_value(value: str) -> None:
+def test_a_number_whose_text_is_unknown_is_refused_without_the_value(value: str) -> None:
     parsed = service(f"env: {{A: {value}}}", "tag: 1.10\n")
-    (warning,) = parsed.warnings
-    assert warning.startswith("all.yml:3: swarm_services[0].env.A: ") and "in quotes" in warning
-    assert not parsed.problems
+    (problem,) = parsed.problems
+    assert problem.startswith("all.yml:3: swarm_services[0].env.A: ") and "in quotes" in problem
 
 
 @pytest.mark.parametrize("name", ["country", "shop.country"])
-def test_a_word_in_a_variable_stays_a_boolean_with_a_warning(name: str) -> None:
+def test_a_word_in_a_variable_that_yaml_reads_as_a_boolean_is_refused(name: str) -> None:
     before = "country: NO\nshop: {country: NO}\ndebug: true\n"
     parsed = service(f"env: {{A: '{{{{ {name} }}}}', B: '{{{{ debug }}}}'}}", before)
-    assert parsed.value[0]["env"] == {"A": False, "B": True}
-    (warning,) = parsed.warnings
-    assert warning.startswith(f"all.yml:5: swarm_services[0].env.A: YAML has not read the variable {name} as text")
+    (problem,) = parsed.problems
+    assert problem.startswith(f"all.yml:5: swarm_services[0].env.A: YAML has not read the variable {name} as text")
 
 
 def test_the_drivers_of_docker_get_booleans() -> None:
@@ -140,7 +138,7 @@ def test_json() -> None:
     variables = load('{"swarm_labels": {"a": 1.10, "b": 1e3, "c": true, "d": 5, "e": "1.1", "f": 2.5, "g": 2.50}}', "all.json")
     parsed = parse(variables, "swarm_labels")
     assert parsed.value == {"a": "1.10", "b": "1e3", "c": True, "d": 5, "e": "1.1", "f": 2.5, "g": 2.5}
-    assert [warning.partition(": Ansible")[0] for warning in parsed.warnings] == ["all.json: swarm_labels.f", "all.json: swarm_labels.g"]
+    assert [problem.partition(": Ansible")[0] for problem in parsed.problems] == ["all.json: swarm_labels.f", "all.json: swarm_labels.g"]
 
 
 @pytest.mark.parametrize("text", ["{swarm_labels: {a: 1.10, b: NO}}", '{"swarm_labels": {"a": 1.10, "b": "NO"}}'])
@@ -165,7 +163,7 @@ def test_a_file_that_has_changed_since_ansible_read_it_gives_no_other_value() ->
     variables = load("swarm_labels: {a: 1.10}")
     Path("all.yml").write_text("swarm_labels: {a: 1.20}", encoding="utf-8")
     parsed = parse(variables, "swarm_labels")
-    assert (parsed.value, len(parsed.warnings)) == ({"a": 1.1}, 1)
+    assert (parsed.value, len(parsed.problems)) == ({"a": 1.1}, 1)
 
 
 @pytest.mark.parametrize(
@@ -176,11 +174,8 @@ def test_the_mode_of_a_file(typed: str, mode: Any) -> None:
 
 
 @pytest.mark.parametrize("typed", ["400", "444", "600", "1777"])
-def test_a_mode_without_its_leading_zero_is_octal_with_a_warning(typed: str) -> None:
-    parsed = service(f"secrets: [{{source: db, mode: {typed}}}]")
-    assert parsed.value[0]["secrets"][0]["mode"] == typed.zfill(4)
-    (warning,) = parsed.warnings
-    assert warning.startswith("all.yml:2: swarm_services[0].secrets[0].mode: ") and f"Write '{typed.zfill(4)}'" in warning
+def test_a_mode_without_its_leading_zero_is_octal(typed: str) -> None:
+    assert clean(service(f"secrets: [{{source: db, mode: {typed}}}]"))[0]["secrets"][0]["mode"] == typed.zfill(4)
 
 
 @pytest.mark.parametrize(

@@ -58,28 +58,25 @@ def in_inventory(options, module="services"):
 
 @pytest.mark.parametrize("module", ["services", "containers"])
 @pytest.mark.parametrize(
-    ("option", "short", "long", "warns"),
+    ("option", "short", "long"),
     [
-        ("command", "/serve 8080", ["/serve", "8080"], False),
-        ("command", "sh -c 'echo a,b'", ["sh", "-c", "echo a,b"], False),
-        ("command", "sh,-c,echo a", ["sh", "-c", "echo a"], False),
-        ("command", r"C:\serve.exe", [r"C:\serve.exe"], False),
-        ("args", "a,b", ["a", "b"], False),
-        ("args", "--peers a,b --fast", ["--peers", "a,b", "--fast"], True),
-        ("args", "--title=two words", ["--title=two words"], True),
-        ("args", "echo a; sleep 1", ["echo a; sleep 1"], True),
-        ("healthcheck", {"test": "sleep 1"}, {"test": ["CMD-SHELL", "sleep 1"]}, False),
-        ("healthcheck", {}, {}, True),
-        ("limits", {}, {}, True),
-        ("env", {}, {}, False),
+        ("command", "/serve 8080", ["/serve", "8080"]),
+        ("command", "sh -c 'echo a,b'", ["sh", "-c", "echo a,b"]),
+        ("command", "sh,-c,echo a", ["sh", "-c", "echo a"]),
+        ("command", r"C:\serve.exe", [r"C:\serve.exe"]),
+        ("args", "a,b", ["a", "b"]),
+        ("args", "--peers a,b --fast", ["--peers", "a,b", "--fast"]),
+        ("healthcheck", {"test": "sleep 1"}, {"test": ["CMD-SHELL", "sleep 1"]}),
+        ("healthcheck", {}, {}),
+        ("limits", {}, {}),
+        ("env", {}, {}),
     ],
 )
-def test_a_short_form_has_one_meaning(module, option, short, long, warns):
-    warnings = []
-    (entry,) = long_forms(module, {module: [{"name": "web", option: short}]}, warnings.append)[module]
+def test_a_short_form_has_one_meaning(module, option, short, long):
+    (entry,) = long_forms(module, {module: [{"name": "web", option: short}]})[module]
     parsed = in_inventory({option: short}, module)
     assert entry[option] == parsed.value[0][option] == long
-    assert len(warnings) == len(parsed.warnings) == warns
+    assert parsed.problems == ()
 
 
 @pytest.mark.parametrize("module", ["ingress_network", "gwbridge"])
@@ -88,7 +85,12 @@ def test_a_single_network_takes_its_subnet(module):
 
 
 @pytest.mark.parametrize(
-    "options", [{"command": [True]}, {"command": True}, {"networks": [{"name": "a", "aliases": [["a", "b"]]}]}, {"env": [{"A": "b=c"}]}]
+    "options",
+    [
+        *({"command": [True]}, {"command": True}, {"user": False}, {"user": {"a": 1}}, {"env": [{"A": "b=c"}]}),
+        *({"args": "--title=two words"}, {"args": "echo a; sleep 1"}, {"networks": [{"name": "a", "aliases": [["a", "b"]]}]}),
+        *({"mounts": ["/etc:/cfg:readonly"]}, {"mounts": ["/etc:/cfg:ro,rw"]}),
+    ],
 )
 def test_a_wrong_type_is_refused(options):
     assert in_inventory(options).problems

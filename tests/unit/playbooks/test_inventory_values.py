@@ -25,7 +25,6 @@ def test_the_modules_get_the_long_forms_with_the_typed_values(play: Play, tmp_pa
     assert (web["hostname"], web["env"]) == ("{{.Node.Hostname}}", {"VERSION": "1.10", "N": "010"})
     assert web["publish"] == [{"target_port": "22", "published_port": "22", "protocol": "tcp", "mode": "ingress"}]
     assert web["secrets"] == [{"source": "key", "mode": "0400"}]
-    assert "shop.yml:8: swarm_services[0].secrets[0].mode: 400 is a decimal number" in done.text
     assert [node["labels"] for node in done.of("nodes")["m1"]["nodes"]] == [{"db": "true"}] * 2
 
 

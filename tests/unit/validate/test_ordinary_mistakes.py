@@ -68,8 +68,8 @@ def test_the_hosts_are_the_nodes_and_entries_must_agree() -> None:
         ("swarm.yml:6", "only 3 of 5"),
         ("swarm.yml:7", "only 3 of 6"),
         ("swarm.yml:9", "belongs to stack app"),
+        ("swarm.yml:1", "Did you mean overlay?"),
     )
-    assert_messages(report.warnings, ("swarm.yml:1", "Did you mean overlay?"))
     assert report.summary == "Checked 3 hosts, 4 networks, 6 services, 1 stack, 1 secret."
 
 
@@ -93,13 +93,13 @@ def test_an_inventory_without_workers_can_lack_nodes() -> None:
     hosts = {"hosts.yml": "swarm: {children: {swarm_managers: {hosts: {m1: }}}}"}
     report = project(f"swarm_services: [{{name: a, image: app, replicas: 2, {HOST_PORT}}}]", files=hosts)
     assert report.problems == []
-    assert_messages(report.warnings, ("swarm.yml:1", "only 1 of 2"))
+    assert "swarm.yml:1: service a: port 80/tcp is published in host mode by a, so only 1 of 2" in str(report.not_checked)
 
 
 def test_each_host_needs_a_valid_address_of_its_own() -> None:
     report = project("swarm_address: 10.5.0.1", files={"host_vars/w2.yml": "swarm_address: 10.5.0.300"})
     assert "w2.yml:1: swarm_address: 10.5.0.300 is not valid" in str(report.problems)
-    assert_messages(report.warnings, ("swarm.yml:1", "m1 and w1 both have 10.5.0.1"))
+    assert "swarm.yml:1: swarm_address: m1 and w1 both have 10.5.0.1" in str(report.problems)
 
 
 def test_the_nodes_can_have_a_plugin_for_a_volume() -> None:
@@ -110,7 +110,7 @@ def test_the_nodes_can_have_a_plugin_for_a_volume() -> None:
 
 def test_encryption_needs_one_interface() -> None:
     report = project("swarm_networks: [{name: a, encrypted: true}]", "swarm_address: eth0", "swarm_data_path_addr: eth1")
-    assert_messages(report.warnings, ("swarm.yml:1", "does not encrypt"))
+    assert_messages(report.problems, ("swarm.yml:1", "does not encrypt"))
 
 
 def test_a_fact_hides_no_other_mistake() -> None:
