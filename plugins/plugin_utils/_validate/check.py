@@ -36,7 +36,8 @@ from .._plan.on_each_host import LISTS
 from .._plan.phases import PHASES, Phase
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW
 from .._roles.checks_role.answers import plan_warnings
-from .._roles.firewall_role.limits import misplaced_limits, missed_limits
+from .._roles.firewall_role.limits import misplaced_limits
+from .._roles.firewall_role.missed_ports import missed_limits
 from .._roles.live_manager_role.tasks import compare_reports
 from .._roles.networks_role.addresses import host_addresses
 from .._roles.networks_role.parents import judge_parents
@@ -138,10 +139,10 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     if not given[run.host].networks_skip_encryption_check:
         check_interfaces(run, valid["networks"], report)
     check_on_nodes(run, valid["services"], valid["networks"], report)
-    report.refuse(misplaced_limits(run, run.host))
+    report.refuse([*misplaced_limits(run, run.host), *missed_limits(run)])
     parent_problems, parent_warnings = judge_parents(run, run.host)
     report.refuse(parent_problems)
-    report.warn([*plan_warnings(run), *backup_warnings(run), *missed_limits(run, run.host), *parent_warnings])
+    report.warn([*plan_warnings(run), *backup_warnings(run), *parent_warnings])
     report.counts = _counts(run, listed)
 
 
