@@ -163,8 +163,7 @@ def test_a_new_host_does_not_join_if_tags_exclude_it(play: Play) -> None:
 
 def test_a_run_without_a_manager_leaves_the_swarm_as_it_is(play: Play) -> None:
     done = play("site", SITE, "--limit", "w1", plans=NOTHING, swarm_services=SERVICES)
-    assert "No manager is in this run, so the swarm itself does not change. To change it, add m1 to --limit." in done.text
-    assert "Nothing to do. Compared only w1." in done.text
+    assert "Nothing to do. Compared only w1. To change the swarm itself, add m1 to --limit." in done.text
     assert {host for host, calls in done.of("_host_plan").items()} == {"w1"}
 
 
