@@ -19,7 +19,22 @@ breaking_changes:
   - >-
     With ``edge_certificates``, the edge answers HTTP requests with a redirect to HTTPS. To serve routes over HTTP, too, write
     ``edge_redirect_to_https: false``. Behind another proxy that ends TLS, add it to ``edge_trusted_proxies``.
+  - >-
+    A node whose wrong address for IPsec breaks encrypted networks, or whose Docker could not start again, fails ``site`` at its end. Run the playbook
+    ``readdress``. That playbook fails if it leaves such a node in service, or if a published port of the other nodes does not answer after
+    ``readdress_rejoin``.
+  - >-
+    With autolock and one or two managers, ``reboot``, ``upgrade``, ``backup`` and other restarts of Docker on a manager are refused without the
+    unlock key, because an interrupted run would lose the swarm. Save the output of ``docker swarm unlock-key -q`` as ``swarm_unlock_key``.
 bugfixes:
   - >-
     No run reloads a Docker that has ``--authorization-plugin`` on its command line, because the reload turned the plugin off. The run refuses, and
     says how to move it into ``daemon.json``.
+  - >-
+    The call of the gossip for the only manager shows its errors, and fails the run if the manager stays isolated or Docker's diagnostic server stays
+    open. It uses the file of ``--config-file``, and waits long enough for many nodes.
+  - >-
+    The entry point ``finish`` of the role ``maintenance`` does not fail for a network whose only other nodes are down or run Windows.
+  - >-
+    ``readdress`` also starts a Docker without a route to the address of its join if the node has a separate data path, is behind NAT, or advertises
+    no address.

@@ -179,7 +179,8 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("upgrade.yml", files["inventory"])
     story.before_reboot = machines.shell(machines.manager, f"{JOURNAL}; {PROCESSES}", timeout=180)
     # the only manager, so that the run holds the unlock key
-    story("reboot.yml", "--limit", machines.manager, *options(reboot_allow_interruption=True))
+    Path(files["key"]).write_text(json.dumps({"swarm_unlock_key": keys(machines)["unlock"]}))
+    story("reboot.yml", "--limit", machines.manager, f"-e@{files['key']}", *options(reboot_allow_interruption=True))
     machines.shell(machines.manager, WATCH)
     story("rotate.yml", *options(rotate_secrets=["worker_token", "manager_token", "unlock_key"]))
     rotated = {each.rpartition("-")[2] for each in keys(machines).values()}

@@ -62,6 +62,7 @@ FIREWALL_DOCKER = Result("firewall_docker", DockerRules)
 class MemberStates(Registered, total=False):
     """What the hosts need before the swarm changes."""
 
+    faults: list[str]
     unlock: list[str]
     stranded: list[str]
     tasks: list[str]

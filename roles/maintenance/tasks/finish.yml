@@ -37,6 +37,12 @@
 - name: Return the node to service
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/restore.yml"
 
+- name: Fail if the only manager is not back in the gossip
+  meshwork.swarm._show:
+    error: "{{ __maintenance_gossip_failures }}"
+  run_once: true
+  when: __maintenance_gossip_failures | default([]) | length > 0
+
 - name: Stop if a service or a container does not run again
   meshwork.swarm._show:
     error: >-
@@ -62,6 +68,7 @@
     - name: Wait until other nodes answer on the overlay networks
       meshwork.swarm._maintenance_host:
         step: overlays
+        expected: "{{ maintenance_info.expected | default(omit) }}"
         silent: "{{ maintenance_saved.results[0].silent }}"
       register: __maintenance_overlays
       delegate_to: "{{ maintenance_host }}"

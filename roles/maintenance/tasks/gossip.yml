@@ -14,8 +14,9 @@
     - name: Let the manager call the other nodes
       meshwork.swarm._repair:
         repairs:
-          - name: the gossip of the only manager
+          - name: "{{ __maintenance_only_manager }}"
             commands: ["{{ ['join-gossip'] + __maintenance_uncalled.addresses }}"]
+      register: __maintenance_called
       when: &uncalled __maintenance_uncalled.addresses | default([]) | length > 0
 
     - name: Test the gossip again
@@ -23,9 +24,11 @@
       register: __maintenance_isolated
       when: *uncalled
 
-    - name: Report a manager that is still isolated
-      meshwork.swarm._show:
-        omitted: >-
+    - name: Record what has failed, for the end of the work on this node
+      ansible.builtin.set_fact:
+        __maintenance_gossip_failures: >-
+          {{ __maintenance_called.failures | default([]) + ([__maintenance_outside] if __maintenance_isolated.addresses | default([]) else []) }}
+      vars:
+        __maintenance_outside: >-
           {{ __maintenance_only_manager }}: this manager is outside of the gossip, so its containers reach no other node.
           Run the playbook doctor, which finds the cause.
-      when: __maintenance_isolated.addresses | default([]) | length > 0

@@ -37,3 +37,13 @@
     # the baseline does not count: it can be from the middle of an interrupted move, or have the fault that this run repairs
     __maintenance_silent_before: "{{ __readdress_last.dead }}"
   when: inventory_hostname in readdress_plan._compared or inventory_hostname in __readdress_last.restarts
+
+- name: Test the published ports of a node that has joined again
+  ansible.builtin.include_tasks: ports.yml
+  when: readdress_rejoin | length > 0
+
+- name: Fail for the nodes that keep the wrong address for IPsec
+  meshwork.swarm._show:
+    error: "{{ __readdress_last.broken }}"
+  run_once: true
+  when: __readdress_last.broken | length > 0

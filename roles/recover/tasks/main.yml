@@ -90,6 +90,12 @@
     - not recover_plan.moved
     - not ansible_check_mode
 
+- name: Fail if the only manager is not back in the gossip
+  meshwork.swarm._show:
+    error: "{{ __maintenance_gossip_failures }}"
+  run_once: true
+  when: __maintenance_gossip_failures | default([]) | length > 0
+
 - name: Test the published ports
   ansible.builtin.include_tasks: ports.yml
   when:

@@ -46,6 +46,10 @@ CONSENT = {"readdress_allow_interruption": True}
         pytest.param({"AdvertiseAddr": "198.51.100.1:2377"}, OLD, [OLD], None, id="behind NAT"),
         pytest.param({"AdvertiseAddr": ""}, OLD, [OLD], None, id="no advertised address"),
         pytest.param({"DataPathAddr": OLD}, OLD, [OLD], None, id="a separate data path"),
+        pytest.param({"DataPathAddr": OLD}, "", [], (NEW, ""), id="a separate data path without a route"),
+        pytest.param({"AdvertiseAddr": "198.51.100.1:2377"}, "", [], (OLD, ""), id="behind NAT without a route"),
+        pytest.param({"AdvertiseAddr": "", "DataPathAddr": NEW}, "", [], (NEW, ""), id="no advertised address and no route"),
+        pytest.param({"AdvertiseAddr": "", "LocalAddr": NEW}, "", [], None, id="repaired"),
     ],
 )
 def test_the_address_now_and_after_the_next_start(stored, source, in_use, expected):
@@ -65,7 +69,7 @@ def folder(tmp_path, monkeypatch):
     (state / "certificates").mkdir(parents=True)
     (state / "certificates" / "swarm-node.key").write_text("key")
     (state / "docker-state.json").write_text(json.dumps(JOINED))
-    monkeypatch.setattr(read.host_network, "addresses", lambda: [OLD, NEW])
+    monkeypatch.setattr(read.host_network, "interfaces", lambda: {"eth0": (OLD,), "eth1": (NEW,)})
     monkeypatch.setattr(read.host_network, "source_address", lambda _address: OLD)
     monkeypatch.setattr(read.netlink, "ipsec_policies", list)
     monkeypatch.setattr(apply_state_files, "control", lambda *_arguments: None)
@@ -113,7 +117,7 @@ def test_site_names_the_node_and_readdress_restarts_it_in_place():
     run = with_wrong("m1 m2 m3", "m2", **ENCRYPTED)
     states = judge_member_states(run)
     assert states["problems"] == [] and not list_node_repairs(run)["restarts"]
-    assert states["warnings"] == [
+    assert states["faults"] == [
         f"m2: this node advertises 10.0.0.2, but Docker uses {OLD} for IPsec, so encrypted networks do not work on it. "
         "Run the playbook readdress."
     ]
@@ -126,6 +130,14 @@ def test_docker_does_not_restart_while_no_encrypted_network_suffers(now, variabl
     run = with_wrong("m1 w2", "m1", now=now, **variables)
     assert work(run) == [] and plan_address_moves(run)["_ipsec"] == ["m1"]
     assert list_last_restarts(run)["restarts"] == {}
+
+
+@pytest.mark.parametrize(("next_start", "is_fault"), [(OLD, False), ("", True)])
+def test_without_encrypted_networks_only_a_docker_that_cannot_start_is_a_fault(next_start, is_fault):
+    run = with_wrong("m1 m2 m3", "m2")
+    run.info_of("m2")["host"]["_ipsec"]["next_start"] = next_start
+    states = judge_member_states(run)
+    assert bool(states["faults"]) == is_fault and not states["warnings"]
 
 
 def test_the_only_manager_restarts_only_with_consent():

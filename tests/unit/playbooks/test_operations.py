@@ -43,7 +43,7 @@ def test_the_only_manager_calls_the_nodes_that_have_forgotten_it(play: Play, pla
     hosts = {"m1": Node("manager", results={"_gossip": {"addresses": ["10.97.0.12"]}, "_upgrade": rebooted}), "w1": Node()}
     done = play(playbook, hosts, **variables)
     assert done.of("_repair")["m1"]["repairs"][0]["commands"] == [["join-gossip", "10.97.0.12"]], done.output
-    assert "Left out: m1: this manager is outside of the gossip" in done.text
+    assert done.returncode != 0 and "m1: this manager is outside of the gossip" in done.text
 
 
 def test_hosts_without_a_live_manager_are_reset(play: Play) -> None:

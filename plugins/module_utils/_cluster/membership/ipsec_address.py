@@ -11,7 +11,7 @@ networks are dead, and plain ones work. Without a route, Docker does not start.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -48,9 +48,9 @@ class IpsecAddress:
     @property
     def reason(self) -> str:
         """Return the difference with its effect."""
-        advertises = f"this node advertises {self.advertised}"
         if not self.next_start:
-            return f"{advertises}, but has no route to the address at which it once joined, so Docker cannot start on it"
+            return "this node has no route to the address at which it once joined, so Docker cannot start on it"
+        advertises = f"this node advertises {self.advertised}"
         if self.is_wrong_now:
             return f"{advertises}, but Docker uses {self.now} for IPsec, so encrypted networks do not work on it"
         return f"{advertises}, but after its next start Docker uses {self.next_start} for IPsec, which ends encrypted networks on it"
@@ -59,20 +59,26 @@ class IpsecAddress:
 def wrong_ipsec_address(joined: Document, own: Collection[str], source: str, in_use: Collection[str]) -> IpsecAddress | None:
     """Return the addresses if one differs from the advertised one.
 
-    `joined` is docker-state.json, `own` are the addresses of the host, and `source` is that of its route to `RemoteAddr`.
+    `joined` is docker-state.json, `own` are the addresses of the host, the best first, and `source` is that of its route to `RemoteAddr`.
     `in_use` are the sources of Docker's IPsec policies, which exist only while the node shares an encrypted network with another one.
     """
     advertised = host_part(joined.get("AdvertiseAddr") or "")
-    # behind NAT, the addresses must differ, and a separate data path is never encrypted (moby/moby#41421)
-    if advertised not in own or joined.get("DataPathAddr") not in (None, "", advertised):
-        return None
     listen = host_part(joined.get("ListenAddr") or "")
     next_start = joined.get("LocalAddr") or (source if listen in ALL_INTERFACES else listen)
+    # behind NAT, the addresses must differ, and a separate data path is never encrypted (moby/moby#41421)
+    if advertised not in own or joined.get("DataPathAddr") not in (None, "", advertised):
+        return None if next_start else _without_route((advertised, joined.get("DataPathAddr"), *own), own)
     now = joined.get(UNTIL_RESTART) or next_start or advertised
     if in_use:
         now = advertised if advertised in in_use else min(in_use)
     found = IpsecAddress(advertised, now, next_start, UNTIL_RESTART in joined)
     return found if found.is_wrong_now or found.is_wrong_later else None
+
+
+def _without_route(candidates: Sequence[Any], own: Collection[str]) -> IpsecAddress | None:
+    """Return the addresses of a node that needs any address of its host to start."""
+    address = next((candidate for candidate in candidates if candidate in own), "")
+    return IpsecAddress(address, address, "") if address else None
 
 
 def with_advertised_address(joined: Document, found: IpsecAddress) -> dict[str, Any]:

@@ -51,6 +51,7 @@ class Membership:
     answering: tuple[str, ...] | None = None
     restart_needed: bool = False
     wrong_ipsec_address: IpsecAddress | None = None
+    autolock: bool = False
 
     @property
     def role(self) -> str:
@@ -98,6 +99,7 @@ def read_membership(
         node_addr=str(swarm.get("NodeAddr") or ""),
         cluster_id=str(cluster.get("ID") or ""),
         control=bool(swarm.get("ControlAvailable")),
+        autolock=bool(((cluster.get("Spec") or {}).get("EncryptionConfig") or {}).get("AutoLockManagers")),
         error=str(swarm.get("Error") or ""),
         hostname=str(info.get("Name") or ""),
         engine_version=str(info.get("ServerVersion") or ""),

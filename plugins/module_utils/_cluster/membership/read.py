@@ -134,9 +134,12 @@ def read_wrong_ipsec_address(joined: Document) -> IpsecAddress | None:
     if not (joined.get("LocalAddr") or is_address(remote)):
         return None
     try:
-        own = host_network.addresses()
+        interfaces = host_network.interfaces()
     except OSError:
         return None
+    # other nodes reach neither the loopback interface nor Docker's bridges
+    names = sorted(interfaces, key=lambda name: name == "lo" or name.startswith(("docker", "br-", "veth")))
+    own = [address for name in names for address in interfaces[name]]
     source = host_network.source_address(remote) if is_address(remote) else ""
     return wrong_ipsec_address(joined, own, source, _policy_sources())
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 import os
 import socket
 from collections.abc import Iterator, Sequence
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, nullcontext
 from http.client import HTTPConnection, HTTPException
 from urllib.parse import urlencode
 
@@ -22,14 +22,18 @@ from ..._base.core.errors import CommandFailed
 from ..._base.core.waiting import look_until
 from ..._base.system.host import Host
 from ..._hosts.daemon.apply import write_settings
-from ..._hosts.daemon.config_file import DEFAULT_FILE, read_settings
-from ..._hosts.daemon.model import render
+from ..._hosts.daemon.config_file import DEFAULT_FILE, Settings, argument, read_settings
+from ..._hosts.daemon.model import DIAGNOSTIC_PORT as KEY
+from ..._hosts.daemon.model import merge, render
+from ..._hosts.daemon.plan import reload_problems
+from ..._hosts.daemon.read_data_folder import process_arguments
+from ..._hosts.daemon.read_service import read_service
 
-KEY = "network-diagnostic-port"
 LOOPBACK = "127.0.0.1"
 RELOAD = Command(("systemctl", "reload", "docker.service"))
 RELOAD_SECONDS = 15.0
-JOIN_SECONDS = 60.0
+CALL_SECONDS = 10.0
+"""Docker calls the addresses in turn, and waits this long for each (memberlist: Join)."""
 SYNC_SECONDS = 35.0
 """The nodes exchange their tasks every 30 s, and nothing shows when that is complete."""
 
@@ -38,7 +42,7 @@ def join_gossip(host: Host, addresses: Sequence[str]) -> None:
     """Call the nodes, and give them the time to exchange their tasks. Raises SwarmError."""
     with _diagnostic_server(host) as port:
         try:
-            with closing(HTTPConnection(LOOPBACK, port, timeout=JOIN_SECONDS)) as connection:
+            with closing(HTTPConnection(LOOPBACK, port, timeout=RELOAD_SECONDS + CALL_SECONDS * len(addresses))) as connection:
                 connection.request("GET", "/join?" + urlencode({"members": ",".join(addresses)}))
                 answer = connection.getresponse().read().decode(errors="replace")
         except (OSError, HTTPException) as error:
@@ -51,25 +55,44 @@ def join_gossip(host: Host, addresses: Sequence[str]) -> None:
 @contextmanager
 def _diagnostic_server(host: Host) -> Iterator[int]:
     """Turn the server on, and yield its port. It has no authentication, so it must not stay on."""
-    original = host.read(DEFAULT_FILE)
-    settings = read_settings(original, DEFAULT_FILE) or {}
+    unit = read_service(host)
+    arguments = process_arguments(host, unit["MainPID"]) or tuple(unit["ExecStart"][1:])
+    path = argument(arguments, "--config-file") or DEFAULT_FILE
+    for problem in reload_problems(path, arguments):
+        raise CommandFailed(str(problem))
+    original = host.read(path)
+    settings = read_settings(original, path) or {}
     with socket.socket() as unused:
         unused.bind((LOOPBACK, 0))
         port = int(settings.get(KEY) or unused.getsockname()[1])
     try:
-        try:
-            write_settings(DEFAULT_FILE, render({**settings, KEY: port}))
+        with _changed_file(host, path, original, {KEY: port}):
             host.output(RELOAD)
             look_until(lambda: _listens(port), bool, RELOAD_SECONDS)
-        finally:
-            # before the call, so that a module that is killed there leaves the file as it was
-            if original is None:
-                host.remove(RemoveFile(os.path.realpath(DEFAULT_FILE)))
-            else:
-                write_settings(DEFAULT_FILE, original)
         yield port
     finally:
-        host.output(RELOAD)
+        with _changed_file(host, path, original, {KEY: None}) if KEY in settings else nullcontext():
+            # a reload is only a signal, and dockerd only logs its failure
+            host.run(RELOAD)
+            is_open = look_until(lambda: _listens(port), lambda listens: not listens, RELOAD_SECONDS)
+        if is_open:
+            raise CommandFailed(
+                f"The diagnostic server of Docker is still open on {LOOPBACK}:{port}, without authentication. "
+                "Correct the error of the reload in `journalctl -u docker`, and run `systemctl reload docker`."
+            )
+
+
+@contextmanager
+def _changed_file(host: Host, path: str, original: str | None, change: Settings) -> Iterator[None]:
+    """Change the settings only for a reload, so that a module that is killed later leaves the file as it was."""
+    try:
+        write_settings(path, render(merge(read_settings(original, path) or {}, change)))
+        yield
+    finally:
+        if original is None:
+            host.remove(RemoveFile(os.path.realpath(path)))
+        else:
+            write_settings(path, original)
 
 
 def _listens(port: int) -> bool:

@@ -36,9 +36,8 @@ RELOADED = frozenset(
 Source: moby daemon/reload.go and reload_unix.go, IsValueSet.
 """
 
-RESET = frozenset(
-    {"authorization-plugins", "max-concurrent-downloads", "max-concurrent-uploads", "max-download-attempts", "network-diagnostic-port"}
-)
+DIAGNOSTIC_PORT = "network-diagnostic-port"
+RESET = frozenset({"authorization-plugins", "max-concurrent-downloads", "max-concurrent-uploads", "max-download-attempts", DIAGNOSTIC_PORT})
 """The keys that the Engine reloads on SIGHUP even if they were removed. They get their default value."""
 
 _SHORT = {
@@ -53,7 +52,7 @@ _SHORT = {
     "p": "pidfile",
 }
 _IRREGULAR = {"add-runtime": "runtimes"}
-WITHOUT_FLAG = frozenset({"builder", "features", "network-diagnostic-port"})
+WITHOUT_FLAG = frozenset({"builder", "features", DIAGNOSTIC_PORT})
 """The keys without a flag in an Engine before 23.0 (moby daemon/config: fields without a flag)."""
 
 

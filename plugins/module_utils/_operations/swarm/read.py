@@ -77,6 +77,8 @@ def _host(engine: Engine, membership: Membership, reference_clock: float | None)
         "_is_restoring": engine.on_this_host and os.path.exists(RESTORE_NOTE),
         "_has_docker_ce": engine.on_this_host and os.path.exists(DOCKER_CE),
     }
+    if membership.autolock:
+        shown["_autolock"] = True
     if membership.wrong_ipsec_address:
         shown[REPORTED] = dict(vars(membership.wrong_ipsec_address))
     return shown

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from ....module_utils._cluster.membership.ipsec_address import IpsecAddress, reported_ipsec_address
 from ..._model.run import Run
+from ..nodes_role.availability import availability
 
 REASON = "its address for IPsec"
 RUN_READDRESS = "Run the playbook readdress"
@@ -33,14 +34,15 @@ def awaits_restart(run: Run, host: str) -> bool:
     return bool(found and found.is_stored) and needs_restart(run, host) and run.site[host].engine_restart != "never"
 
 
-def ipsec_warnings(run: Run) -> list[str]:
-    """Return a warning for each node that the role cluster does not repair."""
-    warnings = []
+def ipsec_messages(run: Run) -> tuple[list[str], list[str]]:
+    """Return the faults of the nodes that the role cluster does not repair, and the warnings for those that are drained."""
+    faults: list[str] = []
+    warnings: list[str] = []
     for name, found in wrong_ipsec_addresses(run).items():
-        is_harmless = found.is_stored and not run.hosts.encrypted
-        if not (is_harmless or awaits_restart(run, name)):
-            warnings.append(f"{name}: {found.reason}. {RUN_READDRESS}.")
-    return warnings
+        if (run.hosts.encrypted or not found.next_start) and not awaits_restart(run, name):
+            is_idle = found.next_start and availability(run, name) == "drain"
+            (warnings if is_idle or name not in run.active else faults).append(f"{name}: {found.reason}. {RUN_READDRESS}.")
+    return faults, warnings
 
 
 def encryption_problems(run: Run) -> list[str]:

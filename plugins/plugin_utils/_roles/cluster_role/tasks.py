@@ -28,7 +28,7 @@ from ..host_role.bridges import bridge_option, bridge_warnings
 from ..host_role.tasks import configure_gwbridge
 from ..ingress_role.tasks import ingress_options
 from .ipsec_addresses import REASON as IPSEC_ADDRESS
-from .ipsec_addresses import awaits_restart, ipsec_warnings
+from .ipsec_addresses import awaits_restart, ipsec_messages
 from .member_addresses import foreign_addresses, member_messages
 from .waiting_data import judge_joins, waiting_services
 
@@ -116,8 +116,9 @@ def judge_member_states(run: Run) -> MemberStates:
     # the hosts can have been read again since their comparison
     of_addresses = dict.fromkeys([*run.hosts.address_problems, *run.hosts.join_problems, *foreign])
     problems = [*unseen, *of_addresses, *found["problems"], *losses, *splits, *_without_engine(run)]
-    warnings = [*ignored, *found["warnings"], *doubts, *mixes, *ipsec_warnings(run)]
-    return {"unlock": found["unlock"], "stranded": stranded, "warnings": warnings, "problems": problems}
+    faults, of_ipsec = ipsec_messages(run)
+    warnings = [*ignored, *found["warnings"], *doubts, *mixes, *of_ipsec]
+    return {"unlock": found["unlock"], "stranded": stranded, "warnings": warnings, "problems": problems, "faults": faults}
 
 
 def _without_engine(run: Run) -> list[str]:

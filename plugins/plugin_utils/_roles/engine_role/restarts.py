@@ -16,6 +16,7 @@ from ..._model.node_names import node_names
 from ..._model.run import Run
 from ..._results.common import SITE_DRAINS, SITE_HOST_PLAN
 from ..cluster_role.tasks import joins, must_restart
+from ..maintenance_role.unlock_key import unsaved_key_problems
 from .host_updates import pending_version, update_warnings
 from .joining_engines import newer_engine_messages, version_at_join
 
@@ -90,6 +91,7 @@ def _majority_problems(run: Run, reasons: Mapping[str, str]) -> Iterator[str]:
     if run.selects("cluster") and not any(joins(run, name) == "manager" for name in run.active):
         repairs = {name: must_restart(run, name) for name in run.active if run.site[name].engine_restart != "never"}
         reasons = {**repairs, **reasons}
+    yield from unsaved_key_problems(run, [name for name, why in reasons.items() if why])
     hosts = read_hosts([{"host": name, "membership": run.info_of(name)["membership"], "reason": why} for name, why in reasons.items()])
     yield from map(str, plan_restarts(hosts, nodes, allow_interruption=run.own.engine_allow_interruption).problems)
     for phase, key, reason in (("gwbridge", "needs_drain", "the new docker_gwbridge"), ("firewall", "starts_firewalld", "firewalld")):

@@ -28,6 +28,7 @@ from ..._model.run import Run
 from ..._model.tasks import decision
 from ..._results.operations import MAINTENANCE_BEFORE, MAINTENANCE_FOUND
 from ..engine_role.host_updates import update_warnings
+from .unlock_key import unsaved_key_problems
 
 
 @dataclass(frozen=True)
@@ -82,6 +83,7 @@ def plan_turns(run: Run, operation: Operation) -> Json:
     is_accepted = operation.repair or bool(run.own.value("engine_allow_incompatible"))
     problems, warnings = judge_engines(engines, run.result(MAINTENANCE_BEFORE), is_accepted)
     problems += zone_problems(run, stopping, operation.starts)
+    problems += unsaved_key_problems(run, stopping)
     warnings += update_warnings(run, {host: operation.versions.get(host, "") for host in stopping})
     guards = [engine.host.name for engine in engines if host_report(run, engine.host.name).get("_has_guard")]
     first = [f"First: update {guard.NAME} on {list_names(guards)} if it is outdated, for the new Engine"] if guards else []

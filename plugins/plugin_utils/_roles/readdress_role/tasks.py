@@ -200,11 +200,13 @@ def plan_ipsec_repairs(run: Run, moving: Collection[str], has_moves: bool) -> Js
 
 @decision()
 def list_last_restarts(run: Run) -> Json:
-    """Return the hosts on which Docker must still restart after the moves, and the networks that are known to be `dead`."""
+    """Return the hosts on which Docker must still restart after the moves, the networks that are `dead`, and the `broken` nodes."""
     memberships = [run.info_of(name)["membership"] for name in run.active]
     is_apart = any(membership["data_path_addr"] not in ("", membership["node_addr"]) for membership in memberships)
     encrypted = run.info_of(run.live_manager).get("overlays", {}).get("encrypted", [])
     restarts = dict.fromkeys(run.result(READDRESS_PLAN).get("_early", ()), SHARED_ADDRESS)
     left = run.result(READDRESS_PLAN).get("_left", ())
     restarts.update({name: REASON for name in run.active if needs_restart(run, name) and name not in left})
-    return {"restarts": restarts, "dead": encrypted if is_apart or left else []}
+    still = "it still has the wrong address for IPsec, so encrypted networks do not work on it. The plan above says what its restart needs."
+    broken = [f"{name}: {still}" for name in left if availability(run, name) != "drain"]
+    return {"restarts": restarts, "dead": encrypted if is_apart or left else [], "broken": broken}

@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 import json
+import socket
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from threading import Thread
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair import apply_gossip
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.apply import RepairWork, parse_repairs
@@ -19,49 +21,83 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.re
 
 
 class ReloadingHost(Host):
-    """Each reload turns the diagnostic server on or off, as the file says."""
+    """Each reload turns the diagnostic server on or off, as the file says. With `is_stuck`, it stays on."""
 
     server = None
 
-    def __init__(self, handler):
+    def __init__(self, file, answer=b"OK\n", flags="", is_stuck=False):
         super().__init__()
-        self.handler = handler
+        self.file, self.flags, self.is_stuck, self.paths = str(file), flags, is_stuck, []
+        paths = self.paths
 
-    def output(self, command):
-        port = json.loads(self.read(apply_gossip.DEFAULT_FILE) or "{}").get(apply_gossip.KEY)
+        class Handler(BaseHTTPRequestHandler):
+            def do_GET(self):
+                paths.append(self.path)
+                self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + answer)
+
+        self.handler = Handler
+
+    def run(self, command):
+        if command != apply_gossip.RELOAD:
+            return Finished(0, f"ExecStart=argv[]=dockerd --config-file={self.file} {self.flags} ; ignore_errors=no", "")
+        port = json.loads(self.read(self.file) or "{}").get(apply_gossip.KEY)
         if port:
             self.server = HTTPServer(("127.0.0.1", port), self.handler)
             Thread(target=self.server.serve_forever, args=(0.01,), daemon=True).start()
-        else:
-            self.server.shutdown()
-            self.server.server_close()
-            self.server = None
-        return ""
+        elif not self.is_stuck:
+            self.stop()
+        return Finished(0, "", "")
+
+    def stop(self):
+        self.server.shutdown()
+        self.server.server_close()
+        self.server = None
+
+    def failures(self):
+        repair = {"name": "F46", "commands": [["join-gossip", "192.0.2.2", "192.0.2.3"]], "undo": []}
+        work = RepairWork(parse_repairs({"repairs": [repair]}), self)
+        work.apply(work.plan(work.read()).steps[0])
+        return work.apply_results()["failures"]
+
+
+@pytest.fixture
+def file(tmp_path, monkeypatch):
+    monkeypatch.setattr(apply_gossip, "SYNC_SECONDS", 0)
+    return tmp_path / "daemon.json"
 
 
 @pytest.mark.parametrize(
     ("original", "answer", "failures"),
     [(None, b"OK\n", []), ('{ "mtu":1400 }', b"FAIL\nno route", ["F46: Docker cannot call the other nodes: FAIL no route"])],
 )
-def test_the_engine_calls_the_nodes_and_nothing_remains(tmp_path, monkeypatch, original, answer, failures):
-    paths = []
-
-    class Handler(BaseHTTPRequestHandler):
-        def do_GET(self):
-            paths.append(self.path)
-            self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + answer)
-
-    file = tmp_path / "daemon.json"
+def test_the_engine_calls_the_nodes_and_nothing_remains(file, original, answer, failures):
     if original:
         file.write_text(original)
-    monkeypatch.setattr(apply_gossip, "DEFAULT_FILE", str(file))
-    monkeypatch.setattr(apply_gossip, "SYNC_SECONDS", 0)
-    host = ReloadingHost(Handler)
-    repair = {"name": "F46", "commands": [["join-gossip", "192.0.2.2", "192.0.2.3"]], "undo": []}
-    work = RepairWork(parse_repairs({"repairs": [repair]}), host)
-    work.apply(work.plan(work.read()).steps[0])
-    assert paths == ["/join?members=192.0.2.2%2C192.0.2.3"] and work.apply_results() == {"failures": failures}
+    host = ReloadingHost(file, answer)
+    assert host.failures() == failures and host.paths == ["/join?members=192.0.2.2%2C192.0.2.3"]
     assert host.read(str(file)) == original and host.server is None
+
+
+def test_a_key_in_the_file_does_not_keep_the_server_on(file):
+    with socket.socket() as unused:
+        unused.bind(("127.0.0.1", 0))
+        original = json.dumps({apply_gossip.KEY: unused.getsockname()[1]})
+    file.write_text(original)
+    host = ReloadingHost(file)
+    assert host.failures() == [] and host.server is None and file.read_text() == original
+
+
+def test_a_server_that_stays_open_is_a_failure(file, monkeypatch):
+    monkeypatch.setattr(apply_gossip, "RELOAD_SECONDS", 0.1)
+    host = ReloadingHost(file, is_stuck=True)
+    (failure,) = host.failures()
+    host.stop()
+    assert "is still open" in failure
+
+
+def test_no_reload_drops_an_authorization_plugin(file):
+    host = ReloadingHost(file, flags="--authorization-plugin opa")
+    assert "--authorization-plugin" in host.failures()[0] and not host.paths and not file.exists()
 
 
 def test_no_repair_from_before_the_join_follows_it():
