@@ -17,8 +17,8 @@ options:
   services:
     description:
       - The services to manage.
-      - Options that are not set stay unchanged on existing services. Lists and dictionaries replace the existing ones, so an empty list
-        removes all entries. An option with suboptions, such as C(limits), changes only those that it has.
+      - Lists and dictionaries replace the existing ones, so an empty list removes all entries. Without O(services[].exact), an option with
+        suboptions, such as C(limits), changes only those that it has.
       - Durations need a unit, such as V(10s), V(1m30s) or V(500ms). Sizes are bytes, or have a unit, such as V(512M), V(1.5g) or V(1GiB).
     type: list
     elements: dict
@@ -37,10 +37,11 @@ options:
         default: present
       exact:
         description:
-          - Whether the entry defines the whole service. Options that are not set then get their defaults on an existing service, too, as
-            with C(docker stack deploy).
+          - Whether the entry defines the whole service. Options that are not set then get their defaults on an existing service, too. Only
+            the number of replicas and the pin stay.
+          - In the task of a module, the default is V(false). In the inventory and in the roles, an entry with O(services[].image) and
+            without O(services[].stack) is exact, but it needs V(true) to remove settings from a service that it has not defined before.
         type: bool
-        default: false
       recreate:
         description:
           - Allow the module to remove the service and to create it again if an option has changed that cannot be changed on an existing
@@ -90,6 +91,14 @@ options:
           - V(false) turns this off, for example for an image that you have loaded on the workers.
         type: bool
         version_added: 1.4.0
+      _defined_by:
+        description: Private. The entry is exact, and is from the inventory, a play or a stack.
+        type: str
+        version_added: 2.0.0
+      _unasked:
+        description: Private. Why a stack without C(prune) no longer has the service.
+        type: str
+        version_added: 2.0.0
       _deploy:
         description: Private. The deploy of the stack, for the record of the release.
         type: dict

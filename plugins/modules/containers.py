@@ -13,6 +13,8 @@ short_description: Manage the standalone containers of a host
 version_added: 1.2.0
 description:
   - Creates, starts, stops and removes containers, also on attachable networks of a swarm. Run it on the host of the containers.
+  - B(A task changes only the options that it names.) In the inventory and in the role C(containers), an entry with an image defines the
+    whole container. O(containers[].exact) gives a task this meaning.
   - A container that differs is recreated. Its volumes stay, including anonymous ones. If the new container does not start or become
     healthy, the module starts the old one again.
   - The module recreates only containers that this collection has created, unless O(containers[].recreate) is set.

@@ -13,8 +13,10 @@ short_description: Manage the services of a Docker Swarm
 version_added: 1.0.0
 description:
   - Creates, updates and removes all services of the list in one run, on a manager of the swarm.
-  - Options that are not set stay unchanged on existing services. Lists also take the short forms of Compose, such as V(8080:80) in
-    O(services[].publish), V(data:/data:ro) in O(services[].mounts), or only the name in O(services[].networks).
+  - B(A task changes only the options that it names,) so that a pipeline can set one image. In the inventory and in the role C(services),
+    an entry with an image defines the whole service. O(services[].exact) gives a task this meaning.
+  - Lists also take the short forms of Compose, such as V(8080:80) in O(services[].publish), V(data:/data:ro) in O(services[].mounts), or
+    only the name in O(services[].networks).
   - Checks all services before the first change. The module fails if two services publish the same port, if a network, secret or config
     does not exist, or if the Engine is too old for an option.
   - Waits until all tasks of each service run, and until all tasks of a job have completed. If this does not happen, the module fails with

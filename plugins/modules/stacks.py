@@ -14,6 +14,8 @@ version_added: 1.0.0
 description:
   - Creates and updates the networks, secrets, configs and services of Compose files. Run it on a manager of the swarm. The files are on the
     controller.
+  - B(A task changes only the stacks that it names, and the files define each of them as a whole.) A setting or a service that has left the
+    files is removed. See O(stacks[].prune).
   - The objects have the same names and labels as those of C(docker stack deploy). So C(docker stack ls), C(docker stack rm) and other tools
     find them, and both tools can update the same stack.
   - Plans all stacks before the first change. If there is a problem in a file or in the swarm, the module lists all problems and changes
@@ -77,32 +79,18 @@ options:
         elements: str
         default: []
       prune:
-        description: Remove services, networks, secrets and configs of the stack that are no longer in the files.
+        description:
+          - V(true) removes all services, networks, secrets and configs of the stack that are not in the files. V(false) keeps them.
+          - Without the option, the module removes only services. It fails before the first change if such a service has local data, if
+            only a profile leaves it out, or if the module has never seen it in the files.
         type: bool
-        default: false
       ignore:
         description:
-          - Unsupported options of Compose that the module may ignore, although the services could then lose data, be less isolated, or not
-            work. If a file has such an option that is not in this list, the module fails.
-          - V(host_ip) stands for the address of a published port, such as C(127.0.0.1:8080:80), and V(image_volume) for a volume of type
-            C(image).
+          - What the module may deploy as it is, although Docker ignores it or reads it as something else. Each refusal names its entry.
+          - An entry is an option that a swarm does not support, such as V(privileged) or V(host_ip), the path of an option, such as
+            V(services.web.volumes), or the name of an env file.
         type: list
         elements: str
-        choices:
-          - privileged
-          - devices
-          - gpus
-          - device_cgroup_rules
-          - volumes_from
-          - post_start
-          - pre_start
-          - pre_stop
-          - provider
-          - use_api_socket
-          - network_mode
-          - security_opt
-          - host_ip
-          - image_volume
         default: []
       team:
         description: The team of all services of the stack, for networks with C(allowed_teams). A change restarts no task.

@@ -64,6 +64,7 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
     All modules share one connection to the Engine. The services use the nodes, secrets and configs that were planned before them. Raises
     NoLeader while the managers elect a leader.
     With `prune`, the plan also removes the objects of these stacks whose name is not in `keep`. Its entries for them are in `pruned`.
+    `unasked` has those of the stacks whose entry has no `prune`.
     """
     return {entry["name"]: plan for entry, plan, _after in plan_each(entries, module_of, engine or engine_of(entries))}
 
@@ -127,7 +128,7 @@ def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any
     """Return the options that remove what is no longer in the files of stacks."""
     from .read_stacks import read_unlisted
 
-    return read_unlisted(engine, module, entry["prune"], entry["keep"], entry.get("keep_previous") or ())
+    return read_unlisted(engine, module, entry["prune"], entry["keep"], entry.get("keep_previous") or (), entry.get("unasked"))
 
 
 def _after_calls(engine: Any, calls: Collection[str]) -> PlannedEngine:

@@ -10,23 +10,32 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from .._base.core.item import STACK_LABEL
-from .._base.core.table import Json
+from .._base.core.table import Document, Json
 from .._base.engine.client import Engine
 from .._base.engine.releases import is_record
 from .._services.rollout.old_objects import needed_for_rollback
+from .._services.rollout.whole import BY_PROFILE
 from .._services.secrets.model import NAME_LABEL
 
 
-def read_unlisted(engine: Engine, module: str, stacks: Collection[str], keep: Collection[str], keep_previous: Collection[str] = ()) -> Json:
+def read_unlisted(
+    engine: Engine,
+    module: str,
+    stacks: Collection[str],
+    keep: Collection[str],
+    keep_previous: Collection[str] = (),
+    unasked: Document | None = None,
+) -> Json:
     """Return the options of a module that remove the objects of these stacks, except for those whose name is in `keep`.
 
     The services of the stacks change before their other objects are removed, and then no longer use them.
-    The stacks in `keep_previous` also keep what a rollback of their services needs.
+    The stacks in `keep_previous` also keep what a rollback of their services needs. Those in `unasked` have no `prune`, so the planner
+    judges each removal. Each of them has the services that only a profile leaves out.
     """
     objects = list(_objects(engine, module, stacks))
     names = {name: stack for name, stack, _identity in objects}
     if module == "services":
-        return {module: [{"name": name, "state": "absent", "stack": names[name]} for name in sorted(names) if name not in keep]}
+        return {module: [_absent_service(name, names[name], unasked or {}) for name in sorted(names) if name not in keep]}
     kept = set(keep)
     if not kept.issuperset(names):
         needed = needed_for_rollback(engine.get("/services") or (), keep_previous)
@@ -34,6 +43,11 @@ def read_unlisted(engine: Engine, module: str, stacks: Collection[str], keep: Co
     entries = [{"name": name, "state": "absent"} for name in sorted(names) if name not in kept]
     services = sorted(name for name, _stack, _identity in _objects(engine, "services", stacks))
     return {module: entries, "services_updated_earlier": services}
+
+
+def _absent_service(name: str, stack: str, unasked: Document) -> Json:
+    entry = {"name": name, "state": "absent", "stack": stack}
+    return {**entry, "_unasked": BY_PROFILE if name in unasked[stack] else "files"} if stack in unasked else entry
 
 
 def _objects(engine: Engine, kind: str, stacks: Collection[str]) -> Iterator[tuple[str, str, str]]:

@@ -20,6 +20,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.spec.image_names import with_references
 from ...module_utils._services.spec.model import JOBS
+from ...module_utils._services.spec.takeover import STACK
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized
 from .._compose.load import load_project
@@ -71,7 +72,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
     `files` replaces the usual reader of the files.
     """
     sources = files or StackFiles(template)
-    stacks, problems, pruned = [], [], []
+    stacks, problems, pruned, unasked = [], [], [], {}
     for given in options["stacks"]:
         tally = Tally()
         try:
@@ -85,10 +86,19 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
         problems += stack.problems
         if entry.get("prune") or entry.get("state") == "absent":
             pruned.append(stack.name)
+        elif entry.get("prune") is None:
+            unasked[stack.name] = [*stack.inactive]
     entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
-    with_common = tuple(_with_common_options(entry, options) for entry in entries)
+    with_common = tuple(_with_common_options(_with_unasked(entry, unasked), options) for entry in entries)
     warnings = tuple(warning for stack in stacks for warning in stack.warnings)
     return StackRequest(tuple(stacks), with_common, tuple(problems), warnings)
+
+
+def _with_unasked(entry: Json, unasked: Mapping[str, Sequence[str]]) -> Json:
+    """Return an entry of the plan in which the stacks without `prune` remove services, too. Each has those of its inactive profiles."""
+    if entry["module"] == "services" and unasked:
+        return {**entry, "prune": [*entry["prune"], *unasked], "unasked": unasked}
+    return entry
 
 
 def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
@@ -160,7 +170,7 @@ def _load_files(
     entry: Mapping[str, Any], image_references: Mapping[str, str], tally: Tally, sources: StackFiles, environment: Mapping[str, str]
 ) -> Stack:
     name = str(entry["name"])
-    files = find_files(entry["files"], sources.template, lambda text: tally.warn(Message(text)))
+    files = find_files(entry["files"], sources.template)
     project = load_project(files, partial(sources.text, tally), environment, entry.get("profiles") or (), name, tally)
     stack = convert_project(project, sources.content, entry.get("ignore") or ())
     references = {normalized(image): reference for image, reference in image_references.items()}
@@ -170,7 +180,7 @@ def _load_files(
     if not entry["keep_previous"]:
         secrets = _with_option(stack.secrets, entry, "keep_previous")
         stack = replace(stack, secrets=secrets, configs=_with_option(stack.configs, entry, "keep_previous"), keep_previous=False)
-    services = with_references([{**service, **team} for service in stack.services], references)
+    services = with_references([{**service, **team, "_defined_by": STACK} for service in stack.services], references)
     return replace(
         stack,
         networks=_with_option(stack.networks, entry, "replace"),
@@ -199,6 +209,6 @@ def _variables(env: Mapping[Any, Any], where: str, tally: Tally) -> dict[str, st
             typed = sources.number(value)
         if typed is None and isinstance(value, float):
             reason = "YAML reads the value as a number and can change it, such as 1.10 to 1.1"
-            tally.warn(Message(f"{where}.{name}: {reason}. Put it in quotes."))
+            tally.doubt(Message(f"{where}.{name}: {reason}. Put it in quotes."))
         found[str(name)] = str(value) if typed is None else typed
     return found

@@ -17,13 +17,12 @@ from http import HTTPStatus
 
 from ..core.errors import EngineError, SwarmError
 from ..core.formats import read_json, write_json
-from ..core.item import OUR_LABELS, STACK_LABEL
+from ..core.item import OUR_LABELS, RECORD_PREFIX, STACK_LABEL, TAKEOVER_LABEL
 from ..core.lock_holder import LockCall
 from ..core.stack import stack_of
 from ..core.table import Document, Json, dig
 from .client import Engine
 
-PREFIX = "meshwork.swarm.release."
 SUBJECT_LABEL = OUR_LABELS + "release"
 UNVERIFIED_LABEL = OUR_LABELS + "unproved"
 """The services with an unverified release. Up to version 1.6.0, each had a config of its own."""
@@ -36,9 +35,9 @@ def subject_of(service: Document) -> str:
 
 
 def is_record(config: Document) -> bool:
-    """Return whether a config is the record of a deploy."""
+    """Return whether a config is the record of a deploy or of a takeover."""
     labels = dig(config, ("Spec", "Labels")) or {}
-    return SUBJECT_LABEL in labels or UNVERIFIED_LABEL in labels
+    return SUBJECT_LABEL in labels or UNVERIFIED_LABEL in labels or TAKEOVER_LABEL in labels
 
 
 class ReleaseConfigs:
@@ -47,9 +46,15 @@ class ReleaseConfigs:
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
         self.by_subject: dict[str, list[Document]] = {}
-        configs = engine.get("/configs", {"filters": {"name": [PREFIX]}}) or ()
+        self.taken_over: dict[str, list[str]] = {}
+        """Who defines each service that has no label for it, by its ID."""
+        configs = engine.get("/configs", {"filters": {"name": [RECORD_PREFIX]}}) or ()
         for config in sorted(filter(is_record, configs), key=_number):
             labels = config["Spec"]["Labels"]
+            if TAKEOVER_LABEL in labels:
+                for identity, definer in _content(config)["defined_by"].items():
+                    self.taken_over.setdefault(identity, []).append(definer)
+                continue
             subject = labels.get(SUBJECT_LABEL) or labels[UNVERIFIED_LABEL]
             self.by_subject.setdefault(subject, []).append(config)
 
@@ -78,7 +83,7 @@ class ReleaseConfigs:
             labels[UNVERIFIED_LABEL] = " ".join(sorted(content["unverified"]))
         number = max(map(_number, replaced), default=0) + 1
         spec = {
-            "Name": f"{PREFIX}{hashlib.sha256(subject.encode()).hexdigest()[:16]}.{number}",
+            "Name": f"{RECORD_PREFIX}{hashlib.sha256(subject.encode()).hexdigest()[:16]}.{number}",
             "Labels": labels,
             "Data": base64.b64encode(write_json("release", content).encode()).decode(),
         }

@@ -30,6 +30,7 @@ from .model import CONTAINER, check_sysctls, parse_containers
 from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, plan_port_tests, unready
 from .read import ContainerReader
 from .read_silent_ports import find_silent_ports
+from .whole import Whole
 
 
 class ContainersWork(Reconciliation[Containers]):
@@ -39,13 +40,15 @@ class ContainersWork(Reconciliation[Containers]):
         entries = module.params["containers"]
         recreate = frozenset(entry["name"] for entry in entries if entry["recreate"])
         logins = credentials(module.params["registries"])
-        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, ContainersContext.of(module.params).availability)
+        self._context = ContainersContext.of(module.params)
+        defined_by = {entry["name"]: entry["_defined_by"] for entry in entries if entry["_defined_by"]}
+        whole = Whole({entry["name"] for entry in entries if entry["exact"]}, defined_by)
+        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, self._context.availability, whole)
         self.engine = client.connect(module.params)
         for item in self.requested.items:
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
         self.deadline = float(module.params["wait_timeout"])
         self._containers = ContainerReader(self.engine)
-        self._context = ContainersContext.of(module.params)
         self._changes = Changes(self.engine, self._containers, self.deadline, self._context.compares, self._context.served)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
         self._changed: set[str] = set()

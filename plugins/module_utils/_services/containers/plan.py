@@ -20,11 +20,13 @@ from ..._networks.attachments.plan import Attachments, address_fault, ambiguous_
 from ..._networks.definitions.model import TASK_LABEL
 from ..images.plan import listed_as, pull_step
 from ..spec.dead_ports import why_unbound
+from ..spec.local_data import ABANDON_LABEL
 from .boot import boot_steps
 from .model import CONTAINER
 from .mounts import left_behind, other_options
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
 from .spec import new_container
+from .whole import Whole
 
 PARALLEL = re.compile("0-+parallel-to-")
 """The beginning of the name of a network on which containers wait while their own one is recreated."""
@@ -59,6 +61,7 @@ class RequestedContainers:
     recreate: frozenset[str] = frozenset()
     credentials: Mapping[str, str] = field(default_factory=dict, repr=False)
     availability: str = "active"
+    whole: Whole = field(default_factory=Whole)
 
 
 @dataclass(frozen=True)
@@ -93,6 +96,7 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
         previous = next((container for container in family if container.name == aside(entry.name, REPLACED, container.id)), None)
         # after an interruption, the previous container can be the only one
         old = found.items.get(entry.name) or previous
+        entry, losses = requested.whole.entry(entry, old)
         if old and "networks" in entry.values and any(map(PARALLEL.match, _endpoints(old))):
             entry = replace(entry, values={option: value for option, value in entry.values.items() if option != "networks"})
             warnings.append(about(entry.where, "its networks stay unchanged until the interrupted replacement of a network is complete."))
@@ -101,7 +105,7 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
         else:
             entry_steps, result = _plan_entry(entry, old, found)
         if old:
-            problems += _old_problems(entry, old, entry_steps, entry.name in requested.recreate)
+            problems += losses or _old_problems(entry, old, entry_steps, entry.name in requested.recreate)
         else:
             problems += _image_problems(entry)
         steps += entry_steps
@@ -110,15 +114,14 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
             after[entry.name] = replace(result, where=entry.where)
     new = [after[step.name] for step in steps if step.action in ("create", "replace")]
     starting = [after[step.name] for step in steps if step.action in ("create", "replace", "start") and is_running(after[step.name])]
-    problems += [problem for item in new for problem in _network_problems(item, found)]
+    problems += [problem for item in new for problem in (*_network_problems(item, found), *_dead_ports(item, found))]
     problems += [problem for item in starting for problem in _conflicts(item, starting, after, found)]
     problems += _availability_problems(requested.availability, steps, after, found)
     images = dict.fromkeys(item.values["image"] for item in new if item.values["image"])
     pulls = [pull_step(image, requested.credentials) for image in images if listed_as(image) not in found.images]
     ours = [item for item in after.values() if owned(_labels(item))]
     boot = boot_steps(found.unit, any(map(_starts_at_boot, ours)), not ours and not found.others_owned)
-    warnings += [text for step in steps if step.action == "replace" for text in _losses(step.call.old, after[step.name])]
-    warnings += [text for item in after.values() for text in _dead_ports(item, found)]
+    problems += [problem for step in steps if step.action == "replace" for problem in _lost_data(step.call.old, after[step.name])]
     all_steps = (*pulls, *_in_order(steps, after), *boot)
     return Plan(found, replace(found, items=after), all_steps, tuple(problems), tuple(warnings))
 
@@ -163,16 +166,23 @@ def _plan_interrupted(entry: Item, new: Item, previous: Item, found: Containers)
     return [replace(first, description=description, impact=impact, call=replace(first.call, previous=previous)), *steps[1:]], result
 
 
+def _lost_data(old: Item, new: Item) -> Iterator[Problem]:
+    """Refuse a new container that would not see the data of the old one."""
+    abandoned = [path.strip() for path in _labels(new).get(ABANDON_LABEL, "").split(",")]
+    for name, path in left_behind(new.document, old.document):
+        if path not in abandoned:
+            reason = f"the data in {path} is in the anonymous volume {name}, and the new container would not see it"
+            fix = f"Mount this volume by its name. If you have copied the data or do not need it, set the label {ABANDON_LABEL}={path}"
+            yield Problem(new.where, reason, fix)
+
+
 def _losses(old: Item, new: Item) -> Iterator[str]:
     """Yield what a recreated container does not get from the old one, although its entry does not show that."""
-    for name, path in left_behind(new.document, old.document):
-        reason = f"the data in {path} is in the anonymous volume {name}, and the new container will not see it"
-        fix = "Copy the data to the new mount, or use this volume as its source"
-        yield about(new.where, f"{reason}. {fix}. `docker volume prune` deletes a volume that no container has.")
+    yield from (f"the data in {path} stays behind" for _name, path in left_behind(new.document, old.document))
     kept = other_options(new.document)
     for target, words in other_options(old.document).items():
         if target not in kept and any(mount["target"] == target for mount in new.values["mounts"]):
-            yield about(new.where, f"the mount at {target} loses the options {','.join(words)}, which do not fit its entry.")
+            yield f"the mount at {target} loses the options {','.join(words)}"
 
 
 def _plan_entry(entry: Item, old: Item | None, found: Containers) -> tuple[list[Step], Item | None]:
@@ -186,7 +196,7 @@ def _plan_entry(entry: Item, old: Item | None, found: Containers) -> tuple[list[
         if old is None:
             return [_step("create", entry.name, f" from {new.values['image']} on {', '.join(_endpoints(new))}", call)], new
         impact = "it stops, and loses all files outside of its volumes" if is_running(old) else "it loses all files outside of its volumes"
-        impact += "".join(f", and the data in {path} stays behind" for _name, path in left_behind(new.document, old.document))
+        impact += "".join(f", and {loss}" for loss in _losses(old, new))
         return [_step("replace", entry.name, f": {'; '.join(changes) or 'an earlier run was interrupted'}", call, impact)], new
     return _plan_state(entry, old, found)
 
@@ -292,12 +302,12 @@ def _network_problems(item: Item, found: Containers) -> Iterator[Problem]:
             yield from ambiguous_name(attachment, container, name, found.networks)
 
 
-def _dead_ports(item: Item, found: Containers) -> Iterator[str]:
+def _dead_ports(item: Item, found: Containers) -> Iterator[Problem]:
     known = {name: info.traits for name, info in found.networks.networks.items() if info.traits}
     priorities = {name: (endpoint or {}).get("GwPriority") or 0 for name, endpoint in _endpoints(item).items()}
     cause = why_unbound(list(priorities), known, priorities=priorities)
     if cause and item.values["publish"]:
-        yield str(Problem(item.where, f"its ports will never answer: {cause.reason}", cause.fix))
+        yield Problem(item.where, f"its ports will never answer: {cause.reason}", cause.fix)
 
 
 def _availability_problems(availability: str, steps: Sequence[Step], after: Mapping[str, Item], found: Containers) -> Iterator[Problem]:

@@ -21,6 +21,8 @@ def options() -> dict[str, Any]:
         **client.named_item(),
         "state": {"type": "str", "choices": list(STATES), "default": "present"},
         "recreate": {"type": "bool", "default": False},
+        "exact": {"type": "bool"},
+        "_defined_by": {"type": "str"},
         **argument_spec(CONTAINER),
     }
     return {

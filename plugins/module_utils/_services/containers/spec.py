@@ -27,8 +27,8 @@ NEW: Json = {
     "NetworkSettings": {"Networks": {"bridge": {}}},
 }
 OF_IMAGE = {"Cmd": "args", "Entrypoint": "command", "User": "user", "WorkingDir": "working_dir", "StopSignal": "stop_signal"}
-LOG_OPTIONS, ULIMITS = OUR_LABELS + "log-options", OUR_LABELS + "ulimits"
-"""Labels with the requested names. The daemon adds its defaults to both options, and nothing else distinguishes them."""
+LOG_DRIVER, LOG_OPTIONS, ULIMITS = OUR_LABELS + "log-driver", OUR_LABELS + "log-options", OUR_LABELS + "ulimits"
+"""Labels with the requested names. The daemon adds its defaults to these options, and nothing else distinguishes them."""
 OF_ENDPOINT = ("Aliases", "IPAMConfig", "DriverOpts", "Links", "GwPriority")
 FIXED_MAC = "DesiredMacAddress"
 """The MAC address that was requested for an endpoint. The API does not distinguish it from a generated one, but Docker's own file does."""
@@ -62,7 +62,7 @@ def read_container(document: Mapping[str, Any], image: Mapping[str, Any], reques
         if own["State"].get("Status") == "created":
             # it has no file yet, and no generated address
             endpoints[name][FIXED_MAC] = endpoints[name].get("MacAddress")
-    return Item(str(document["Name"]).lstrip("/"), _values(own, wanted), id=identity, document=own)
+    return Item(str(document["Name"]).lstrip("/"), comparable_values(own, wanted), id=identity, document=own)
 
 
 def _without_image(config: Json, image: Mapping[str, Any], requested: Values) -> None:
@@ -91,13 +91,14 @@ def _without_daemon(host: Json, requested: Values) -> None:
     for key in ("MaskedPaths", "ReadonlyPaths"):
         if host.get(key):
             del host[key]
-    if host.get("MemorySwap") == 2 * (host.get("Memory") or 0) and "limits.swap" not in requested:
+    if host.get("MemorySwap") == 2 * (host.get("Memory") or 0) and requested.get("limits.swap") is None:
         del host["MemorySwap"]
     if (host.get("Privileged") or "host" in (host.get("PidMode"), host.get("IpcMode"))) and not requested.get("selinux.disable"):
         host["SecurityOpt"] = [option for option in host.get("SecurityOpt") or () if option != "label=disable"]
 
 
-def _values(document: Mapping[str, Any], requested: Values) -> Json:
+def comparable_values(document: Mapping[str, Any], requested: Values) -> Json:
+    """Return the options of a container, without what the daemon has added to the `requested` ones."""
     values, labels = read(CONTAINER, document), document["Config"]["Labels"] or {}
     if "logging.options" in requested:
         names = {*requested["logging.options"], *labels.get(LOG_OPTIONS, "").split()}
@@ -111,7 +112,7 @@ def _values(document: Mapping[str, Any], requested: Values) -> Json:
         if mount["target"] in anonymous and ANONYMOUS.fullmatch(mount["source"]):
             mount["source"] = ""
     # an empty value means the default of the daemon, and without a limit of the memory there is none of the swap
-    if requested.get("logging.driver") == "":
+    if requested.get("logging.driver") == "" and LOG_DRIVER not in labels:
         values["logging.driver"] = ""
     if requested.get("limits.swap") == 0 and values["limits.swap"] is None:
         values["limits.swap"] = 0
@@ -127,7 +128,8 @@ def endpoint_settings(endpoint: Mapping[str, Any]) -> Json:
 def new_container(item: Item, old: Item | None) -> Item:
     """Return the container for an entry.
 
-    It keeps all settings of the `old` one that the entry does not set, also those without an option.
+    It keeps all settings of the `old` one that the entry does not set, also those without an option. The value None unsets an
+    option. The `document` of the entry can have further labels and fields of its `Config`.
     """
     values, base = dict(item.values), copy.deepcopy(NEW)
     if old:
@@ -143,10 +145,22 @@ def new_container(item: Item, old: Item | None) -> Item:
             base["Config"].pop("MacAddress", None)
         if "logging.driver" in changed:
             base["HostConfig"]["LogConfig"] = {}
+    for row in CONTAINER:
+        if row.option in values and values[row.option] is None:
+            nested(base, row.keys[:-1]).pop(row.keys[-1], None)
+            del values[row.option]
     document = write(CONTAINER, values, {**base, "Config": {**base["Config"], "Labels": base["Config"].get("Labels") or {}}})
-    names = {LOG_OPTIONS: values.get("logging.options"), ULIMITS: [ulimit["name"] for ulimit in values.get("ulimits") or ()]}
-    recorded = {label: " ".join(words) for label, words in names.items() if words}
-    document["Config"]["Labels"].update({OWNER_LABEL: "true", **recorded})
+    labels = {**document["Config"]["Labels"], OWNER_LABEL: "true", **item.document.get("Labels", {})}
+    document["Config"].update(item.document, Labels=labels)
+    for label, option, names in (
+        (LOG_DRIVER, "logging.driver", [values.get("logging.driver", "")]),
+        (LOG_OPTIONS, "logging.options", values.get("logging.options", ())),
+        (ULIMITS, "ulimits", [ulimit["name"] for ulimit in values.get("ulimits", ())]),
+    ):
+        if any(names):
+            labels[label] = " ".join(names)
+        elif option in values:
+            labels.pop(label, None)
     if old:
         keep_anonymous_volumes(document, old.document)
     document["State"] = {"Running": item.state == "present"}

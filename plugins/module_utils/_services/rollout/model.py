@@ -52,6 +52,8 @@ class Services:
     unverified: frozenset[str] = frozenset()
     data: DataFacts = field(default_factory=DataFacts)
     traits: Mapping[str, Traits] = field(default_factory=dict)
+    taken_over: Mapping[str, Sequence[str]] | None = None
+    """Who defines each service that has no label for it, by its ID. None if the run has not read the records."""
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:
@@ -90,6 +92,12 @@ class RequestedServices:
     pins: Mapping[str, str] = field(default_factory=dict)
     volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     reach: Reach = field(default_factory=Reach)
+    defined_by: Mapping[str, str] = field(default_factory=dict)
+    """Where the exact entries are from: the inventory, a play or a stack. The entries of a user's task have no such place."""
+    consents: frozenset[str] = frozenset()
+    """The services whose entry has `exact: true`, and so may remove what it has never defined."""
+    unasked: Mapping[str, str] = field(default_factory=dict)
+    """The absent services that a stack without `prune` no longer has, each with the cause."""
     follows_unknown_tasks: bool = False
     """Whether this is the check mode of a user's play, in which an earlier task can have created an ingress network."""
     needs_contents: bool = False

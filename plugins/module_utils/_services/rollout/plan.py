@@ -47,6 +47,7 @@ from .problems import (
     suspended_ports,
 )
 from .rules import check_ingress, check_services
+from .whole import after_takeover, check_takeover, check_unasked, takeover_steps, with_definer, with_kept_options
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
@@ -59,9 +60,12 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     `assumed` is set if the swarm does not exist yet. Its networks, secrets and configs are then unknown, and not checked.
     """
     by_name = {item.name: item for item in found.items}
-    items, interrupted = without_moving_options(requested.items, by_name, found.parallel)
-    items, mistakes = with_schedules(items, by_name)
+    known = {**requested.former, **by_name}
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
+    exact = requested.exact - moving
+    written = {item.name: with_kept_options(item, known.get(item.name)) if item.name in exact else item for item in requested.items}
+    items, interrupted = without_moving_options(tuple(written.values()), by_name, found.parallel)
+    items, mistakes = with_schedules(items, by_name)
     removed, unlisted = find_removed(requested, found)
     tasks = {**found.data.tasks, **found.tasks}
     pins = AutoPins(
@@ -74,8 +78,6 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
         force=requested.force,
         stale=found.stale,
     )
-    exact = requested.exact - moving
-    known = {**requested.former, **by_name}
     jobs = JobEntries(requested.items, found.nodes, exact, requested.force)
     items = jobs.entries(pins.entries(items, known, exact, removed), by_name)
     requested = replace(requested, items=items, exact=exact)
@@ -86,13 +88,14 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     draft.note(unlisted.problems, unlisted.warnings)
     draft.note(*check_teams(requested.items, found.items, requested.reach))
     draft.removals = [_remove(item, found) for item in removed]
+    draft.problems += [problem for item in removed for problem in check_unasked(item, requested, found)]
     for item in requested.items:
         if item.state == "absent":
             draft.problems += stack_problems(item, by_name.get(item.name), requested.stacks.get(item.name, ""), ())
     for item in present:
         draft.problems += missing_objects(item, None if assumed else found.names, requested.planned)
         if item.name in by_name:
-            _plan_existing(draft, item, by_name[item.name], requested, found)
+            _plan_existing(draft, item, written[item.name], by_name[item.name], requested, found)
         elif item.name in requested.former:
             _plan_recreation(draft, item, requested.former[item.name], requested, found)
         else:
@@ -103,8 +106,10 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *updates, *draft.creations)
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
-    steps = (*draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after, found.nodes), *cleanup)
-    return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
+    takeover = takeover_steps(requested, found, draft.changed | moving)
+    after = after_takeover(replace(found, items=tuple(draft.after.values())), requested)
+    steps = (*takeover, *draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after, found.nodes), *cleanup)
+    return Plan(found, after, steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 
 def find_removed(requested: RequestedServices, found: Services) -> tuple[list[Item], Unlisted]:
@@ -118,16 +123,20 @@ def find_removed(requested: RequestedServices, found: Services) -> tuple[list[It
 def _plan_new(draft: Draft, item: Item, requested: RequestedServices, found: Services) -> None:
     """Plan an entry for a service that does not exist yet."""
     draft.problems += missing_image(item) + stack_problems(item, None, requested.stacks.get(item.name, ""), ())
-    draft.creations.append(_create(item, requested.logins.labeled(service_spec(item, item.name in requested.exact)), found))
+    spec = with_definer(service_spec(item, item.name in requested.exact), None, requested, found)
+    draft.creations.append(_create(item, requested.logins.labeled(spec), found))
     draft.after[item.name] = predicted_service(item)
     draft.changed.add(item.name)
 
 
-def _plan_existing(draft: Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
+def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, requested: RequestedServices, found: Services) -> None:
     """Plan an entry for an existing service: no change, an update, or a removal and a new service."""
     exact = item.name in requested.exact
     values = all_options(item) if exact else item.values
     changes = differences(SERVICE, values, current.values)
+    if changes and (losses := check_takeover(written, current, changes, requested, found)):
+        draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes) or losses
+        return
     immutable = any(not change.mutable for change in changes)
     draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes)
     if has_suspended_ports(current.document.get("Spec") or {}):
@@ -168,6 +177,7 @@ def _plan_existing(draft: Draft, item: Item, current: Item, requested: Requested
     # a new spec can differ in empty sections, for which Docker would replace the tasks
     renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
+    spec = with_definer(spec, current, requested, found)
     home = draft.pins.home_of(item, current) if _binds_new_tasks(changes, is_forced) else ""
     draft.updates.append(_update(item, current, changes, spec, found, requested.logins, is_forced, home))
 
@@ -198,7 +208,7 @@ def _plan_recreation(draft: Draft, item: Item, current: Item, requested: Request
     old, current = current.document["Spec"], without_old_platforms(item, current)
     exact = item.name in requested.exact
     spec = exact_spec(item, current) if exact else updated_spec(item, current, differences(SERVICE, item.values, current.values))
-    creation = _create(item, requested.logins.labeled(spec), found)
+    creation = _create(item, requested.logins.labeled(with_definer(spec, current, requested, found)), found)
     mode = service_from_spec(item.name, spec).values["mode"]
     description = f"create service {item.name} again in mode {mode}, and keep its other options"
     draft.changed.add(item.name)

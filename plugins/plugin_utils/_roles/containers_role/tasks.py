@@ -23,6 +23,7 @@ from ..entries import names, present
 from ..networks_role import access
 from ..networks_role.requested import requested_local, swarm_networks
 from ..nodes_role.availability import availability
+from ..whole_entries import with_definer
 
 
 def _problems(run: Run) -> list[str]:
@@ -95,6 +96,7 @@ def _options_for(run: Run, entries: list[Json], context: Json, late: bool) -> Js
     own = run.own
     manager = run.site[run.hosts.manager or run.host]
     registries = own.containers_registries or manager.containers_registries
+    entries = with_definer(run, "containers_list", entries)
     options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host), **context}
     if own.value("swarm_require_answer"):
         options["_requires_answer"] = True

@@ -1,0 +1,118 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Services that an entry defines as a whole: what stays although the entry omits it, and what needs consent.
+
+Each create and update writes the label of `spec/takeover.py`. A service that already agrees with its entry gets no update for it, since
+that would overwrite its previous spec, and run a job again. A config has the IDs of these services instead.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+from ..._base.core.constraint import named_node
+from ..._base.core.formats import write_json
+from ..._base.core.item import RECORD_PREFIX, STACK_LABEL, TAKEOVER_LABEL, Item
+from ..._base.core.plan import Call, Problem, Step
+from ..._base.core.stack import stack_of
+from ..._base.core.table import Difference, Json, differences, dig, merged
+from ..._base.core.wording import list_names
+from ..spec.local_data import AWAITS_LABEL, is_pinned, local_data
+from ..spec.model import SERVICE
+from ..spec.spec import all_options
+from ..spec.takeover import DEFINED_BY, STACK, next_definer, shortened, takeover_problems
+from .model import RequestedServices, Services
+
+CONSTRAINTS = "placement.constraints"
+BY_PROFILE = "profile"
+"""The value in `RequestedServices.unasked` of a service that is still in the files."""
+
+
+def definers(service: Item, found: Services) -> Collection[str]:
+    """Return who has defined a service as a whole."""
+    label = dig(service.document, ("Spec", "Labels", DEFINED_BY))
+    return [label] if label else (found.taken_over or {}).get(service.id, ())
+
+
+def with_kept_options(item: Item, current: Item | None) -> Item:
+    """Return an exact entry with the number of replicas, which others can set. A Compose file has 1 by default, as with the docker CLI."""
+    labels = dict(item.values.get("labels") or {})
+    values = {**item.values, "labels": labels}
+    is_replicated = current is not None and current.values["mode"] == values.get("mode", "replicated") == "replicated"
+    if current and is_replicated and "replicas" not in values and STACK_LABEL not in labels:
+        values["replicas"] = current.values["replicas"]
+        # this label has the replicas of a service that waits for its data
+        labels.update({name: text for name, text in current.values["labels"].items() if name == AWAITS_LABEL})
+    return replace(item, values=values)
+
+
+def check_takeover(
+    written: Item, current: Item, changes: Sequence[Difference], requested: RequestedServices, found: Services
+) -> list[Problem]:
+    """Refuse the `changes` with which an entry would remove what it has never defined. The `written` entry has no pin."""
+    name = written.name
+    if name not in requested.defined_by or name in requested.consents or requested.defined_by[name] in definers(current, found):
+        return []
+    own = {**current.values, "pinned": written.values.get("pinned", False)}
+    if is_pinned(current.document["Spec"]):
+        named = written.values.get(CONSTRAINTS, ())
+        own[CONSTRAINTS] = tuple(text for text in own[CONSTRAINTS] if text in named or not named_node(text))
+    whole = all_options(written)
+    omitted = {change.option for change in differences(SERVICE, whole, merged(SERVICE, written.values, own))} - {"pinned"}
+    planned = {change.option for change in changes}
+    differing = [change for change in differences(SERVICE, whole, own) if change.option in planned]
+    losses = [change for change in differing if change.option in omitted or shortened([change])]
+    return takeover_problems(written.where, "service", losses)
+
+
+def check_unasked(service: Item, requested: RequestedServices, found: Services) -> list[Problem]:
+    """Refuse the removal of a service from a stack without `prune`, unless the user has surely meant it, and it loses nothing."""
+    if service.name not in requested.unasked:
+        return []
+    stack = stack_of(service.document)
+    reason = f"it is not in the files of stack {stack}"
+    data = [str(each) for each in local_data(service.document["Spec"], found.data.storage) if each.has_state]
+    if requested.unasked[service.name] == BY_PROFILE:
+        reason = f"no active profile of stack {stack} has it"
+    elif data:
+        reason += f", and has local data in {', '.join(data)}, which stays on its node"
+    elif STACK not in definers(service, found):
+        reason += ", and `docker stack deploy`, another tool or a version before 2.0 has deployed it"
+    else:
+        return []
+    fix = "To remove the service, set `prune: true` in the entry of the stack. To keep it, set `prune: false`"
+    return [Problem(f"service {service.name}", reason, fix)]
+
+
+def with_definer(spec: Json, current: Item | None, requested: RequestedServices, found: Services) -> Json:
+    """Return the spec of a create or an update with the label that says who defines the service."""
+    name = spec["Name"]
+    if name not in requested.defined_by or name not in requested.exact:
+        return spec
+    definer = next_definer(requested.defined_by[name], definers(current, found) if current else (), name in requested.consents)
+    return {**spec, "Labels": {**(spec.get("Labels") or {}), DEFINED_BY: definer}}
+
+
+def takeover_steps(requested: RequestedServices, found: Services, changed: Collection[str]) -> list[Step]:
+    """Return the step that records the services which agree with their entries, and have no label."""
+    unlabeled = [service for service in found.items if not dig(service.document, ("Spec", "Labels", DEFINED_BY))]
+    agreeing = [service for service in unlabeled if service.name in requested.defined_by and service.name not in changed]
+    new = [service for service in agreeing if requested.defined_by[service.name] not in definers(service, found)]
+    if not new or found.taken_over is None:
+        return []
+    content = write_json("release", {"defined_by": {service.id: requested.defined_by[service.name] for service in new}}).encode()
+    name = f"{RECORD_PREFIX}takeover-{hashlib.sha256(content).hexdigest()[:16]}"
+    body = {"Name": name, "Labels": {TAKEOVER_LABEL: "true"}, "Data": base64.b64encode(content).decode()}
+    subject = f"service{'s' if len(new) > 1 else ''} {list_names(sorted(service.name for service in new))}"
+    return [Step("record", f"config {name}", f"take over {subject} without a change", Call("POST", "/configs/create", body=body))]
+
+
+def after_takeover(after: Services, requested: RequestedServices) -> Services:
+    """Return the services after a plan, each of which is known to be defined by its entry."""
+    defined = {service.id: [requested.defined_by[service.name]] for service in after.items if service.name in requested.defined_by}
+    return replace(after, taken_over={**(after.taken_over or {}), **defined}) if defined else after

@@ -1,0 +1,70 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A stack removes a service that has left its files, and asks if that can be a mistake."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
+from fakes.releases import CheckedStack, http_server
+
+
+@pytest.fixture
+def shop(run_module, tmp_path):
+    with http_server() as server:
+        stack = CheckedStack(run_module, server, tmp_path)
+        stack.services["worker"] = {"image": "worker:1"}
+        yield stack
+
+
+def assert_asks(shop, reason):
+    with pytest.raises(AssertionError):
+        shop.deploy("1")
+    (problem,) = shop.plans["stack_services"]["problems"]
+    assert "service shop_worker" in problem and reason in problem
+    shop.entry["prune"] = False
+    assert not shop.deploy("1")["failed"] and "worker" in shop.running()
+    shop.entry["prune"] = True
+    assert not shop.deploy("1")["failed"] and "worker" not in shop.running()
+
+
+@pytest.mark.parametrize("volumes", [[], ["/var/run/docker.sock:/var/run/docker.sock", "/srv/www:/www:ro"]])
+def test_a_service_without_data_is_removed(shop, volumes):
+    shop.services["worker"]["volumes"] = volumes
+    assert not shop.deploy("1")["failed"]
+    del shop.services["worker"]
+    assert [step["description"] for step in shop.deploy("1")["steps"]] == ["remove service shop_worker"]
+    assert shop.running() == {"web": "1"} and not shop.deploy("1")["changed"]
+
+
+def test_the_run_asks_for_a_service_with_local_data(shop):
+    shop.services["worker"]["volumes"] = ["/srv/queue:/queue"]
+    assert not shop.deploy("1")["failed"]
+    del shop.services["worker"]
+    assert_asks(shop, "local data in folder /srv/queue")
+
+
+def test_the_run_asks_for_a_service_that_only_a_profile_leaves_out(shop):
+    assert not shop.deploy("1")["failed"]
+    shop.services["worker"]["profiles"] = ["batch"]
+    assert_asks(shop, "no active profile")
+
+
+def deploy_with_cli(shop):
+    worker = {"name": "shop_worker", "image": "worker:1", "labels": {STACK_LABEL: "shop"}}
+    assert shop.run_module("services", shop.engine, {"services": [worker]})["changed"]
+
+
+def test_the_run_asks_for_a_service_that_it_has_never_seen_in_the_files(shop):
+    deploy_with_cli(shop)
+    del shop.services["worker"]
+    assert_asks(shop, "docker stack deploy")
+
+
+def test_a_service_of_the_cli_goes_once_the_files_have_had_it(shop):
+    deploy_with_cli(shop)
+    assert not shop.deploy("1")["failed"]
+    del shop.services["worker"]
+    assert not shop.deploy("1")["failed"] and shop.running() == {"web": "1"}
