@@ -150,6 +150,8 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
             "on_failure",
             "failure_timeout",
             "check_image",
+            "_defined_by",
+            "_unasked",
             "_deploy",
             "_earlier_release",
             "_vault_base64",

@@ -45,6 +45,7 @@ class ContainersContext(Context):
     """For the module `containers`."""
 
     availability: str = "active"
+    attached: Sequence[str] = ()  # the containers that get their networks from the list of attachments
     compares: bool = False  # a new container must serve the ports of the one that it replaces
     defers_ports: bool = False  # a later task judges the ports that do not answer yet
     unjudged: Sequence[str] = ()  # for that task: these containers
