@@ -11,5 +11,12 @@ breaking_changes:
   - >-
     The roles ``services`` and ``stacks`` refuse to publish ports if ``include_vars`` or ``set_fact`` has changed the limits, and a node is outside of the play
     or in a later batch. Move ``swarm_published`` to ``group_vars``, or load it in a play on all nodes.
+  - >-
+    A service, stack, container, network, secret or config that the collection created and that has no entry counts as drift: ``site_fail_on_changes`` fails,
+    and the status of the plan is ``changes``. Add its entry, with ``state: absent`` to remove it. If another play deploys it, give its services a ``team``
+    that no entry of the inventory has.
+  - >-
+    A playbook fails if ``--tags``, ``--skip-tags`` or ``--limit`` select none of its work, and ``site`` also for a misspelled tag. Correct the command.
+    Beside other plays in one run, it only prints a warning.
 minor_changes:
   - Each role prints the steps that it applies, with their impact.

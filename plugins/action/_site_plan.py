@@ -18,6 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking impo
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan, untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import NOTHING, scope_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
@@ -28,6 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.command_plays import runs_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
     FAULTS,
@@ -57,7 +59,7 @@ class ActionModule(ActionBase):
         if self._task.args.get("_applied"):
             return self._record(current_run(self, task_vars or {}), path)
         run = planning_run(self, task_vars or {})
-        plan = reviews.reviewed_plan(run)
+        plan = self._with_scope(run, reviews.reviewed_plan(run))
         if not plan.problems and any(change.action == "create" for change in plan.changes if change.role in ("services", "stacks")):
             plan = replace(plan, warnings=(*plan.warnings, *dns_warnings(run)))
         blocked, maybe_blocked = blocked_edges(run) if "firewall" in plan.roles else ([], [])
@@ -97,6 +99,13 @@ class ActionModule(ActionBase):
         files = {"_includes": includes, SHARED: shared_files(run, includes)}
         kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals]}
         return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **kept}
+
+    def _with_scope(self, run: Run, plan: SitePlan) -> SitePlan:
+        """Refuse tags and a limit that leave out the work. Beside other plays, they can be meant for these."""
+        found = scope_problems(run)
+        if found and runs_alone(self._loader):
+            return replace(plan, problems=(*plan.problems, *found))
+        return replace(plan, warnings=(*plan.warnings, *found)) if plan.scope == NOTHING else plan
 
     def _record(self, run: Run, path: str) -> dict[str, Any]:
         """Record the plan as applied, after the last phase. A host that failed since the plan can lack its changes."""

@@ -57,13 +57,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model import groups as names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.facts import hosts_without_facts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import warnings_without_areas
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import UnsupportedAnsible, require_safeguards
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import warn
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import lock_marker
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line import (
     check_extra_variables,
     check_node_in_inventory,
+    check_selection,
     chosen_hosts,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import targeted_hosts
@@ -101,18 +100,16 @@ class LookupModule(LookupBase):
         try:
             require_safeguards()
             check_playbook(playbook, variables, self._loader)
-            for warning in warnings_without_areas(playbook, context.CLIARGS.get("args") or (), context.CLIARGS.get("tags") or ()):
-                warn(warning)
             hosts = self._hosts(terms, variables)
             if playbook == "validate":
                 check_syntax(variables, self._loader, hosts)
             check_extra_variables(playbook, variables, self._loader, hosts)
             name = f"{playbook}_node"
-            if playbook not in ("reboot", "upgrade"):
-                return hosts
-            if name in variables:
-                return chosen_hosts(name, self._templar.template(variables[name]), hosts)
-            check_node_in_inventory(name, variables, self._loader, hosts)
+            if playbook in ("reboot", "upgrade") and name in variables:
+                hosts = chosen_hosts(name, self._templar.template(variables[name]), hosts)
+            elif playbook in ("reboot", "upgrade"):
+                check_node_in_inventory(name, variables, self._loader, hosts)
+            check_selection(playbook, variables, self._loader, hosts)
             return hosts
         except (SwarmError, UnsupportedAnsible) as error:
             # For an error in `hosts`, Ansible exits with 4, which pipelines accept for an unreachable host.

@@ -16,11 +16,10 @@ WORKERS_VARIABLE, CHOICE_VARIABLE = "swarm_workers_group", "swarm_group"
 
 @dataclass(frozen=True)
 class Groups:
-    """The hosts of one swarm. `left_out` are hosts of the chosen group that are neither managers nor workers."""
+    """The hosts of one swarm."""
 
     hosts: tuple[str, ...] = ()
     managers: tuple[str, ...] = ()
-    left_out: tuple[str, ...] = ()
     problems: tuple[str, ...] = ()
 
 
@@ -48,7 +47,6 @@ def find_groups(groups: Mapping[str, Sequence[str]], value_of: Callable[[str], s
     return Groups(
         hosts=tuple(host for host in hosts if host in chosen),
         managers=tuple(host for host in managers if host in chosen),
-        left_out=tuple(host for host in chosen if host not in hosts),
         problems=tuple(problems),
     )
 

@@ -86,9 +86,14 @@ class SitePlan:
         """Return the status for scripts, since Ansible has the same exit code for drift and for errors."""
         if self.problems or self.unplanned:
             return "error"
-        if self.changes:
+        if self.changes or self.without_entry:
             return "changes"
         return "faults" if self.faults else "unchanged"
+
+    @property
+    def without_entry(self) -> list[Json]:
+        """Return the unlisted objects that count as drift."""
+        return [entry for entry in self.unlisted if entry.get("drift")]
 
     @property
     def swarm(self) -> bool:

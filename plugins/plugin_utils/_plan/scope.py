@@ -9,8 +9,8 @@ import difflib
 from collections.abc import Iterator, Sequence
 
 from ...module_utils._base.core.wording import list_names
-from .._inventory.playbooks import PLAYBOOKS
 from .._model.run import Run
+from .._roles.networks_role.tasks import uses_local_networks
 from .._runtime.records import effects_of
 from .combined import SitePlan
 from .host_results import host_results
@@ -31,11 +31,13 @@ def scope_of(run: Run, plan: SitePlan) -> str:
     if run.selection:
         return ""
     selected = [area for area in AREAS if run.selects(area)]
-    compared = [area for area in selected if run.hosts.manager in run.active or area not in NEED_MANAGER]
+    compared = _compared(run)
     if not compared:
         return NOTHING
     places = f"{list_names(run.active)}{' and the swarm' if plan.swarm else ''}"
     if len(selected) == len(AREAS):
+        if run.limited and run.hosts.manager not in run.active:
+            return f"Compared only {places}. To change the swarm itself, add {run.hosts.manager} to --limit."
         return f"Compared only {places}." if run.limited else ""
     left_out = [area for area in AREAS if area not in compared]
     areas = f"only {', '.join(compared)}"
@@ -44,11 +46,24 @@ def scope_of(run: Run, plan: SitePlan) -> str:
     return f"Compared {areas}, on {places}." if run.limited else f"Compared {areas}."
 
 
-def scope_warnings(run: Run) -> list[str]:
-    """Return the warnings about tags that select nothing, and about peers that only some firewalls learn."""
+def scope_problems(run: Run) -> list[str]:
+    """Return why the command line leaves `site` without the work that the user has asked for."""
     if run.selection:
         return []
-    return [*_unknown_tags("--tags", run.tags), *_unknown_tags("--skip-tags", run.skipped_tags), *_kept_peers(run)]
+    problems = [*_misspelled_tags("--tags", run.tags), *_misspelled_tags("--skip-tags", run.skipped_tags)]
+    if problems or _compared(run) or run.selects("preflight"):
+        return problems
+    if any(map(run.selects, AREAS)):
+        return [f"No manager is in this run, and its tags select only work of a manager. Add {run.hosts.manager} to --limit."]
+    return [f"The tags of this run select no area of site. The tags are {', '.join(TAGS)}."]
+
+
+def _compared(run: Run) -> list[str]:
+    """Return the selected areas that have work on the hosts of the run."""
+    selected = [area for area in AREAS if run.selects(area)]
+    if run.hosts.manager in run.active:
+        return selected
+    return [area for area in selected if area not in NEED_MANAGER and (area != "networks" or uses_local_networks(run))]
 
 
 def with_play_tags(tags: Sequence[str], play_tags: Sequence[str]) -> Sequence[str]:
@@ -57,25 +72,16 @@ def with_play_tags(tags: Sequence[str], play_tags: Sequence[str]) -> Sequence[st
     return ["all" if tag in own else tag for tag in tags]
 
 
-def warnings_without_areas(playbook: str, arguments: Sequence[str], tags: Sequence[str]) -> list[str]:
-    """Return a warning if the command line gives tags to another playbook than `site`. Ansible would skip its tasks silently."""
-    if playbook in ("site", "validate") or list(arguments) != [f"meshwork.swarm.{playbook}"]:
-        return []
-    if not tags or {"all", playbook, PLAYBOOKS[playbook].role}.intersection(tags):
-        return []
-    return [f"--tags {','.join(tags)}: only the playbook site has areas, so the playbook {playbook} skips its work. Run it without --tags."]
+def _misspelled_tags(option: str, tags: Sequence[str]) -> Iterator[str]:
+    for tag in sorted(set(tags).difference(TAGS, OF_ANSIBLE)):
+        for meant in difflib.get_close_matches(tag, TAGS, 1, 0.8):
+            yield f"{option} {tag}: no area of site has this tag. Did you mean {meant}?"
 
 
-def _unknown_tags(option: str, tags: Sequence[str]) -> Iterator[str]:
-    for tag in sorted(set(tags).difference(TAGS, OF_ANSIBLE, OF_MOLECULE)):
-        similar = difflib.get_close_matches(tag, TAGS, 1)
-        meant = f" Did you mean {similar[0]}?" if similar else ""
-        yield f"{option} {tag}: no area of site has this tag.{meant} The tags are {', '.join(TAGS)}."
-
-
-def _kept_peers(run: Run) -> Iterator[str]:
+def kept_peers(run: Run) -> Iterator[str]:
+    """Yield a warning if only some firewalls learn a new peer."""
     outside = [name for name in run.site.groups.hosts if name not in run.targeted]
-    if not outside:
+    if run.selection or not outside:
         return
     added: set[str] = set()
     for result in host_results(run).values():

@@ -22,7 +22,7 @@ from .._roles.services_role.jobs import former_job_warnings, omitted_timers
 from .._roles.stacks_role.one_manager import deploy_warnings
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .host_results import host_results
-from .scope import scope_warnings
+from .scope import kept_peers
 
 
 def entry_warnings(run: Run) -> Iterator[str]:
@@ -34,7 +34,7 @@ def entry_warnings(run: Run) -> Iterator[str]:
 
 def site_warnings(run: Run) -> Iterator[str]:
     """Yield the warnings that need the reports or the plans of all hosts."""
-    results, manager, left_out = host_results(run), run.hosts.manager, run.site.groups.left_out
+    results, manager = host_results(run), run.hosts.manager
     plans = [plan for result in results.values() for plan in result["plans"].values()]
     for result in results.values():
         yield from result["notes"]
@@ -47,20 +47,11 @@ def site_warnings(run: Run) -> Iterator[str]:
     yield from unlisted_nodes(run).warnings
     if run.selects("firewall") and not run.selection:
         yield from stray_warnings(run)
-    if left_out:
-        yield f"{', '.join(left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm."
-    if manager and manager not in results:
-        yield no_manager_warning(manager)
     yield from client_warnings(run, list(results))
     yield from update_warnings(run, plans)
     yield from former_job_warnings(run, plans)
     yield from template_warnings(run)
-    yield from scope_warnings(run)
-
-
-def no_manager_warning(manager: str) -> str:
-    """Return the warning for a run whose `--limit` has left out all managers."""
-    return f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit."
+    yield from kept_peers(run)
 
 
 def template_warnings(run: Run) -> Iterator[str]:

@@ -27,16 +27,17 @@ from .._plan.across_hosts import whole_plan
 from .._plan.combined import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
 from .._plan.objects_alone import is_alone
 from .._plan.scope import scope_of
-from .._results.common import SITE_HOST_PLAN
 from .._roles.cluster_role import paths
-from .._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from .._runtime.files import write_file
 from .._runtime.vault import plain_content
 from .approval import compare_plans, parse_plan
 from .markdown import markdown
+from .table import object_names
+from .unlisted import unlisted_objects
 
 MAX_PLAN_MIB = 100
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
+ADD_ENTRY = "Add an entry for each: its definition to keep it, or `{name: NAME, state: absent}` to remove it."
 ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
 
 
@@ -124,15 +125,7 @@ def reviewed_plan(run: Run) -> SitePlan:
     plan = _without_renewals(run, replace(plan, scope=scope_of(run, plan)))
     if plan.problems:
         return plan
-    found = {entry for host in run.active for entry in _unlisted(run, host)}
-    found.update(("node", name, "") for name in unlisted_nodes(run).names)
-    unlisted = []
-    for kind, name, host in sorted(found):
-        shown = {"kind": kind, "name": name}
-        if host:
-            shown["host"] = host
-        unlisted.append(shown)
-    return replace(plan, unlisted=tuple(unlisted))
+    return replace(plan, unlisted=tuple(unlisted_objects(run)))
 
 
 def _without_renewals(run: Run, plan: SitePlan) -> SitePlan:
@@ -164,15 +157,6 @@ def _with_variables(run: Run, changes: Sequence[Change]) -> Iterator[Change]:
             roles.add("maintenance")
         found = {option for host in change.where for role in roles for option in options(host, role)}
         yield replace(change, options=sorted({*change.options, *found}))
-
-
-def _unlisted(run: Run, host: str) -> Iterator[tuple[str, str, str]]:
-    """Yield the kind and the name of each object, and the host of a container. A stack without an entry stands for all its objects."""
-    for entry in run.site[host].result(SITE_HOST_PLAN).get("_unlisted", ()):
-        if entry["stack"] and all(stack.get("name") != entry["stack"] for stack in run.site[host].stacks_list):
-            yield "stack", entry["stack"], ""
-        else:
-            yield entry["kind"], entry["name"], host if entry["kind"] == "container" else ""
 
 
 def write_plan(review: Review, plan: SitePlan, diffs: Sequence[Json], status: str = "", outcome: str = NOT_APPLIED) -> None:
@@ -226,4 +210,6 @@ def judge(review: Review, plan: SitePlan) -> Gate:
         return Gate(f"{', '.join(plan.unplanned)}: unreachable or failed, so the plan is incomplete. Nothing was changed.")
     if review.fail_on_changes and plan.changes:
         return Gate("Drift: the plan has changes, and site_fail_on_changes is true. Nothing was changed.")
+    if review.fail_on_changes and plan.without_entry:
+        return Gate(f"Drift: the inventory lacks {object_names(plan.without_entry)}, and site_fail_on_changes is true. {ADD_ENTRY}")
     return gate

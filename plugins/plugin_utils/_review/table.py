@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import replace
 
+from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.wording import list_names
 from .._plan.combined import SWARM, Change, SitePlan, places_text
 from .._runtime.text_table import Line, text_table, wrapped
@@ -56,11 +58,16 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
 
 def unlisted_text(plan: SitePlan) -> str:
     """Return what the swarm has and the inventory lacks, in one line."""
+    return f"In the swarm, but not in the inventory: {object_names(plan.unlisted)}."
+
+
+def object_names(objects: Sequence[Json]) -> str:
+    """Return the names of unlisted objects by their kind."""
     kinds: dict[str, list[str]] = {kind: [] for kind in ("node", "stack", "service", "container", "network", "secret", "config")}
-    for entry in plan.unlisted:
+    for entry in objects:
         kinds[entry["kind"]].append(f"{entry['name']} on {entry['host']}" if "host" in entry else entry["name"])
     parts = [f"{_noun(kind, len(names))} {list_names(names, MAX_NAMES)}" for kind, names in kinds.items() if names]
-    return f"In the swarm, but not in the inventory: {'; '.join(parts)}."
+    return "; ".join(parts)
 
 
 def _noun(singular: str, count: int) -> str:
@@ -80,9 +87,9 @@ def summary(plan: SitePlan, details: bool = False) -> str:
         return f"Nothing to do for {plan.subject}."
     if not plan.changes and plan.scope:
         return f"Nothing to do. {plan.scope}"
-    nodes = [entry["name"] for entry in plan.unlisted if entry["kind"] == "node"]
-    if not plan.changes and nodes:
-        return f"Nothing to do on {hosts}, but the inventory lacks {_noun('node', len(nodes))} {list_names(nodes, MAX_NAMES)}."
+    lacking = [entry for entry in plan.unlisted if entry["kind"] == "node" or entry.get("drift")]
+    if not plan.changes and lacking:
+        return f"Nothing to do on {hosts}, but the inventory lacks {object_names(lacking)}."
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
         return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."

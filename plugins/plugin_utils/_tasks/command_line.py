@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Checks the extra variables of a playbook, before its first task."""
+"""Checks the extra variables, the tags and the limit of a playbook, before its first task."""
 
 from __future__ import annotations
 
@@ -23,10 +23,12 @@ from .._inventory.source import located
 from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES
 from .._model.variables import role_variables, variables_by_role
-from .._runtime.ansible_internals import extra_variables, has_quotes, words_of
-from .._runtime.command_plays import command_plays, runs_alone
+from .._runtime.ansible_internals import extra_variables, has_quotes, running_inventory, words_of
+from .._runtime.command_plays import command_plays, our_playbook, runs_alone
 from .._runtime.output import warn
 
+TAGGED = ("doctor", "mend", "preflight", "verify")
+"""The tasks of these playbooks have its name as their tag."""
 QUOTE_TWICE = """Quote a command with arguments twice: -e "exec_command='PROGRAM ARGUMENT'"."""
 
 
@@ -73,6 +75,41 @@ def _stops_the_run(playbook: Playbook, mistyped: MistypedVariable, alone: bool) 
         return False
     reserved = mistyped.extra.name.startswith(playbook.reserved) and mistyped.extra.name not in role_variables()
     return alone or reserved or mistyped.widens_run
+
+
+def check_selection(name: str, variables: Mapping[str, Any], loader: Any, hosts: Sequence[str]) -> None:
+    """Raise SwarmError if Ansible would skip the whole playbook. Beside other plays, the tags and the limit can be meant for these."""
+    problem = _left_out_by_limit(name, variables, loader, hosts) or _left_out_by_tags(name, loader)
+    if problem and runs_alone(loader):
+        raise SwarmError(problem)
+    if problem:
+        warn(problem)
+
+
+def _left_out_by_limit(name: str, variables: Mapping[str, Any], loader: Any, hosts: Sequence[str]) -> str:
+    limit = context.CLIARGS.get("subset")
+    if not limit:
+        return ""
+    inventory = running_inventory() or InventoryManager(loader, variables["ansible_inventory_sources"])
+    inventory.subset(limit)
+    if inventory.get_hosts(list(hosts), ignore_restrictions=True):
+        return ""
+    return f"--limit {limit}: the playbook {name} has none of these hosts, so it skips its work. Add one, such as {hosts[0]}."
+
+
+def _left_out_by_tags(name: str, loader: Any) -> str:
+    """The plan of `site` judges its own tags. Those of an import inside of another import are not known."""
+    imports = [play for play in command_plays(loader) if our_playbook(play) == name]
+    if name in ("site", "validate") or not imports:
+        return ""
+    chosen, skipped = context.CLIARGS.get("tags") or ("all",), context.CLIARGS.get("skip_tags") or ()
+    for play in imports:
+        given = play.get("tags") or []
+        tags = set(given if isinstance(given, list) else map(str.strip, str(given).split(","))) | {name}.intersection(TAGGED)
+        tags |= {"all", "tagged" if tags else "untagged"}
+        if ("always" in tags or tags.intersection(chosen)) and tags.isdisjoint(skipped):
+            return ""
+    return f"The tags of this run select no task of the playbook {name}, so it skips its work. Run it without --tags and --skip-tags."
 
 
 def chosen_hosts(name: str, value: Any, hosts: Sequence[str]) -> list[str]:

@@ -19,7 +19,6 @@ from .._model.run import SWARM_ROLES, OwnPlay, Run
 from .._model.tasks import ModuleTask
 from .._model.without_effect import variables_without_effect
 from .._plan.phases import PHASES
-from .._plan.warnings import no_manager_warning
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
 from .._roles.firewall_role.limits import missed_limits
@@ -78,7 +77,9 @@ def play_warnings(run: Run, declared: ModuleTask[Any]) -> list[str]:
         if phase in exclusive.ROLES:
             warnings += exclusive.exclusive_warnings(run, phase)
     elif phase in SWARM_ROLES and not any(map(play.allows, run.site.groups.managers)):
-        warnings.append(no_manager_warning(run.hosts.manager))
+        warnings.append(
+            f"No manager is in this run, so the swarm itself does not change. To change it, add {run.hosts.manager} to --limit."
+        )
     return warnings
 
 

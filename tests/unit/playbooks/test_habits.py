@@ -124,16 +124,27 @@ def test_the_role_firewall_alone_leaves_firewall_state_to_another_role(play: Pla
     assert done.of("firewall")["m1"]["state"] == "absent", done.output
 
 
-def test_a_mistyped_tag_gets_a_warning_and_no_false_summary(play: Play) -> None:
-    done = play("site", PAIR, "--check", "--tags", "service", swarm_services=[{"name": "web", "image": "web:1"}])
-    assert "--tags service: no area of site has this tag. Did you mean services? The tags are attachments, cluster," in done.text
-    assert "Nothing to do. Nothing was compared." in done.output.splitlines()
+@pytest.mark.parametrize(
+    ("playbook", "arguments", "message"),
+    [
+        ("site", "--tags service,host", "--tags service: no area of site has this tag. Did you mean services?"),
+        ("site", "--skip-tags firewal", "--skip-tags firewal: no area of site has this tag. Did you mean firewall?"),
+        ("site", "--tags deploy", "The tags of this run select no area of site. The tags are attachments, cluster,"),
+        ("site", "--tags networks,services --limit w1", "its tags select only work of a manager. Add m1 to --limit."),
+        ("reboot", "--limit m1 -e reboot_node=w1", "--limit m1: the playbook reboot has none of these hosts"),
+        ("stack", "--tags stack -e stack=shop", "The tags of this run select no task of the playbook stack"),
+        ("verify", "--skip-tags verify", "The tags of this run select no task of the playbook verify"),
+    ],
+)
+def test_a_playbook_fails_if_the_command_line_leaves_out_its_work(play: Play, playbook: str, arguments: str, message: str) -> None:
+    done = play(playbook, PAIR, *arguments.split())
+    assert (done.returncode, done.changes) == (2, []), done.output
+    assert message in done.text
 
 
-def test_the_tags_that_molecule_skips_get_no_warning(play: Play) -> None:
-    done = play("site", PAIR, "--check", "--skip-tags", "molecule-notest,notest,molecule-idempotence-notest,service")
-    assert "--skip-tags service: no area" in done.text
-    assert "notest: no area" not in done.text
+def test_the_tags_that_molecule_skips_stop_nothing(play: Play) -> None:
+    done = play("site", PAIR, "--check", "--skip-tags", "molecule-notest,notest,molecule-idempotence-notest")
+    assert (done.returncode, "notest" in done.text) == (0, False), done.output
 
 
 def test_the_result_names_the_areas_and_a_peer_that_the_limit_keeps_from_others(play: Play) -> None:
@@ -150,10 +161,13 @@ def test_a_tag_on_the_import_selects_all_areas(play: Play, tmp_path: Path) -> No
     assert "Nothing to do: 2 hosts and the swarm are as defined in the inventory." in done.text
 
 
-def test_tags_for_a_playbook_without_areas_get_a_warning(play: Play) -> None:
-    done = play("stack", PAIR, "--tags", "stacks", stack="shop")
-    assert "--tags stacks: only the playbook site has areas" in done.text
-    assert done.calls == []
+def test_beside_other_plays_a_playbook_only_says_that_it_has_no_work(play: Play, tmp_path: Path) -> None:
+    imports = [{"import_playbook": f"meshwork.swarm.{name}"} for name in ("site", "rebalance")]
+    own = {"hosts": "m1", "gather_facts": False, "tasks": [{"debug": {"msg": "own task"}, "tags": ["app"]}]}
+    (tmp_path / "own.yml").write_text(json.dumps([*imports, own]))
+    done = play("own.yml", PAIR, "--tags", "app")
+    assert (done.returncode, done.changes) == (0, []), done.output
+    assert all(text in done.text for text in ("select no area of site", "select no task of the playbook rebalance", "own task"))
 
 
 @pytest.mark.parametrize(("playbook", "swarm"), [("site", "swarm1"), ("site", ""), ("service", "swarm1")])

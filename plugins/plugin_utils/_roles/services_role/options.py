@@ -35,8 +35,8 @@ def _references(run: Run, role: str) -> Json:
 
 
 def _tests(run: Run) -> Json:
-    """Return the options for the checks of the user, and for moved tags, which only the plan of a deploy looks for."""
-    options = {"_checks": service_checks(run), "_skip_checks": not compares(run), "_compare_tags": bool(run.selection and run.planning)}
+    """Return the options for the checks of the user, and for moved tags, which only a deploy looks for."""
+    options = {"_checks": service_checks(run), "_skip_checks": not compares(run), "_compare_tags": bool(run.selection)}
     return {name: value for name, value in options.items() if value}
 
 

@@ -32,7 +32,7 @@ def test_the_hosts_and_the_managers(groups, variables, hosts, managers):
 
 def test_other_machines_of_an_environment_get_no_docker():
     found = find_groups({**USUAL, "production": ["m1", "db"]}, lambda name: "production" if name == "swarm_group" else "")
-    assert (found.hosts, found.left_out) == (("m1",), ("db",))
+    assert found.hosts == ("m1",)
 
 
 @pytest.mark.parametrize("variable", ["swarm_group", "swarm_managers_group", "swarm_workers_group"])

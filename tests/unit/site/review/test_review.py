@@ -305,12 +305,18 @@ def test_a_container_has_a_digest_and_is_listed_after_its_entry_is_deleted(plan:
     assert "hidden ones: create container db" in verdict(plan(options("one")), plan(options("two"))).refusal
     assert run_module("containers", engine, options("one")["containers"])["changed"]
     assert with_unlisted({}, entries(options("one")), ["containers"])["_unlisted"] == []
-    assert with_unlisted({}, [], ["containers"])["_unlisted"] == [{"kind": "container", "name": "db", "stack": ""}]
+    assert with_unlisted({}, [], ["containers"])["_unlisted"] == [
+        {"kind": "container", "name": "db", "stack": "", "team": "", "is_ours": True}
+    ]
 
 
 def test_a_stack_without_an_entry_stands_for_its_objects(monkeypatch: pytest.MonkeyPatch) -> None:
     def found(*objects: tuple[str, str, str]) -> dict[str, Any]:
-        return {"site_host_plan": {"_unlisted": [dict(zip(("kind", "name", "stack"), each, strict=True)) for each in objects]}}
+        return {
+            "site_host_plan": {
+                "_unlisted": [{"kind": kind, "name": name, "stack": stack, "team": "", "is_ours": False} for kind, name, stack in objects]
+            }
+        }
 
     swarm = found(("service", "blog_db", "blog"), ("network", "blog_default", "blog"), ("service", "shop_old", "shop"))
     hosts = {"m1": {**swarm, "swarm_stacks": [{"name": "shop", "files": ["shop.yml"]}]}, "w1": found(("container", "db", ""))}
@@ -326,7 +332,7 @@ def test_tags_that_skip_entries_do_not_make_them_unlisted() -> None:
     assert (compared_kinds(run_of(hosts, tags=["services"])), compared_kinds(run_of(hosts, "w1"))) == ([], ["containers"])
 
 
-def test_the_unlisted_objects_are_one_line_and_no_drift() -> None:
+def test_the_objects_of_other_tools_are_one_line_and_no_drift() -> None:
     unlisted = [*({"kind": "service", "name": f"s{number}"} for number in range(12)), {"kind": "stack", "name": "shop"}]
     plan = site(unlisted=tuple(unlisted))
     names = "stack shop; services s0, s1, s2, s3, s4, s5, s6, s7, s8, s9 and 2 more"

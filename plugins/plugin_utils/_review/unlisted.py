@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the swarm has and the inventory lacks. No run removes it without `exclusive`, but an object of ours counts as drift."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...module_utils._base.core.table import Json
+from .._model.run import Run
+from .._results.common import SITE_HOST_PLAN
+from .._roles.entries import names, present
+from .._roles.firewall_role.unlisted_nodes import unlisted_nodes
+
+Key = tuple[str, str, str]
+"""The kind and the name of an object, and the host of a container."""
+
+
+def unlisted_objects(run: Run) -> Iterator[Json]:
+    """Yield the entries of `unlisted` in a plan."""
+    found: dict[Key, bool] = {("node", name, ""): False for name in unlisted_nodes(run).names}
+    for host in run.active:
+        found.update(_of_host(run, host))
+    for (kind, name, host), is_drift in sorted(found.items()):
+        shown = {"kind": kind, "name": name, "host": host, "drift": is_drift}
+        yield {field: value for field, value in shown.items() if value}
+
+
+def _of_host(run: Run, host: str) -> dict[Key, bool]:
+    """Return whether each object is drift. A stack without an entry stands for all its objects."""
+    own = run.site[host]
+    reported = own.result(SITE_HOST_PLAN).get("_unlisted", ())
+    teams = {entry["team"] for entry in reported} - {""}
+    if teams:
+        # a team without an entry in the inventory deploys from another play
+        teams.difference_update(entry.get("team") for entry in present([*own.services_list, *own.stacks_list, *own.stack_services]))
+    ours, of_teams, found = set(), set(), []
+    for entry in reported:
+        key = (entry["kind"], entry["name"], host if entry["kind"] == "container" else "")
+        if entry["stack"] and entry["stack"] not in names(own.stacks_list):
+            key = ("stack", entry["stack"], "")
+        found.append(key)
+        # the entry of a stack decides about what has left its files
+        if entry["is_ours"] and (key[0] == "stack" or not entry["stack"]):
+            ours.add(key)
+        if entry["team"] in teams:
+            of_teams.add(key)
+    return {key: key in ours - of_teams for key in found}

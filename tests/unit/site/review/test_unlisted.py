@@ -1,0 +1,57 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""An object of ours without an entry is drift, unless its team deploys from another play."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.gates import Review, judge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.unlisted import unlisted_objects
+from fakes.site import run_of
+
+from .test_review import engine  # noqa: F401
+
+IN_STACK = {"com.docker.stack.namespace": "blog"}
+
+
+@pytest.fixture
+def plan_of(engine, run_module):  # noqa: F811
+    def plan(services, **variables):
+        run_module("networks", engine, {"networks": [{"name": "back"}]})
+        run_module("secrets", engine, {"secrets": [{"name": "key", "content": "long-enough"}]})
+        entries = [{"image": "web:1", "networks": [{"name": "back"}], "secrets": [{"source": "key"}], **entry} for entry in services]
+        assert not run_module("services", engine, {"services": entries}).get("failed")
+        engine.do(Call("POST", "/networks/create", body={"Name": "by_hand", "Driver": "overlay"}))
+        found = with_unlisted({}, [], ["networks", "services", "secrets"])["_unlisted"]
+        reported = {"_unlisted": [entry for entry in found if entry["name"] != "web"]}
+        return SitePlan((), (), (), 1, unlisted=tuple(unlisted_objects(run_of({"m1": {"site_host_plan": reported, **variables}}))))
+
+    return plan
+
+
+@pytest.mark.parametrize(
+    ("service", "listed", "drift"),
+    [
+        ({}, [], "service shop; network back; secret key"),
+        ({"team": "shop"}, [{"name": "api", "image": "api:1", "team": "shop"}], "service shop; network back; secret key"),
+        ({"labels": IN_STACK, "team": "shop"}, [{"name": "api", "image": "api:1", "team": "shop"}], "stack blog; network back; secret key"),
+    ],
+)
+def test_an_object_of_ours_is_drift(plan_of, service, listed, drift):
+    plan = plan_of([{"name": "shop", **service}], swarm_services=listed)
+    assert (plan.status, summary(plan)) == ("changes", f"Nothing to do on 1 host, but the inventory lacks {drift}.")
+    assert judge(Review(fail_on_changes=True), plan).refusal.startswith(f"Drift: the inventory lacks {drift},")
+    assert not judge(Review(), plan).refusal
+
+
+@pytest.mark.parametrize("labels", [{}, IN_STACK])
+def test_the_objects_of_a_team_with_its_own_play_are_no_drift(plan_of, labels):
+    plan = plan_of([{"name": "shop", "team": "shop", "labels": labels}])
+    assert len(plan.unlisted) == 4
+    assert (plan.status, judge(Review(fail_on_changes=True), plan).refusal) == ("unchanged", "")
