@@ -118,7 +118,7 @@ class Parsed:
 
     value: Any
     problems: tuple[str, ...]
-    warnings: tuple[str, ...]
+    warnings: tuple[str, ...] = ()
     undefined: tuple[AnsibleError, ...] = ()
     """The errors of the templates that use something undefined."""
 
@@ -154,7 +154,7 @@ def parse_variable(
         problems = problems or _check_problems(name, value or (), raw)
         # no module validates them again before it sends them
         value = None if problems else value
-    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(dict.fromkeys(reader.warnings)), tuple(undefined))
+    return Parsed(value, tuple(dict.fromkeys(problems)), undefined=tuple(undefined))
 
 
 def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -> list[str]:

@@ -22,6 +22,7 @@ from .._inventory.names import PREFIX, common_default
 from .._inventory.source import located
 from .._inventory.templates import explain
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
+from .._inventory.whole import with_empty_options
 from .._results.common import LIVE_MANAGER_INFO
 from .._results.result import Fields_co, Result
 from .._runtime.ansible_internals import extra_variables
@@ -301,7 +302,7 @@ class Variables:
         problems = [located(where(self.raw, name), text) if text.startswith(name) else text for text in parsed.problems]
         if problems:
             problems = self._with_cause(name, parsed, problems)
-        return Parsed(parsed.value, tuple(problems), parsed.warnings)
+        return Parsed(with_empty_options(name, parsed.value), tuple(problems), parsed.warnings)
 
 
 def ignore_problem(name: str, role: str, running: Collection[str]) -> str:

@@ -15,7 +15,6 @@ from .._model.without_effect import variables_without_effect
 from .._results.objects import STACKS_HOSTS
 from .._roles.checks_role.answers import plan_warnings
 from .._roles.firewall_role.hidden_clients import client_warnings
-from .._roles.firewall_role.limits import missed_limits
 from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.jobs import former_job_warnings, omitted_timers
@@ -43,7 +42,6 @@ def site_warnings(run: Run) -> Iterator[str]:
     if "action" in run.selection:
         yield from run.site.unknown_variables(run.active)
     yield from variables_without_effect(run.site, run.active)
-    yield from missed_limits(run, manager or run.host)
     yield from unlisted_nodes(run).warnings
     if run.selects("firewall") and not run.selection:
         yield from stray_warnings(run)

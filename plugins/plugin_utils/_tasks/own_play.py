@@ -21,7 +21,6 @@ from .._model.without_effect import variables_without_effect
 from .._plan.phases import PHASES
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles import exclusive
-from .._roles.firewall_role.limits import missed_limits
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
 from .._runtime.output import in_our_playbook
 from .unknown_names import name_problems
@@ -93,10 +92,7 @@ def inventory_warnings(run: Run) -> list[str]:
     """Return what the plan of `site` would say about variables without effect."""
     if not run.own_play:
         return []
-    warnings = variables_without_effect(run.site, [run.caller])
-    if run.own_play.role in ("containers", "firewall", "services", "stacks"):
-        warnings += missed_limits(run, run.live_manager or run.caller)
-    return warnings
+    return variables_without_effect(run.site, [run.caller])
 
 
 def step_lines(task: Any, run: Run, result: Json) -> list[str]:

@@ -31,8 +31,8 @@ from ..cluster_role.paths import needed_paths
 from ..cluster_role.waiting_data import waiting_services
 from ..engine_role.joining_engines import joins_with_taken_port
 from ..entries import names, present
-from ..firewall_role.limits import limit_requests
-from ..firewall_role.moved_ports import leaving_ports
+from ..firewall_role.kept_limits import leaving_ports
+from ..firewall_role.needs import limit_requests
 from ..firewall_role.tasks import future_managers
 from ..floating_role.tasks import share
 from ..networks_role.requested import defined_network, overlay_subnets, requested_ingress, stack_networks, swarm_networks

@@ -49,7 +49,7 @@ def install_job_timers(run: Run) -> Json | None:
     pruned = []
     if run.selects("stacks"):
         services += acting.stack_services
-        pruned = [stack["name"] for stack in acting.stacks_list if stack.get("prune") or stack.get("state") == "absent"]
+        pruned = [stack["name"] for stack in acting.stacks_list if stack.get("prune") is not False or stack.get("state") == "absent"]
     scheduled = schedules(services)
     unchanged = [service["name"] for service in services if _keeps_labels(service)]
     exclusive: Json = {"exclusive": False}
@@ -80,7 +80,7 @@ def omitted_timers(run: Run) -> list[str]:
 
 
 def _keeps_labels(service: Json) -> bool:
-    return service.get("labels") is None and not service.get("exact") and service.get("state") != "absent"
+    return service.get("labels") is None and service.get("state") != "absent"
 
 
 @decision()

@@ -23,6 +23,7 @@ from ..exclusive import exclusive_options
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
+from ..whole_entries import with_definer
 from .ports import listeners_option
 
 USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
@@ -84,7 +85,7 @@ def services_options(run: Run) -> Json | None:
     warned = {"_warned": True} if _first_phase(run) == {"role": "services", "tasks": "update"} else {}
     return {
         **warned,
-        "services": own.services_list,
+        "services": with_definer(run, "services_list", own.services_list),
         "planned": {**planned_objects(run), **newest},
         **_references(run, "services"),
         **_tests(run),
