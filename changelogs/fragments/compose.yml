@@ -22,6 +22,12 @@ breaking_changes:
   - >-
     ``validate`` fails for two hosts with the same address, a misspelled network driver, encryption with two interfaces, and an entry that defines a
     service of a stack again. Correct the line that the message names.
+  - >-
+    An overlay network with a driver option such as ``encrypt`` or ``secure`` is refused, since Docker ignores it and sends cleartext. Delete the
+    option. To encrypt the network, write ``encrypted: true`` and ``replace: rolling``.
+  - >-
+    An env file or a template that is not in UTF-8, also only in a comment, fails with "is not text in UTF-8". So does a Compose file in UTF-32, in
+    UTF-16 without a byte order mark, or with Ctrl-Z at its end. Save the file as UTF-8.
 minor_changes:
   - >-
     Compose files give no warnings. ``build``, ``container_name``, ``links``, an unused secret without a file, and a value of ``keep_env`` that

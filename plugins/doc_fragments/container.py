@@ -318,7 +318,8 @@ options:
   containers:
     description:
       - The containers of this host. They start in the order of the list.
-      - Options that are not set stay unchanged, also if the container is recreated. Lists and dictionaries replace the existing ones.
+      - Without O(containers[].exact), options that are not set stay unchanged, also if the container is recreated. Lists and dictionaries
+        replace the existing ones.
         An option with suboptions, such as C(limits), changes only those that it has.
       - Durations need a unit, such as V(10s). Sizes are bytes, or have a unit, such as V(512M).
     type: list
@@ -337,6 +338,17 @@ options:
         type: str
         choices: [present, stopped, absent]
         default: present
+      exact:
+        description:
+          - Whether the entry, which needs an image, defines the whole container. Options that are not set then get their defaults.
+          - In the task of a module, the default is V(false). In the inventory and in the role, an entry with O(containers[].image) is
+            exact, but it needs V(true) to remove settings from a container that it has not created.
+        type: bool
+        version_added: 2.0.0
+      _defined_by:
+        description: Private. The entry is exact, and is from the inventory or from a play.
+        type: str
+        version_added: 2.0.0
       recreate:
         description:
           - Allow the module to recreate the container if it differs, although this collection has not created it.

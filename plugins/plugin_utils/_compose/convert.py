@@ -52,6 +52,8 @@ class Stack:
     """The services that must be healthy or completed before each service starts."""
     keep_previous: bool = True
     """Whether `prune` leaves what a rollback of a service needs."""
+    inactive: tuple[str, ...] = ()
+    """The services that no active profile has."""
     source_fixes: Mapping[str, str] = field(default_factory=dict)
     """The fix for each source of a bind mount that the user has probably not meant."""
 
@@ -82,6 +84,7 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         names,
         problems=not_accepted(doubts, ignored),
         dependencies=_dependencies(project),
+        inactive=tuple(f"{project.name}_{name}" for name in project.inactive),
     )
 
 

@@ -19,7 +19,7 @@ from .interpolate import Incomplete, substitute
 from .model import NOT_TEXT, Place
 
 _BLANK = "[ \t\v\f\x85\xa0]"
-_BETWEEN = re.compile(r"[\s\ufeff]+|#[^\n]*")
+_BETWEEN = re.compile(r"\s+|#[^\n]*")
 _NAME = re.compile(rf"(?:export{_BLANK}+(?![\s=:]))?([\w.\-\[\]]*){_BLANK}*(?:([=:]){_BLANK}*|$)", re.MULTILINE)
 _MEANT_FOR_COMPOSE = re.compile(r"""^['"\s]| #|\s$""")
 _QUOTE_OR_ESCAPE = {quote: re.compile(rf"\\.|({quote})", re.DOTALL) for quote in "'\""}
@@ -134,14 +134,14 @@ def _line_that_is_not_raw(text: str) -> int:
 
 def _raw_lines(text: str) -> Iterator[tuple[int, str, str | None]]:
     for line, written in enumerate(text.split("\n"), 1):
-        name, equals, value = written.lstrip("\ufeff").lstrip().partition("=")
+        name, equals, value = written.lstrip().partition("=")
         if (name or equals) and not name.startswith("#"):
             # spaces at the end of a line are not visible in an editor
             yield line, name if equals else name.rstrip(), value if equals else None
 
 
 def _checked(value: str, line: int, place: Place) -> str:
-    """Return the value if its encoding is valid. Only comments can have any encoding."""
+    """Return the value if a variable can have it."""
     if NOT_TEXT.search(value):
         raise place.at(line).error(f"line {line} is not text in UTF-8. Save the file as UTF-8.")
     return value

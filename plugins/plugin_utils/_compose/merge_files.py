@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import errno
 import posixpath
 from collections import ChainMap
 from collections.abc import Mapping, Sequence
@@ -46,7 +47,8 @@ class Texts:
             except OSError as error:
                 if isinstance(error, (FileNotFoundError, IsADirectoryError, NotADirectoryError)) and not required:
                     return ""
-                raise place.error(f"the file {path} cannot be read: {error.strerror or error}. Check its path.") from None
+                fix = "Save the file as UTF-8" if error.errno == errno.EILSEQ else "Check its path"
+                raise place.error(f"the file {path} cannot be read: {error.strerror or error}. {fix}.") from None
             place.tally.count(place, characters=len(self._texts[path]))
         return self._texts[path]
 

@@ -20,8 +20,8 @@ from ...module_utils._base.core.errors import InvalidOptions, SwarmError
 from .inserted import Inserted
 from .limits import EXPANDED, MAX_DOCUMENTS, MAX_MESSAGES, MAX_TEXT, MAX_VALUES, MIB
 
-NOT_TEXT = re.compile("[\0\ud800-\udfff]")
-"""Characters that no environment variable can have. Surrogates stand for bytes that are not UTF-8."""
+NOT_TEXT = re.compile("[\0\x1a\ufeff\ud800-\udfff]")
+"""Characters of other encodings, and what joined files keep of them. Surrogates stand for bytes that are not UTF-8."""
 SUFFIX = ".j2"
 """Compose files and env files with this ending are Jinja templates."""
 TEMPLATE, DECRYPT = "x-template", "x-decrypt"
@@ -63,6 +63,8 @@ class Project:
     secrets: Section = field(repr=False)
     doubts: tuple[Message, ...] = ()
     """What is valid, but probably not meant. The project has the values that Docker would take."""
+    inactive: tuple[str, ...] = ()
+    """The services that no active profile has."""
 
     def message(self, path: str, text: str, accepted_by: str = "") -> Message:
         """Return a message about the option at a path, which any of the files can have."""

@@ -25,7 +25,7 @@ def stack_options() -> dict[str, Any]:
         "env": {"type": "dict", "default": {}},
         "keep_env": {"type": "list", "elements": "str"},
         "profiles": {"type": "list", "elements": "str", "default": []},
-        "prune": {"type": "bool", "default": False},
+        "prune": {"type": "bool"},
         "ignore": {"type": "list", "elements": "str", "default": []},
         "team": {"type": "str"},
         "on_failure": {"type": "str", "choices": POLICIES, "default": "fail"},

@@ -65,7 +65,7 @@ def build_project(
     errors.check()
     check_shell_paths(services, defaults, files.variables, place)
     project = Project(files.variables[NAME], services, sections["networks"], sections["volumes"], sections["configs"], sections["secrets"])
-    return replace(project, doubts=doubts_in_use(project, tally))
+    return replace(project, doubts=doubts_in_use(project, tally), inactive=tuple(inactive))
 
 
 def _check_lost_defaults(files: Files, dotenv: Place, uses_profiles: bool) -> None:

@@ -2,25 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the files of stacks on the controller, however an editor has saved them, and never more of them than the limits allow."""
+"""Reads the files of stacks on the controller, and never more of them than the limits allow."""
 
 from __future__ import annotations
 
-import codecs
 import errno
+import io
 import os
 import stat
+
+from yaml.reader import Reader, ReaderError
 
 from .._runtime.vault import plain_content
 from .limits import MAX_FILE, MIB
 
-_MARKS = {
-    codecs.BOM_UTF32_LE: "utf-32",
-    codecs.BOM_UTF32_BE: "utf-32",
-    codecs.BOM_UTF16_LE: "utf-16",
-    codecs.BOM_UTF16_BE: "utf-16",
-    codecs.BOM_UTF8: "utf-8-sig",
-}
+YAML = (".yml", ".yaml", ".json")
 
 
 def read_bytes(path: str) -> bytes:
@@ -40,22 +36,16 @@ def read_bytes(path: str) -> bytes:
 
 
 def read_text(path: str) -> str:
-    """Return the text of a file, decrypted, and with the line ends of Linux. Raises OSError or SwarmError.
-
-    Bytes that are not UTF-8 become surrogates, so that the parsers can report their line.
-    """
+    """Return the text of a file, decrypted, and with the line ends of Linux. Raises OSError or SwarmError."""
     content = plain_content(read_bytes(path), path)
-    # Compose files and env files begin with an ASCII character, which has a zero byte in UTF-16
-    unmarked = {0: "utf-16-be", 1: "utf-16-le"}.get(content.find(0, 0, 2), "utf-8")
-    encoding = next((name for mark, name in _MARKS.items() if content.startswith(mark)), unmarked)
     try:
-        text = content.decode(encoding)
-    except UnicodeDecodeError:
-        text = content.decode("utf-8-sig", "surrogateescape")
+        text = Reader(content).prefix(len(content)).rstrip("\0") if path.endswith(YAML) else content.decode("utf-8-sig")
+    except (ReaderError, UnicodeDecodeError) as error:
+        line = content.count(b"\n", 0, error.position if isinstance(error, ReaderError) else error.start) + 1
+        raise OSError(errno.EILSEQ, f"line {line} is not text in UTF-8 ({error.reason})") from None
     return with_linux_line_ends(text)
 
 
 def with_linux_line_ends(text: str) -> str:
-    """Return the text without the marks and the line ends of other systems."""
-    # `copy` of Windows ends a file with Ctrl-Z
-    return text.removeprefix("\ufeff").removesuffix("\x1a").replace("\r\n", "\n").replace("\r", "\n")
+    """Return a text as Python reads it from a file. PyYAML and Jinja keep a byte order mark."""
+    return io.StringIO(text.removeprefix("\ufeff"), newline=None).read()

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils._cluster.nodes.stale import MANAGER_ADDRESS
+from .._compose.schema import resembles_encrypted
 
 BOOLEAN = "YAML reads this value as a boolean, whose text is True or False. Put it in quotes, or add `| string` to its template."
 STATUS = (
@@ -22,6 +23,15 @@ STATUS = (
     ("object",),
 )
 """What the modules return beside the options of services, networks, nodes, and secrets or configs."""
+
+
+def ignored_encryption(entry: Mapping[str, Any], options: Mapping[str, Any]) -> str:
+    """Return the problem of an overlay network with a driver option such as `encrypt`, which Docker stores and ignores."""
+    driver_opts = entry.get("driver_opts")
+    if "encrypted" not in options or entry.get("driver") not in (None, "overlay") or not isinstance(driver_opts, Mapping):
+        return ""
+    name = next((name for name in map(str, driver_opts) if resembles_encrypted(name)), "")
+    return name and f"the driver option {name} does not encrypt the network. Remove it, and write `encrypted: true`."
 
 
 def without_status(entry: Mapping[str, Any], options: Mapping[str, Any]) -> Mapping[str, Any]:

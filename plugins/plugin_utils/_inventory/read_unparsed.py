@@ -23,6 +23,7 @@ from ...module_utils._base.core.errors import SwarmError, sentence
 from ...module_utils._services.secret_rotation.plan import GIT_CRYPT_HEADER
 from .._compose.read_files import read_bytes, read_text
 from .._runtime.loaded_inventory import LoadedInventory, error_line
+from .._runtime.vault import plain_content
 from .file_kinds import COPY, NOT_IN_USE, OUR_GROUPS, SECTIONS, SUFFIXES, content, keys, meant_parser, pairs, yaml_groups, yaml_root
 from .gaps import SETTING, Gap, is_ignored, pattern_for
 from .names import one_typo
@@ -88,7 +89,7 @@ def _refused(inventory: LoadedInventory, path: str, swarm: set[str]) -> Iterator
         if is_expected and (is_named or file.suffix in SUFFIXES):
             yield unreadable._replace(stops=is_named or (is_direct and bool(file.suffix)))
         return
-    text = read_text(path)
+    text = _ascii_text(path)
     parser = meant_parser(path, text, swarm)
     # on some file systems, each file is executable
     if os.access(path, os.X_OK) and text.startswith(("#!", "\x7fELF")):
@@ -102,11 +103,16 @@ def _refused(inventory: LoadedInventory, path: str, swarm: set[str]) -> Iterator
         yield from _parser_problem(inventory, path, parser or PARSERS.get(file.suffix, "ini"), stops)
 
 
+def _ascii_text(path: str) -> str:
+    """Return the words that show what a file is meant for. Its encoding can be the reason why Ansible has refused it."""
+    return re.sub(rb"[\0\r\x80-\xff]", b"", plain_content(read_bytes(path), path)).decode()
+
+
 def _unreadable(path: str) -> Gap | None:
     try:
         if read_bytes(path).startswith(GIT_CRYPT_HEADER):
             return Gap(path, "the file is encrypted. Run `git-crypt unlock`.", is_locked=True)
-        read_text(path)
+        _ascii_text(path)
     except OSError as error:
         return Gap(path, f"Ansible cannot read this inventory source: {error.strerror}. Check its path and its permissions.")
     except SwarmError as error:

@@ -66,7 +66,7 @@ class _Text:
     """A file, or the value of `-e`."""
 
     def __init__(self, text: str) -> None:
-        self.text = text.lstrip("\ufeff")
+        self.text = text
         self.merges = "<<" in text
         self._lines = self.text.splitlines()
         self._pairs: dict[int, dict[Any, tuple[str, Any]]] = {}
@@ -198,7 +198,7 @@ class Sources:
 
 @lru_cache(maxsize=16)
 def _file(content: bytes) -> _Text:
-    return _Text(decrypted(content).decode(errors="replace"))
+    return _Text(decrypted(content).decode("utf-8-sig", "replace"))
 
 
 @lru_cache(maxsize=4096)

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import codecs
 from pathlib import Path
 
 from ansible.errors import AnsibleError
@@ -15,18 +14,19 @@ from ...module_utils._services.secrets.model import VAULT_HEADER
 from .ansible_internals import decrypted, has_vault_password
 
 PASSWORD_OPTIONS = "--ask-vault-pass, --vault-password-file or --vault-id"
+HEADER_BYTES = 32
 
 
 def is_vault(content: bytes) -> bool:
     """Return whether Ansible Vault encrypted the content. An editor can have added a byte order mark."""
-    return content.removeprefix(codecs.BOM_UTF8).startswith(VAULT_HEADER)
+    return content[:HEADER_BYTES].decode("utf-8-sig", "replace").startswith(VAULT_HEADER.decode())
 
 
 def is_vault_file(path: str) -> bool:
     """Return whether Ansible Vault encrypted a file. False if it cannot be read, which the code that needs its content reports."""
     try:
         with Path(path).open("rb") as file:
-            return is_vault(file.read(len(codecs.BOM_UTF8 + VAULT_HEADER)))
+            return is_vault(file.read(HEADER_BYTES))
     except OSError:
         return False
 
@@ -39,7 +39,7 @@ def plain_content(content: bytes, where: str, noun: str = "file") -> bytes:
     if not has_vault_password():
         raise SwarmError(f"{problem}, and this run has no vault password. Add {PASSWORD_OPTIONS}.")
     try:
-        plain = decrypted(content.removeprefix(codecs.BOM_UTF8))
+        plain = decrypted(content.decode("utf-8-sig", "replace").encode())
     except AnsibleError:
         plain = content
     if plain == content:

@@ -1,12 +1,13 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compose files and env files give the same stack, however an editor has saved them."""
+"""Compose files and env files give the same stack, with any line ends. Another encoding gets a message."""
 
 from __future__ import annotations
 
 import codecs
 import os
+import re
 from collections.abc import Callable
 from pathlib import Path
 
@@ -41,12 +42,6 @@ SAVED: dict[str, Callable[[str], bytes]] = {
     "no line end at the end": lambda text: text.rstrip().encode(),
     "CR at the end": lambda text: text.rstrip().encode() + b"\r",
     "blank lines around": lambda text: f"\n \n{text}\n  \n".encode(),
-    "Ctrl-Z at the end": lambda text: text.encode() + b"\x1a",
-    "PowerShell": lambda text: codecs.BOM_UTF16_LE + text.replace("\n", "\r\n").encode("utf-16-le"),
-    "UTF-16 BE": lambda text: codecs.BOM_UTF16_BE + text.encode("utf-16-be"),
-    "UTF-16 LE without BOM": lambda text: text.encode("utf-16-le"),
-    "UTF-16 BE without BOM": lambda text: text.encode("utf-16-be"),
-    "UTF-32": lambda text: text.encode("utf-32"),
 }
 
 
@@ -57,11 +52,23 @@ def test_saved_files_give_the_same_service(tmp_path: Path, save: Callable[[str],
     assert (container["Image"], container["Env"]) == ("shop:1.10", ENV)
 
 
-@pytest.mark.parametrize(("name", "line"), [("compose.yml", 1), (".env", 4), ("raw.env", 3), ("quoted.env", 3)])
-def test_code_page_is_not_guessed(tmp_path: Path, name: str, line: int) -> None:
-    (problem,) = map(str, load_folder(tmp_path, {**FILES, name: FILES[name].encode("cp1252")}).problems)
-    assert problem.startswith(f"{tmp_path / name}: line {line} ")
-    assert problem.endswith("Save the file as UTF-8.")
+@pytest.mark.parametrize("mark", [codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE])
+def test_yaml_can_be_in_utf_16(tmp_path: Path, mark: bytes) -> None:
+    saved = mark + FILES["compose.yml"].replace("\n", "\r\n").encode("utf-16-le" if mark == codecs.BOM_UTF16_LE else "utf-16-be")
+    assert specs(load_folder(tmp_path, {**FILES, "compose.yml": saved}))["s_web"]["TaskTemplate"]["ContainerSpec"]["Env"] == ENV
+
+
+@pytest.mark.parametrize("encoding", ["cp1252", "utf-32", "utf-16-le"])
+@pytest.mark.parametrize("name", FILES)
+def test_an_encoding_is_not_guessed(tmp_path: Path, name: str, encoding: str) -> None:
+    (problem,) = map(str, load_folder(tmp_path, {**FILES, name: FILES[name].encode(encoding)}).problems)
+    assert re.search(rf"{tmp_path / name} cannot be read: line \d is not text in UTF-8 \(.+\). Save the file as UTF-8.$", problem)
+
+
+@pytest.mark.parametrize("content", [b"A=1\x1a", b"A=1\n\xef\xbb\xbfB=2", "A=1".encode("utf-16-le"), "A=1".encode("utf-16")])
+def test_no_mark_becomes_a_part_of_a_variable(tmp_path: Path, content: bytes) -> None:
+    (problem,) = map(str, load_folder(tmp_path, {**FILES, "raw.env": content}).problems)
+    assert "raw.env" in problem and problem.endswith("Save the file as UTF-8.")
 
 
 def test_content_of_a_secret_stays_as_it_is(tmp_path: Path) -> None:

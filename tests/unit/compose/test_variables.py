@@ -81,7 +81,7 @@ def parsed(text: str, place: Place | None = None) -> dict[str, str]:
 
 
 def test_parse_env_file() -> None:
-    assert parsed("\ufeff" + ENV_FILE) == {
+    assert parsed(ENV_FILE) == {
         "VAR": "VAL",
         "HASH": "VAL# no comment",
         "SPACED": "two words",

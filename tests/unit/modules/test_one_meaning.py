@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -77,6 +78,16 @@ def test_a_short_form_has_one_meaning(module, option, short, long):
     parsed = in_inventory({option: short}, module)
     assert entry[option] == parsed.value[0][option] == long
     assert parsed.problems == ()
+
+
+@pytest.mark.parametrize(
+    ("driver", "option", "is_refused"), [("overlay", "encrypt", True), ("overlay", "dsr", False), ("weave", "secure", False)]
+)
+def test_a_driver_option_that_only_resembles_encrypted_is_refused(driver, option, is_refused):
+    options = {"driver": driver, "driver_opts": {option: "true"}}
+    assert ("write `encrypted: true`" in str(in_inventory(options, "networks").problems)) is is_refused
+    with pytest.raises(SwarmError, match="write `encrypted: true`") if is_refused else nullcontext():
+        long_forms("networks", {"networks": [{"name": "web", **options}]})
 
 
 @pytest.mark.parametrize("module", ["ingress_network", "gwbridge"])

@@ -65,6 +65,13 @@ def test_a_broken_file_is_named_with_its_reason(name: str, text: str, words: str
     assert folder_with(name, text).problems == []
 
 
+def test_an_inventory_file_in_utf_16_is_not_skipped() -> None:
+    Path("inventory").mkdir()
+    Path("inventory/workers").write_text("[swarm_workers]\nw3 ansible_host=192.0.2.14\n", encoding="utf-16")
+    (problem,) = folder_with("notes.txt", "").problems
+    assert problem.startswith("inventory/workers: the file begins with a byte order mark.")
+
+
 @pytest.mark.parametrize(
     ("name", "text", "words"),
     [
