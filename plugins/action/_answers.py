@@ -24,11 +24,9 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import LOST
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.wording import list_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import (
     BLOCKED,
     FAILED,
-    UNSENT,
     Answer,
     Baseline,
     describe,
@@ -50,6 +48,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     silent_lines,
     with_rollback,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.verification import resumed_note, unverified_services
@@ -57,10 +56,12 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CHECKS_COMPARED, CHECKS_NOTES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import answers as rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import released_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.demands import demanding_note
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.early_checks import is_settled, kept_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.failed_checks import (
     compared_services,
     end_with_failed_checks,
+    release_of,
     release_of_role,
     released_services,
     services_to_verify,
@@ -168,7 +169,7 @@ class ActionModule(ActionBase):
         request = self._request()
         if options.get("errand"):
             remote_check = RemoteCheck.read(options["errand"])
-            results = self._await_services(replace(request, remote_check=remote_check))
+            results = self._await_services(replace(request, remote_check=remote_check), began=options["errand"].get("began"))
             return {"check_results": results.shown()}
         if options.get("collect"):
             return self._collect(request)
@@ -187,7 +188,7 @@ class ActionModule(ActionBase):
         if self._step != COMPARE:
             return rules.first_request(self._run, ports=self._step == NOTE)
         baseline = self._baseline()
-        request = rules.comparing_request(self._run, baseline, bool(self._task.args.get("removes_nodes")))
+        request = rules.comparing_request(self._run, self._demanding(baseline), bool(self._task.args.get("removes_nodes")))
         if self._judges_release:
             request = released_ports.with_released_ports(self._run, request)
         elif self._scope == WHOLE_RUN and baseline.stopped:
@@ -204,9 +205,14 @@ class ActionModule(ActionBase):
         baseline = with_stored_baseline(self._run, CheckResults.read(self._notes[self._scope]))
         return resumed_note(self._run, baseline) if self._judges_release else baseline
 
+    def _demanding(self, baseline: CheckResults) -> CheckResults:
+        has_release = self._judges_release and self._step == COMPARE
+        return demanding_note(self._run, baseline, release_of(self._run) if has_release else Release())
+
     def _check_all(self, request: CheckRequest) -> Json:
         """Ask from the manager and from the controller."""
-        deadline = time.monotonic() + request.seconds
+        began = time.monotonic()
+        deadline = began + request.seconds
         # if the URLs answer at once, the same run of the module can record the verification
         urls = self._ask_urls(request, rules.expected_services(self._run, request.before), 0) if request.before else []
         urls_work = request.before is not None and not rules.worse_answers(request.before, urls)
@@ -214,7 +220,7 @@ class ActionModule(ActionBase):
         try:
             results = CheckResults()
             if self._run.live_manager:
-                results = self._await_services(replace(request, verifies=verifies), self._early_results(request), is_last=urls_work)
+                results = self._await_services(replace(request, verifies=verifies), self._early_results(request), urls_work, began)
         except SwarmError as error:
             if self._step == COMPARE:
                 raise
@@ -227,10 +233,12 @@ class ActionModule(ActionBase):
         answers = [*results.answers, *urls]
         silent_ports = list(results.silent_ports)
         remote_checks = []
+        # the other nodes wait for a slow program until the same deadline, unless the run fails anyway
+        waiting = {"began": began} if request.before and not rules.worse_answers(request.before, results.answers) else {}
         for remote_check in results.remote_checks:
             host = rules.remote_check_host(self._run, remote_check)
             if host:
-                remote_checks.append({"host": host, "caller": self._run.caller, **asdict(remote_check)})
+                remote_checks.append({"host": host, "caller": self._run.caller, **waiting, **asdict(remote_check)})
             else:
                 answers += rules.unsent(remote_check, f"the inventory has no host for the node {remote_check.hostname}")
                 silent_ports += remote_check.silent_ports
@@ -278,9 +286,8 @@ class ActionModule(ActionBase):
             results = rules.check_results(baseline.answers)
             failing = describe(answer for answer in results if answer.state in (FAILED, BLOCKED))
             return {"found": show_answers(results), "failing": failing}
-        tolerated = set(rules.demanding_note(self._run, self._baseline()).answers)
-        requires_ports = self._judges_release and rules.requires_answer(self._run)
-        warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed, requires_ports))
+        tolerated = set(self._demanding(self._baseline()).answers)
+        warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed))
         return {}
 
     def _judge(self, request: CheckRequest, answers: list[Answer], silent_ports: Sequence[SilentPort], verified: bool) -> Json:
@@ -297,9 +304,12 @@ class ActionModule(ActionBase):
             failed = [answer for answer in failed if answer.name in relevant or answer.name not in urls]
         if failed:
             return self._fail(request, failed, replace(now, answers=answers, silent_ports=silent_ports))
-        dead = released_ports.failing_ports(request, silent_ports)
+        if any(port.listens for port in request.failing_ports(silent_ports)):
+            # the program can have begun to listen after the last request
+            silent_ports = released_ports.still_silent(before, silent_ports, self._await_services(request))
+        dead = request.failing_ports(silent_ports)
         if dead:
-            broken = released_ports.broken_services(before, dead)
+            broken = released_ports.broken_services(self._baseline(), dead)
             return self._end_release(released_ports.failure_message(with_rollback(dead, stopped_by_rollback(self._run, broken))), broken)
         if not verified and self._services_to_verify():
             self._ask_services(CheckRequest(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
@@ -368,10 +378,12 @@ class ActionModule(ActionBase):
         result: Json = self._execute_module("meshwork.swarm.services", arguments, task_vars=self._variables)
         return result
 
-    def _await_services(self, request: CheckRequest, early: CheckResults | None = None, is_last: bool = False) -> CheckResults:
+    def _await_services(
+        self, request: CheckRequest, early: CheckResults | None = None, is_last: bool = False, began: float | None = None
+    ) -> CheckResults:
         """Run the module until nothing is worse or the time is over. It cannot print while it waits, so it runs several times.
 
-        The `early` results count as its first run.
+        The `early` results count as its first run. The time of a program that listens nowhere counts from when the comparison `began`.
         """
         rounds: list[CheckResults] = []
 
@@ -384,17 +396,14 @@ class ActionModule(ActionBase):
             return rounds[-1].answers
 
         answers = await_aloud(ask, request.before, request.seconds)
-        dead = released_ports.failing_ports(request, rounds[-1].all_silent_ports)
-        if request.remote_check:
-            # the manager has waited for the ports that it can reach
-            dead = [port for port in dead if port.state == UNSENT]
         overruled = set(rounds[-1].overruled)
+        dead = request.failing_ports(rounds[-1].all_silent_ports)
         if dead and request.before and not rules.worse_answers(request.before, answers):
-            remaining = released_ports.seconds_to_answer(self._run, request, dead) - request.answer_seconds
-            if remaining > 0:
-                names = list_names([port.name for port in dead])
-                Display().display(f"No answer after {request.answer_seconds:g} s from {names}. Waiting for up to {remaining:.0f} s more.")
-                rounds.append(self._ask_services(replace(request, answer_seconds=remaining)))
+            elapsed = None if began is None else time.monotonic() - began
+            longer, line = released_ports.longer_wait(self._run, request, dead, elapsed)
+            if line:
+                Display().display(line)
+                rounds.append(self._ask_services(longer))
                 overruled |= rounds[-1].changed_since(rounds[-2]).intersection(port.service for port in dead)
         released_ports.check_other_clients(request, {*overruled, *rounds[-1].overruled})
         return rounds[-1]

@@ -12,7 +12,7 @@ from ...module_utils._services.http_checks.check_results import CheckResults
 from ...module_utils._services.rollout.unverified import Unverified, before_releases
 from .._model.run import Run
 from .._roles.checks_role.answers import is_role_release
-from .._roles.checks_role.failed_checks import release_of_role
+from .._roles.checks_role.failed_checks import release_of, release_of_role
 from .host_results import host_results
 
 
@@ -23,7 +23,8 @@ def unverified_services(run: Run) -> list[str]:
 
 def resumed_note(run: Run, note: CheckResults) -> CheckResults:
     """Return the note of a run with the answers from before the unverified releases."""
-    return replace(note, answers=before_releases(note.answers, _planned_records(run)), unverified=unverified_services(run))
+    unverified = sorted({*unverified_services(run), *release_of(run).resumed})
+    return replace(note, answers=before_releases(note.answers, _planned_records(run)), unverified=unverified)
 
 
 def _planned_records(run: Run) -> dict[str, Unverified]:

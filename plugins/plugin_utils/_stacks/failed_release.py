@@ -16,9 +16,8 @@ from typing import Any
 
 from ...module_utils._base.core.errors import sentence
 from ...module_utils._base.core.table import Json
-from ...module_utils._base.core.wording import list_names
 from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
-from ...module_utils._services.rollout.release import Holding, Release
+from ...module_utils._services.rollout.release import Release
 from .._compose.options import DEPLOY_OPTIONS
 from .._runtime.results import merge_results
 
@@ -87,7 +86,6 @@ def end_failed_release(
     gone = {*release.returned, *release.failed, *reverted.returned, *reverted.removed}
     staying = [name for name in (*release.updated, *release.created, *release.scheduled, *release.resumed) if name not in gone]
     lines += _outcome_lines(release, reverted, staying)
-    lines += _data_lines(release, reverted, {name for group in groups.values() for name in group})
     # the earlier release is no help if it had the same fault
     is_worse = failing is None or bool(failing)
     # nor does it help a service that it did not have
@@ -118,31 +116,6 @@ def _outcome_lines(release: Release, reverted: Release, staying: Sequence[str]) 
     return [f"{heading}: {', '.join(sorted(set(names)))}." for heading, names in outcomes.items() if names]
 
 
-def _data_lines(release: Release, reverted: Release, returning: Collection[str]) -> list[str]:
-    """Say what has become of the new services with data, among those that are `returning`."""
-    lines = []
-    for new in (new for new in release.holdings if new["data"]):
-        name, data = new["service"], list_names(new["data"])
-        if name in reverted.removed:
-            lines.append(
-                f"Service {name}: the rollback needed its {list_names(_needed_again(new, release, returning))}. Its data stays in {data}, "
-                "and can be an incomplete initialization. Check it before the next deploy, since a program does not repeat its first start."
-            )
-        elif name in returning:
-            shared = "Its aliases or labels can still bring it requests. " if new["can_share_traffic"] else ""
-            lines.append(
-                f"Service {name} is new and is left running, because its first start may still write to {data}. "
-                f"{shared}If you do not need it: docker service rm {name}"
-            )
-    return lines
-
-
-def _needed_again(new: Holding, release: Release, returning: Collection[str]) -> list[str]:
-    """Return the ports, aliases and mounts that a new service has taken over from those that are `returning`."""
-    needed = {part for old in release.given_up if old["service"] in returning for part in old["in_use"]}
-    return sorted(needed.intersection(new["in_use"]))
-
-
 def _reach_of_rollback_all(release: Release, stacks: Sequence[Collection[str]], failing: Collection[str] | None) -> set[str]:
     """Return the services that `rollback_all` would roll back. It needs a service of their stack that has changed and failed."""
     changed = {*release.updated, *release.created, *release.jobs}
@@ -171,26 +144,13 @@ def _job_options(release: Release, stack: str, group: Collection[str]) -> Json:
     return {"services": [{"name": name, "stack": stack, "_earlier_release": True} for name in names], "_roll_back": [], "_warned": True}
 
 
-def _kept(release: Release, group: Collection[str]) -> set[str]:
-    """Return the new services that a rollback of their group leaves running.
-
-    A database that is stopped in its first start later runs with a part of its data, and without an error. So does one that loses the
-    service from which it imports. But a service without data can be the successor of a stopped one, and would do its work a second time.
-    Or it can get the requests of a restored one.
-    """
-    can_stay = [new for new in release.holdings if new["service"] in group and not _needed_again(new, release, group)]
-    with_data = {new["service"] for new in can_stay if new["data"]}
-    if not with_data or set(release.stopped).intersection(group):
-        return with_data
-    return with_data | {new["service"] for new in can_stay if not new["can_share_traffic"]}.difference(release.failed)
-
-
 def _rollback_options(release: Release, stack: str, group: Collection[str]) -> Json:
     """Return the options of the module `services` that undo the release for a group, the last change first."""
     updated = [name for name in dict.fromkeys(reversed(release.updated)) if name in group]
     removals = []
     # A first release has nothing to return to, and a new service can be the successor of a removed one.
     if updated and not release.removed:
-        kept = _kept(release, group)
-        removals = [{"name": name, "state": "absent", "stack": stack} for name in release.created if name in group and name not in kept]
+        # the plan allows a new service with data only beside updates of our own labels
+        new = [name for name in release.created if name in group and name not in release.with_data]
+        removals = [{"name": name, "state": "absent", "stack": stack} for name in new]
     return {"services": removals, "_roll_back": [name for name in updated if name not in release.returned]}

@@ -25,17 +25,19 @@ def planned(shop):
     return step
 
 
-def assert_only_warns(shop, tag, reason):
+def assert_fails_without_rollback(shop, tag, reason):
     shop.has_database = False
     spec = shop.document()["Spec"]
 
     result = shop.deploy(tag)
 
-    assert not result["failed"]
+    assert result["failed"] and "did not pass before this run either" in result["msg"]
     assert shop.document()["Spec"] == spec
-    assert planned(shop)["description"].endswith(f"Remove that record without a rollback, because {reason}")
+    assert planned(shop)["description"].endswith(f"The run does not roll it back, because {reason}")
     assert not planned(shop).get("impact")
-    assert any("did not pass before this run either" in warning for warning in shop.run_module.warnings)
+    assert shop.deploy(tag)["failed"]
+    shop.has_database = True
+    assert not shop.deploy(tag)["failed"]
     assert shop.configs() == ()
 
 
@@ -43,7 +45,7 @@ def test_later_releases_of_another_client_stay_while_the_database_is_down(shop):
     shop.cancel("2")
     shop.update_container_by_hand(Image="web:3")
     shop.update_by_hand(Labels={**shop.document()["Spec"]["Labels"], "com.docker.stack.image": "web:3"})
-    assert_only_warns(shop, "3", "the service has changed since")
+    assert_fails_without_rollback(shop, "3", "the service has changed since")
 
 
 def test_a_hotfix_keeps_its_password_and_its_replicas(shop):
@@ -51,20 +53,20 @@ def test_a_hotfix_keeps_its_password_and_its_replicas(shop):
     shop.update_container_by_hand(Env=["DB_PASSWORD=second"])
     shop.scale_by_hand(2)
     shop.web["environment"] = {"DB_PASSWORD": "second"}
-    assert_only_warns(shop, "2", "the service has changed since")
+    assert_fails_without_rollback(shop, "2", "the service has changed since")
 
 
-def test_a_change_outside_of_the_tasks_also_ends_the_record(shop):
+def test_a_change_outside_of_the_tasks_also_ends_the_way_back(shop):
     shop.cancel("2")
     shop.update_by_hand(Labels={**shop.document()["Spec"]["Labels"], "route": "new"})
     shop.web["deploy"]["labels"]["route"] = "new"
-    assert_only_warns(shop, "2", "the service has changed since")
+    assert_fails_without_rollback(shop, "2", "the service has changed since")
 
 
 def test_a_record_of_yesterday_rolls_nothing_back(shop):
     shop.cancel("2")
     shop.wait(hours=25)
-    assert_only_warns(shop, "2", "it is older than a day")
+    assert_fails_without_rollback(shop, "2", "it is older than a day")
 
 
 @pytest.mark.parametrize("is_old", [False, True])
@@ -94,7 +96,7 @@ def test_the_plan_names_the_time_and_the_target_without_a_secret(shop):
 def test_the_plan_of_a_new_release_names_a_target_before_the_current_one(shop):
     shop.cancel("bad")
     result = shop.deploy("bad2")
-    assert shop.plans["stack_services"]["warnings"][-1].endswith("the run rolls back to web:1.")
+    assert planned(shop)["impact"].endswith("rolls it back to web:1")
     assert "to its last working version, web:1" in result["msg"]
 
 

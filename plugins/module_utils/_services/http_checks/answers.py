@@ -95,7 +95,9 @@ class Baseline:
         self._published: set[tuple[int, str]] = set()
         self._targets: set[tuple[int, str]] = set()
         self._partial: set[str] = set()
+        self._target_of: dict[str, int] = {}
         for answer in answers:
+            self._target_of[answer.name] = answer.target_port
             if answer.is_partial:
                 self._partial.add(answer.service or answer.name)
             if answer.state == PASSED:
@@ -119,8 +121,14 @@ class Baseline:
             return False
         return (answer.published_port, answer.node) in self._published or (answer.target_port, answer.service) in self._targets
 
+    def has_new_target(self, answer: Answer) -> bool:
+        """Return whether a port leads to another target port than before. It is then tested as a new one."""
+        return self._target_of.get(answer.name, answer.target_port) != answer.target_port
+
     def must_pass(self, answer: Answer) -> bool:
         """Return whether the port or check of an answer must pass on its node after the change."""
+        if self.has_new_target(answer):
+            return False
         states = self._states.get(answer.name, set())
         if states <= {STOPPED}:
             # a new check says what the user expects, but a program need not listen on a new port
@@ -143,11 +151,17 @@ class Baseline:
         return not self._states[answer.name].isdisjoint((PASSED, FAILED))
 
     def is_unproved(self, answer: Answer) -> bool:
-        """Return whether a port has never answered, and a request can show why. A firewall can be meant to block the manager."""
-        if answer.is_check or PASSED in self._states.get(answer.name, ()) or self.must_pass(answer):
+        """Return whether a port is new, and a request can show why it does not answer.
+
+        One that was dead before can be unused, and a firewall can be meant to block the manager.
+        """
+        if answer.is_check or self.must_pass(answer):
             return False
+        if self.has_new_target(answer):
+            return True
         earlier = self._earlier(answer)
-        return earlier is None or earlier.state not in (BLOCKED, UNSENT) or earlier.target_port != answer.target_port
+        is_known = not self._states.get(answer.name, set()).isdisjoint((PASSED, FAILED))
+        return not is_known and (earlier is None or earlier.state not in (BLOCKED, UNSENT))
 
     def is_worse(self, answer: Answer) -> bool:
         """Return whether an answer after the change fails the run."""
@@ -185,7 +199,7 @@ def _shortened(texts: list[str], limit: int) -> list[str]:
 
 
 def still_failing(answers: Iterable[Answer]) -> list[str]:
-    """Return the warnings for answers after a change that fail, but are not worse than before."""
+    """Describe the answers after a change that fail, but are not worse than before."""
     failing = [answer for answer in answers if answer.state == FAILED]
     return [f"{line}. It did not pass before this run either." for line in describe(failing)]
 

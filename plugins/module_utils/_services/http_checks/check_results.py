@@ -124,6 +124,8 @@ class CheckRequest:
     secrets: Sequence[str] = ()
     answer_seconds: float = 0
     """How long the other ports of the `released` services get to answer. With 0, they are not asked."""
+    start_seconds: float = 0
+    """How much longer a program gets that listens on no port yet."""
     requires_answer: bool = False
     """Whether a release with a dead port stays unverified."""
     only_started: bool = False
@@ -158,6 +160,11 @@ class CheckRequest:
             return set(self.before.stopped).difference(now.stopped)
         changed = {name for name, value in now.fingerprints.items() if value != self.before.fingerprints.get(name)}
         return changed.union(self.before.unverified) - self.of_other_runs(now)
+
+    def failing_ports(self, ports: Iterable[SilentPort]) -> list[SilentPort]:
+        """Return the ports that fail the run. One that answered before its target port changed always does."""
+        answered = {answer.name for answer in (self.before.answers if self.before else ()) if answer.state == PASSED}
+        return [port for port in ports if port.is_dead and (self.requires_answer or port.name in answered)]
 
     def is_repeated(self, before: Baseline, first: Answer) -> bool:
         """Return whether the other tasks get a request, too. A baseline must know a bad one, and this is then no reason to fail."""

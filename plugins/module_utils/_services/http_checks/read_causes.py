@@ -15,11 +15,24 @@ from .answers import UNSENT
 from .silent_ports import SilentPort
 
 
-def read_causes(engine: Engine, ports: Sequence[SilentPort], seconds: float = 0) -> list[SilentPort]:
-    """Return the ports with their causes. The program of one that no request has waited for gets `seconds` to listen."""
+def read_causes(engine: Engine, ports: Sequence[SilentPort], seconds: float = 0, start_seconds: float = 0) -> list[SilentPort]:
+    """Return the ports with their causes. A program gets `start_seconds` to open its first socket.
+
+    One that has needed this time, or that no request has waited for, then gets `seconds` to listen on its port.
+    """
 
     def look() -> list[SilentPort]:
         sockets = {container: read_program_ports(engine, container) for container in {port.container for port in ports}}
         return [port.with_sockets(sockets[port.container]) for port in ports]
 
-    return look_until(look, lambda found: not any(port.cause and port.state == UNSENT for port in found), seconds)
+    found = look()
+    starting = {port.name for port in found if port.listens_nowhere and start_seconds}
+    if starting:
+        found = look_until(look, lambda seen: not any(port.listens_nowhere for port in seen), start_seconds)
+        if any(port.listens_nowhere for port in found):
+            return found
+
+    def is_settled(seen: Sequence[SilentPort]) -> bool:
+        return not any(port.cause and (port.state == UNSENT or port.name in starting) for port in seen)
+
+    return found if is_settled(found) else look_until(look, is_settled, seconds)

@@ -4,7 +4,7 @@
 
 """The published ports of a release that do not answer, with their causes.
 
-The comparison judges what has answered before. These ports are new, or were dead already.
+The comparison judges what has answered before. These ports are new, or have a new target port.
 """
 
 from __future__ import annotations
@@ -54,7 +54,6 @@ class SilentPort:
     owner: str = ""
     """Such as "service web"."""
     other_port_answers: bool = False
-    has_health_check: bool = False
     data: Sequence[str] = ()
     """The mounts to which the service writes."""
     is_rolled_back: bool = False
@@ -63,6 +62,11 @@ class SilentPort:
     def is_dead(self) -> bool:
         """Whether it is certain that clients fail. A firewall can block only the manager, and one task of several can be slow."""
         return not self.task and (self.state == FAILED or bool(self.cause))
+
+    @property
+    def listens_nowhere(self) -> bool:
+        """Whether the program has no socket at all, as during a migration or the first start of a database."""
+        return self.cause == NO_PORT.cause
 
     @property
     def can_be_unused(self) -> bool:

@@ -222,7 +222,7 @@ def _unpublished(swarm: Swarm, service: Document, number: int, subject: Answer) 
         elif _uses_host_network(task):
             targets.append(Target(answer, node.address, number))
         else:
-            return [_known(subject, STOPPED, "the service neither publishes this port nor has an overlay network")]
+            return [_known(subject, FAILED, "the service neither publishes this port nor has an overlay network")]
     return targets
 
 

@@ -10,7 +10,7 @@ import secrets
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from threading import Lock
 from time import monotonic
 from typing import Any
@@ -18,7 +18,7 @@ from typing import Any
 from ..._base.core.context import ServicesContext
 from ..._base.core.errors import NotReady, SwarmError
 from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Step, Wait
+from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.progress import Watch
 from ..._base.core.table import Document, check_api, dig, show
 from ..._base.engine import client
@@ -32,7 +32,6 @@ from ..endpoints.taken_ports import with_taken_ports
 from ..http_checks.answers import Answer
 from ..local_data.read_data import DataReader
 from ..registries.logins import NewCredentials
-from ..registries.pulls import deployed_digest
 from ..registries.read_pulls import PullTests
 from ..secrets.digest import SALT_BYTES
 from ..spec.completion import is_periodic
@@ -57,6 +56,7 @@ from .read import ServiceList
 from .read_history import Records
 from .read_options import failure_timeouts, options, requested_services
 from .release import Release
+from .rollback_all import mixed_releases
 from .service_progress import Progress, not_started, unfinished
 from .stuck import overdue_warning
 from .unverified import CHECK, was_rolled_back
@@ -95,9 +95,11 @@ class ServicesWork(ManagerWork[Services]):
         self._announced: dict[str, Sequence[str] | None] = {}
         self._specs: dict[str, Document] = {}
         self._broken: frozenset[str] = frozenset()
-        self._pulls: PullTests | None = None
         self._tests_images = not (self.watch and self.watch.applied)
         self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
+        # a deploy follows tags, and so does a forced update
+        following = [entry for entry in entries if entry["image"] and (self._context.compare_tags or entry["force"])]
+        self._following = {entry["name"] for entry in following} - self._untested
         super().__init__(module, "services")
         self.listed = ServiceList(self.engine, has_swarm=False)
         self._cutovers = Cutovers(self.engine, module.params, kept)
@@ -150,6 +152,9 @@ class ServicesWork(ManagerWork[Services]):
             self.forced = frozenset()
         removed, _unlisted = find_removed(self.requested, services)
         services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed]))
+        if self._tests_images and self._following:
+            items = self._pulls.with_moved_tags(self.requested.items, self._following, services.items, services.data.storage)
+            self.requested = replace(self.requested, items=tuple(items))
         self._verification.read(self._records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
@@ -163,11 +168,13 @@ class ServicesWork(ManagerWork[Services]):
         if self._others.has_looked:
             self._look_for_others(found)
         if not self.assumed:
-            plan = self._cutovers.planned(plan, self.listed)
+            mixed = mixed_releases(plan, self.on_failure, self.requested.stacks, self._records.comparable)
+            plan = self._cutovers.planned(replace(plan, problems=(*plan.problems, *mixed)), self.listed)
         plan = self._history.explained(plan, found, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
-        warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
-        plan = replace(plan, warnings=() if self._context.warned else warnings)
+        warnings = (*plan.warnings, *overdue)
+        plan = replace(plan, warnings=() if self._context.warned else warnings, faults=(*plan.faults, *self._failing_checks.values()))
+        plan = replace(plan, steps=tuple(map(self._verification.with_way_back, plan.steps)))
         plan = with_taken_ports(plan, self.requested.items, self._listeners, deploys=not self._context.validates)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)
@@ -184,16 +191,24 @@ class ServicesWork(ManagerWork[Services]):
         checks = self._verification.steps([*released, *self.rolled_back])
         if self._checking and not plan.problems:
             for step in plan.steps:
-                self.release.note(step, self._specs.get(step.name))
+                self.release.note(step)
         self._unrecorded = (*plan.steps, *checks)
         return replace(plan, steps=self._others.without_changed([*steps, *checks]))
 
+    @property
+    def _failing_checks(self) -> dict[str, Problem]:
+        """The services whose checks failed before their update, too. A comparison at the end of the run would judge them itself."""
+        failing = {} if self._verification.is_compared else self.waiting.checks.still_failing
+        return {name: Problem(f"service {name}", text, "correct the service or its check") for name, text in failing.items()}
+
+    @cached_property
+    def _pulls(self) -> PullTests:
+        return PullTests(self.engine, lambda: self.listed.candidates, self.requested.logins, self.here)
+
     def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
-        if self._pulls is None:
-            self._pulls = PullTests(self.engine, lambda: self.listed.candidates, self.requested.logins, self.here)
         entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
-        problems, warnings = self._pulls.test(entries, plan.steps, plan.before.items, plan.after.items, self._context.compare_tags)
+        problems, warnings = self._pulls.test(entries, plan.steps, plan.before.items, plan.after.items)
         return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
@@ -245,13 +260,13 @@ class ServicesWork(ManagerWork[Services]):
 
     def _resume(self, step: Step) -> None:
         """Take over the unverified release of an earlier run."""
-        self._verification.take_over(step.name)
+        self._verification.taken.append(step.name)
         if step.impact:
             self.updated.append(step.name)
             self.release.updated.append(step.name)
         elif not was_rolled_back(self.listed.by_name[step.name]):
             self.resumed.append(step.name)
-            if step.name in self._verification.records:
+            if step.name in self._verification.recorded:
                 self.release.resumed.append(step.name)
 
     def _note_checks(self) -> list[Answer]:
@@ -276,13 +291,7 @@ class ServicesWork(ManagerWork[Services]):
         """Return a step that creates or updates a service with our labels, such as the digest of its image."""
         if step.action not in ("create", "update") or not step.name:
             return step
-        step = self._history.labeled(step)
-        old_spec = self._specs.get(step.name, {})
-        # an entry without an image adds no label to the service of another client
-        has_image = any(item.name == step.name and "image" in item.values for item in self.requested.items)
-        if self._pulls and (has_image or deployed_digest(old_spec)):
-            return self._pulls.labeled(step, old_spec)
-        return step
+        return self._pulls.with_digest(self._history.labeled(step))
 
     def _note_applied(self, step: Step) -> None:
         if step.action == "rollback":
@@ -293,7 +302,7 @@ class ServicesWork(ManagerWork[Services]):
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
-        self.release.note(step, self._specs.get(step.name))
+        self.release.note(step)
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
@@ -335,6 +344,8 @@ class ServicesWork(ManagerWork[Services]):
         protected = [name for name in self.updated if self.on_failure.get(name) in ROLLBACKS]
         progress = self._others.judged(self._progress(names), protected)
         progress = [self._continued(service) if service.name in self.updated else service for service in progress]
+        # in a plan, this failure would stop all other work
+        progress = progress if self._checking else list(map(self.listed.with_dead_nodes, progress))
         self.waiting.look(self.engine, self.listed, progress, checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
         self.waiting.read_port_causes(self.engine, self.here)
@@ -349,7 +360,7 @@ class ServicesWork(ManagerWork[Services]):
         if not left and not self._checking:
             harm = self._cutovers.harm(self.listed)
             self._cutovers.complete(self.listed)
-            self._verification.complete(names)
+            self._verification.complete(set(names).difference(self._failing_checks))
             if self.waits:
                 self._history.close(names)
             if harm:

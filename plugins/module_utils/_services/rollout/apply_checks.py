@@ -34,7 +34,8 @@ class CheckTests:
         self._failing_since: dict[str, float] = kept.setdefault("failing_since", {})
         self._swarm: Swarm | None = None
         self._worse: dict[str, list[Answer]] = {}
-        self.warnings: list[str] = []
+        self.still_failing: dict[str, str] = kept.setdefault("still_failing", {})
+        """The checks of each service that fail, and are not worse than before."""
 
     def begin(self, engine: Engine, services: Sequence[Document], unverified: Mapping[str, Unverified]) -> list[Answer]:
         """Return the answers of the services before the first step. The updates are compared with those before `unverified` releases."""
@@ -60,7 +61,8 @@ class CheckTests:
             worse = list(filter(before.is_worse, own))
             self._note_round(name, worse)
             if self._has_passed(name):
-                self.warnings += still_failing(own)
+                if lines := still_failing(own):
+                    self.still_failing[name] = " ".join(lines).rstrip(".")
                 continue
             judged[name] = replace(judged[name], closed=self._last_failure[name], fails_check=True)
             if worse:

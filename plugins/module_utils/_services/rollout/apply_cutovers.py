@@ -24,6 +24,7 @@ from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.model import check_labels, collect_checks
 from ..spec.model import is_job
 from ..spec.writes import write_service
+from .apply_ports import has_only_dead_ports
 from .fingerprints import patch_to, private_fields
 from .model import Services
 from .on_failure import RUNS
@@ -53,7 +54,11 @@ class Cutovers:
         plan = replace(plan, warnings=(*plan.warnings, *warnings))
         releases = [step.call for step in plan.steps if isinstance(step.call, PortRelease)]
         self._old_tasks = listed.tasks([service for release in releases for service in release.services])
-        return with_cutovers(plan, _updates(plan.steps, "update", listed), self._allowed)
+        updates = _updates(plan.steps, "update", listed)
+        # the correction of a failed release that answers on no port interrupts no client
+        failed = [] if self._allowed else sorted(plan.before.unverified.intersection(updates))
+        dead = {name: updates.pop(name) for name in failed if has_only_dead_ports(self._engine, listed.by_name[name])}
+        return with_cutovers(with_cutovers(plan, dead, allowed=True), updates, self._allowed)
 
     def rollbacks(self, steps: Sequence[Step], listed: ServiceList, updated: Sequence[str] = ()) -> list[Step]:
         """Return the rollbacks with their cutovers, and complete those that Docker has begun for `updated` services."""

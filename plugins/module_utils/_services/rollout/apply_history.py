@@ -48,6 +48,8 @@ class Recording:
         self._records = records
         self._listed = listed
         found = listed.services(requested)
+        if requested.defined_by and found.items:
+            found = replace(found, taken_over=records.configs.taken_over)
         if not self._returning:
             return requested, found
         self._rollback = Rollback(found)

@@ -11,9 +11,12 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.table import Document, dig
+from ..._base.engine.client import Engine
 from ..._networks.connectivity.untested_ports import tested_ports
+from ..http_checks.answers import FAILED, PASSED
 from ..http_checks.health import health_check
-from ..http_checks.silent_ports import ANSWER_SECONDS
+from ..http_checks.read import read_swarm
+from ..http_checks.targets import port_targets
 from ..spec.ports import ranges
 from .apply_checks import with_deadline
 from .port_answers import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
@@ -26,13 +29,13 @@ MOST_PORTS = 10
 class PortTests:
     """Compares the answers of the routing mesh before and after a change. `kept` holds the tests that have not passed, as JSON.
 
-    If the run `is_compared` at its end, the comparison waits for the ports that have never answered, for those of all services together.
+    If the run `is_compared` at its end, the comparison waits for the new ports and target ports, for those of all services together.
     """
 
-    def __init__(self, kept: dict[str, Any], is_compared: bool = False) -> None:
+    def __init__(self, kept: dict[str, Any], is_compared: bool = False, tests_new_ports: bool = True) -> None:
         self._kept = kept
         self._is_compared = is_compared
-        self.warnings: list[str] = []
+        self._tests_new_ports = tests_new_ports and not is_compared
 
     def begin(self, service: Document, addresses: Mapping[str, str]) -> None:
         """Note which ports of a service answer on these nodes. JSON has no numbers as keys."""
@@ -40,6 +43,11 @@ class PortTests:
         if name not in self._kept:
             answers = _answers(nodes, _tested(service)[:MOST_PORTS])
             self._kept[name] = {"nodes": nodes, "before": {node: [*by_port.items()] for node, by_port in answers.items()}}
+            self._kept[name]["targets"] = _targets(service)
+
+    def note_cause(self, name: str, is_known: bool) -> None:
+        """Note whether the sockets of a task show a mistake. Otherwise, its program can be starting."""
+        self._kept[name]["has_cause"] = is_known
 
     def judge_all(
         self, running: Sequence[Progress], services: Mapping[str, Document], timeouts: Mapping[str, int], now: float
@@ -54,6 +62,9 @@ class PortTests:
         due = {}
         for name in sorted(judged.keys() & self._kept.keys()):
             old, tested = self._old_ports(name), _tested(services[name])
+            if self._is_compared:
+                retargeted = {port for port, target in _targets(services[name]) if [port, target] not in self._kept[name]["targets"]}
+                tested = [port for port in tested if port not in old & retargeted]
             new = [port for port in tested if port not in old]
             due[name] = [*old.intersection(tested), *new[:MOST_PORTS], *(old - taken)]
             nodes.update(self._kept[name]["nodes"])
@@ -75,18 +86,18 @@ class PortTests:
         new = set(published) - self._old_ports(found.name)
         waited = now - test.setdefault("since", now)
         wrong = wrong_answers(before, after, published)
-        silent = "" if self._is_compared else ranges(unanswered(after, new))
+        if not wrong and self._tests_new_ports and (silent := unanswered(after, new)):
+            wrong = f"port {ranges(silent)} does not answer"
         if wrong:
             # without a health check, a task runs long before a slow program listens
-            limit = timeout if health_check(service["Spec"]["TaskTemplate"]) else 0
-            return with_deadline(replace(found, closed=wrong), waited, limit)
-        if silent and waited < ANSWER_SECONDS:
-            return replace(found, closed=f"port {silent} does not answer")
-        if silent:
-            fix = "Check that the program listens on its target_port, and that no firewall blocks it."
-            self.warnings.append(f"service {found.name}: the published port {silent} answers on no node. {fix}")
+            is_limited = test.get("has_cause") or health_check(service["Spec"]["TaskTemplate"])
+            return with_deadline(replace(found, closed=wrong), waited, timeout if is_limited else 0)
         del self._kept[found.name]
         return found
+
+
+def _targets(service: Document) -> list[list[int]]:
+    return [[port.get("PublishedPort") or 0, port["TargetPort"]] for port in tested_ports(service)]
 
 
 def _tested(service: Document) -> list[int]:
@@ -110,3 +121,15 @@ def _answers(nodes: Mapping[str, str], ports: Collection[int]) -> Answers:
         else:
             answers[node][port] = REFUSED
     return answers
+
+
+def has_only_dead_ports(engine: Engine, service: Document) -> bool:
+    """Return whether each published port of a service was tested, and answers on no node."""
+    from ..http_checks.send import Sender
+
+    ports = dig(service, ("Endpoint", "Ports"))
+    if not ports or not engine.on_this_host:
+        return False
+    answers = Sender({}).send(port_targets(read_swarm(engine, [service])))
+    failed = {answer.name for answer in answers if answer.state == FAILED}
+    return len(failed) == len(ports) and all(answer.state != PASSED for answer in answers)

@@ -16,7 +16,7 @@ from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.releases import subject_of
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
-from ..http_checks.answers import Answer, Baseline, read_answers
+from ..http_checks.answers import FAILED, Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
 from ..local_data.data_steps import correction_of_rollback
 from ..registries.logins import NewCredentials
@@ -39,6 +39,7 @@ from .unverified import (
     same_release,
     taken_over,
     was_rolled_back,
+    with_new_target,
 )
 
 ReadProgress = Callable[[Sequence[str]], Sequence[Progress]]
@@ -67,7 +68,7 @@ class Verification:
         self.records: dict[str, Unverified] = {}
         """The unverified releases that count."""
         self._stale: dict[str, str] = {}
-        """Why that of a service does not count."""
+        """Why that of a service is only tested, and not rolled back."""
         self._services: Mapping[str, Document] = {}
         self._seen: dict[str, list[Document]] = {}
         """The last working specs, only in memory. A second update, and then five failed tasks, remove them from Docker."""
@@ -118,20 +119,18 @@ class Verification:
         """Return the steps for the unverified releases that the run does not change."""
         steps = []
         for name in sorted(self._judged.intersection(self.recorded).difference(changed, self.taken)):
-            time = self._swarm.of_service(name).record.unverified[name].time
+            time = self._stored(name).time
             target = "" if was_rolled_back(self._services.get(name)) else self._target(name)
             steps.append(check_step(name, time, self._stale.get(name, ""), target))
         return steps
 
-    def warnings(self, steps: Sequence[Step]) -> list[str]:
-        """Return a warning for each update whose rollback can return to a release before the current one."""
-        updated = [step.name for step in steps if step.action == "update" and step.name not in self.taken]
-        return [
-            f"service {name}: an earlier run did not verify its current release. If that one and the new one fail, "
-            f"the run rolls back to {self._target(name)}."
-            for name in updated
-            if name in self._judged and self._target(name)
-        ]
+    def with_way_back(self, step: Step) -> Step:
+        """Return the step, with the release to which its rollback can return if that is not the current one."""
+        is_judged = step.action == "update" and step.name in self._judged and step.name not in self.taken
+        if not (is_judged and step.impact and self._target(step.name)):
+            return step
+        way_back = f"if it fails like the unverified current release, rolls it back to {self._target(step.name)}"
+        return replace(step, impact=f"{step.impact}; {way_back}")
 
     def _target(self, name: str) -> str:
         """Describe the release to which the record of a service lets this run return; "" if there is none."""
@@ -141,11 +140,8 @@ class Verification:
         spec = self._services[name]["Spec"]
         return "" if same_release(previous, spec) else describe_target(previous, spec)
 
-    def take_over(self, name: str) -> None:
-        """Make the release of an earlier run one of this run, or end its state if it is stale."""
-        if name in self._stale:
-            self.forget([name])
-        self.taken.append(name)
+    def _stored(self, name: str) -> Unverified:
+        return self._swarm.of_service(name).record.unverified[name]
 
     def releases_of(self, steps: Sequence[Step], answers: Sequence[Answer]) -> dict[str, Unverified]:
         """Return the unverified releases of these steps. `answers` are those of the checks that the module has sent."""
@@ -155,7 +151,7 @@ class Verification:
     def _release_of(self, step: Step, answers: Sequence[Answer]) -> Unverified | None:
         name = step.name
         if step.action == CHECK:
-            return self.records.get(name)
+            return self._stored(name).without_way_back() if name in self._stale else self.records.get(name)
         if step.action not in ("create", "update") or name not in self._judged or is_job({"Spec": step.call.body}):
             return None
         spec = self._swarm.comparable(step.call.body)
@@ -167,6 +163,8 @@ class Verification:
         is_suspect = replaced or dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK
         runs = not is_suspect or self._runs(name)
         before, previous = baseline_of(service, replaced, self._last_working(name), own, runs)
+        owed = with_new_target(spec, self._baseline) | self._owed_ports(name, own, before)
+        before = {subject: has_passed for subject, has_passed in before.items() if subject not in owed}
         if not before and not self._needs_record(step, runs):
             return None
         fingerprint = self._swarm.history(subject_of({"Spec": spec})).fingerprint
@@ -176,6 +174,13 @@ class Verification:
             fingerprints.append(fingerprint(service["Spec"]))
         earlier = Earlier(fingerprint(previous), patch_to(previous, service["Spec"], spec)) if previous else None
         return Unverified(service.get("ID", ""), earlier, before, fingerprints)
+
+    def _owed_ports(self, name: str, answers: Sequence[Answer], before: Mapping[str, bool]) -> set[str]:
+        """Return the dead ports that cannot count as unused: an unverified release has added them, or no task could answer."""
+        dead = [answer for answer in answers if answer.state == FAILED and not answer.is_check and not before.get(answer.name)]
+        if name in self.recorded:
+            return {answer.name for answer in dead if self._stored(name).owes(answer)}
+        return {answer.name for answer in dead if name not in self._services or not self._runs(name)}
 
     def _runs(self, name: str) -> bool:
         # for Docker, a service that a cutover has stopped lacks no task

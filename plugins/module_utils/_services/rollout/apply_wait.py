@@ -51,7 +51,7 @@ class Waiting:
         self._attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
         self._history: dict[str, Any] = kept.setdefault("history", {})
         self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
-        self.ports = PortTests(kept.setdefault("ports", {}), is_compared=context.noted is not None)
+        self.ports = PortTests(kept.setdefault("ports", {}), context.noted is not None, not context.skip_checks)
         self.checks = CheckTests(kept.setdefault("checks", {}), context.checks)
         self._unread_ports: dict[str, list[SilentPort]] = {}
         self.found: list[Progress] = []
@@ -115,7 +115,10 @@ class Waiting:
             ports = ports_to_explain(engine, self._services[service.name])
             if ports and ports[0].node_id != here:
                 self._unread_ports[service.name] = ports
-            elif causes := sorted({port.cause for port in read_causes(engine, ports)} - {""}):
+                continue
+            explained = [port for port in read_causes(engine, ports) if port.cause]
+            self.ports.note_cause(service.name, any(not port.listens_nowhere for port in explained))
+            if causes := sorted({port.cause for port in explained}):
                 self.found[index] = replace(service, closed=f"{service.closed} ({'; '.join(causes)})")
 
     def _health(self, engine: Engine, service: Progress, task: Document, here: str) -> Health | None:
@@ -169,7 +172,7 @@ class Waiting:
 
     def warnings(self) -> list[str]:
         """Return what the wait has seen that does not fail the run."""
-        warnings = [*self.ports.warnings, *self.checks.warnings, *restart_warnings(self.found, self._history)]
+        warnings = restart_warnings(self.found, self._history)
         if self._never_started:
             warnings.append(f"Docker still lists tasks of removed services that never started: {self._never_started}.")
         return warnings

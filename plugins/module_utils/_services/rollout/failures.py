@@ -20,6 +20,7 @@ from .service_progress import STOPPED_UPDATES, Progress
 FAILURE_TIMEOUT = 40
 """Without the option `failure_timeout`: after so many seconds, a port or a check has failed, and the progress names the option."""
 SHORT_ID = 12
+DEAD_NODE = "bring the node back. If it is lost, see docs/diagnosis/emergencies.md#a-lost-node"
 DELETED = "Docker has already deleted the failed task"
 
 
@@ -125,7 +126,8 @@ def failure_report(
         rows.append(("Job", f"Docker continues to run it. To stop it: docker service rm {found.name}"))
     else:
         rows.append(("Job", f"It has stopped. To run it again: docker service update --force --detach {found.name}"))
-    rows += [("Next", advice) for advice in _next_steps(found, bool(output), rolled_back, shows_logs)]
+    next_steps = [DEAD_NODE] if found.on_dead_nodes else _next_steps(found, bool(output), rolled_back, shows_logs)
+    rows += [("Next", advice) for advice in next_steps]
     if found.periodic and found.failed and not rolled_back:
         rows.append(("Next", f"docker service update --force --detach {found.name}   (runs it before restart_policy.delay has passed)"))
     if found.canceled and found.updating in ("paused", "rollback_completed"):

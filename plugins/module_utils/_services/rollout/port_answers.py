@@ -51,6 +51,6 @@ def wrong_answers(before: Answers, after: Answers, published: Collection[int]) -
 
 
 def unanswered(after: Answers, published: Collection[int]) -> list[int]:
-    """Return the tested ports that answer on no node."""
-    tested = {port for answers in after.values() for port in answers if port in published}
-    return sorted(port for port in tested if all(answers.get(port) != OPEN for answers in after.values()))
+    """Return the tested ports that a node refuses, and that answer on none. A firewall can be meant to drop the connection."""
+    refused = {port for answers in after.values() for port, answer in answers.items() if port in published and answer == REFUSED}
+    return sorted(port for port in refused if all(answers.get(port) != OPEN for answers in after.values()))

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from ..._base.core.item import Item
-from ..._base.core.table import Document, read
+from ..._base.core.table import Document, dig, read
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import Nodes, node_name, paused, ready
@@ -217,6 +217,16 @@ class ServiceList(ServiceDocuments):
         limit = 1 if in_host_mode else int(values["placement.replicas_max_per_node"] or 0)
         room = nodes * limit if limit or not nodes else found.requested
         return replace(found, requested=max(found.running, min(found.requested, room)))
+
+    def with_dead_nodes(self, found: Progress) -> Progress:
+        """Return the progress, `ended` if the placement of a service allows only nodes that are down."""
+        values = {} if found.done else read(PLACEMENT, self.by_name[found.name])
+        nodes = self.candidates.suitable(values) if values.get("placement.constraints") else ()
+        if not nodes or any(dig(node.document, ("Status", "State")) != "down" for node in nodes):
+            return found
+        names = ", ".join(map(node_name, nodes))
+        cause = f"it is pinned to {names}, which is down" if len(nodes) == 1 else f"it can run only on {names}, which are down"
+        return replace(found, ended=True, on_dead_nodes=True, failure=cause)
 
     def eligible_nodes(self, document: Document) -> int:
         """Return how many nodes can run a task of the service."""

@@ -13,7 +13,6 @@ from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._networks.connectivity.untested_ports import LABEL, tested_ports
 from ..http_checks.answers import Answer, port_subject
-from ..http_checks.health import health_check
 from ..http_checks.read import read_swarm
 from ..http_checks.read_causes import read_causes
 from ..http_checks.silent_ports import SilentPort, judge_port, port_of_task
@@ -22,7 +21,7 @@ from ..spec.dead_ports import dead_ports
 from ..spec.local_data import label_entries, written_data
 
 
-def find_silent_ports(engine: Engine, swarm: Swarm, answers: Sequence[Answer], seconds: float) -> list[SilentPort]:
+def find_silent_ports(engine: Engine, swarm: Swarm, answers: Sequence[Answer], seconds: float, start_seconds: float) -> list[SilentPort]:
     """Return the ports among the answers that fail. One with a container and without a cause is left to the node of this container."""
     services = {service["Spec"]["Name"]: service for service in swarm.services}
     by_port: dict[str, list[Answer]] = {}
@@ -38,7 +37,7 @@ def find_silent_ports(engine: Engine, swarm: Swarm, answers: Sequence[Answer], s
             local.append(ruled)
         else:
             known.append(ruled)
-    return [*known, *(replace(port, container="") for port in read_causes(engine, local, seconds))]
+    return [*known, *(replace(port, container="") for port in read_causes(engine, local, seconds, start_seconds))]
 
 
 def ports_to_explain(engine: Engine, service: Document) -> list[SilentPort]:
@@ -59,7 +58,6 @@ def _predefined_networks(swarm: Swarm) -> list[Document]:
 def _with_spec(port: SilentPort, spec: Document, networks: Sequence[Document]) -> SilentPort:
     """Return the port with what its advice depends on, and with its cause if it can never work."""
     port = replace(port, untested=",".join(label_entries(spec, LABEL)), data=[str(data) for data in written_data(spec)])
-    port = replace(port, has_health_check=bool(health_check(spec["TaskTemplate"])))
     for dead in dead_ports(spec, networks):
         if (dead.port.protocol, dead.port.target, dead.port.published or 0) == ("tcp", port.target_port, port.published_port):
             return replace(port, container="", cause=dead.reason, fix=dead.fix, may_be_starting=False)

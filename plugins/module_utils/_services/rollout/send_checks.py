@@ -49,7 +49,8 @@ def run_checks(module: Any) -> Json:
     if request.remote_check:
         results = run_remote_check(request, request.remote_check)
         if request.remote_check.silent_ports:
-            silent_ports = read_causes(reading_engine(module.params), request.remote_check.silent_ports, request.answer_seconds)
+            engine = reading_engine(module.params)
+            silent_ports = read_causes(engine, request.remote_check.silent_ports, request.answer_seconds, request.start_seconds)
             results = replace(results, silent_ports=silent_ports)
         return {"check_results": results.shown()}
     return {"check_results": SwarmChecks(reading_engine(module.params), request).run().shown()}
@@ -86,7 +87,7 @@ class SwarmChecks:
         answers = await_answers(sender, self._find_targets, self._before, request.seconds)
         is_worse = any(map(self._before.is_worse, answers))
         silent_ports = self._silent_ports(sender, answers, is_worse)
-        is_dead = request.requires_answer and any(port.is_dead for port in silent_ports)
+        is_dead = bool(request.failing_ports(silent_ports))
         verified = not self._remote_checks and not (is_worse or is_dead or (request.requires_answer and self._overruled))
         if verified and request.verifies:
             mark_verified(self._engine, request.verifies)
@@ -115,7 +116,7 @@ class SwarmChecks:
         remote_checks = {remote_check.node_id: remote_check for remote_check in self._remote_checks}
         explained = []
         answering = {answer.service for answer in (*answers, *asked) if answer.state == PASSED and not answer.is_check}
-        for found in find_silent_ports(self._engine, self._swarm, asked, self._request.answer_seconds):
+        for found in find_silent_ports(self._engine, self._swarm, asked, self._request.answer_seconds, self._request.start_seconds):
             # the label is no fix for a port that works somewhere, or that this run has broken
             port = replace(found, other_port_answers=found.service in answering and not is_worse and not found.answers_elsewhere)
             if not port.container:

@@ -81,6 +81,8 @@ class Progress:
     """Whether a task waits for a pull that Docker does not repeat."""
     without_nodes: bool = False
     """Whether the release has left a global service without a node."""
+    on_dead_nodes: bool = False
+    """Whether each node on which the service may run is down."""
     starting: tuple[Document, ...] = ()
     """The tasks that have not passed their health check yet."""
     health: Health | None = None

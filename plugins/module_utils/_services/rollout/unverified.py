@@ -4,7 +4,7 @@
 
 """A release that has not passed its checks. A later run judges it as the first run would have.
 
-This state of a record counts only for the spec that its run wrote, and only for a day.
+It is tested until it passes. But a run rolls it back only while it has the spec that its run wrote, and only for a day.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from datetime import datetime, timezone
 from ..._base.core.plan import Step, Wait
 from ..._base.core.table import Document, dig, read
 from ..._cluster.membership.model import instant
-from ..http_checks.answers import FAILED, PASSED, Answer, Baseline, port_subject
+from ..http_checks.answers import FAILED, PASSED, STOPPED, Answer, Baseline, port_subject
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE
 from .fingerprints import Earlier, changed_options
@@ -35,7 +35,7 @@ class Unverified:
     earlier: Earlier | None = None
     """The last spec that has worked. Docker's previous spec is lost with any further update, such as `docker service scale`."""
     before: Mapping[str, bool] = field(default_factory=dict)
-    """Whether each port and check has passed before the release, by its name."""
+    """Whether each port and check has passed before the release, by its name. The release owes the answer of any other port."""
     fingerprints: Sequence[str] = ()
     """The specs that it is about."""
     time: str = ""
@@ -43,6 +43,14 @@ class Unverified:
     def counts_as_failure(self, answer: Answer) -> bool:
         """Return whether this answer fails now, and either passed before the release or is a new check of its service."""
         return answer.state == FAILED and self.before.get(answer.name, answer.is_check and bool(answer.service))
+
+    def owes(self, answer: Answer) -> bool:
+        """Return whether this is a dead port that the release has added or broken."""
+        return answer.state == FAILED and not answer.is_check and self.before.get(answer.name, True)
+
+    def without_way_back(self) -> Unverified:
+        """Return what counts of a stale release: its own ports and checks must still answer."""
+        return replace(self, earlier=None, before={name: False for name, has_passed in self.before.items() if not has_passed})
 
 
 def is_older(time: str, clock: float | None, seconds: float = RECORD_SECONDS) -> bool:
@@ -72,6 +80,9 @@ def summarize(answers: Iterable[Answer]) -> list[Answer]:
     """Return one answer for each port and check that was tested. It has failed if it has failed on any node."""
     by_name: dict[str, Answer] = {}
     for answer in answers:
+        if answer.state == STOPPED and not answer.service:
+            # the URL of a new stack gives its release a record, so that a retry asks it again
+            answer = replace(answer, state=FAILED)
         if answer.state == FAILED or (answer.state == PASSED and answer.name not in by_name):
             by_name[answer.name] = replace(answer, node="", node_id="", sender="", detail="", seconds=0.0)
     return list(by_name.values())
@@ -79,9 +90,17 @@ def summarize(answers: Iterable[Answer]) -> list[Answer]:
 
 def taken_over(spec: Document, before: Baseline) -> list[Answer]:
     """Return the new ports of a release that continue a working one, as if they had passed themselves."""
+    return [replace(subject, state=PASSED) for subject in _port_subjects(spec) if before.takes_over(subject)]
+
+
+def with_new_target(spec: Document, before: Baseline) -> set[str]:
+    """Return the names of the ports that a release leads to another target port."""
+    return {subject.name for subject in _port_subjects(spec) if before.has_new_target(subject)}
+
+
+def _port_subjects(spec: Document) -> list[Answer]:
     ports = [port for port in dig(spec, ("EndpointSpec", "Ports")) or () if port.get("Protocol", "tcp") == "tcp"]
-    subjects = [port_subject(spec["Name"], port) for port in ports]
-    return [replace(subject, state=PASSED) for subject in subjects if before.takes_over(subject)]
+    return [port_subject(spec["Name"], port) for port in ports]
 
 
 def baseline_of(
@@ -96,7 +115,7 @@ def baseline_of(
     if replaced:
         must_pass = {answer.name: True for answer in summary if replaced.counts_as_failure(answer)}
         before = {**replaced.before, **before, **must_pass}
-        if not runs or (must_pass and replaced.earlier):
+        if not runs or (replaced.earlier and (must_pass or any(map(replaced.owes, summary)))):
             return before, last_working
     elif not runs and is_unfinished(service):
         # what fails in the middle of an update can have passed before it
@@ -128,7 +147,7 @@ def check_step(name: str, time: str, stale: str, target: str) -> Step:
         release += f" of {datetime.fromtimestamp(written, timezone.utc):%Y-%m-%d %H:%M} UTC"
     description = f"check service {name}: an earlier run did not verify {release}"
     if stale:
-        description += f". Remove that record without a rollback, because {stale}"
+        description += f". The run does not roll it back, because {stale}"
     impact = f"if it fails, rolls it back to {target}" if target else ""
     wait = Wait(f"service {name} runs and passes its checks")
     return Step(CHECK, f"service {name}", description, wait, impact, name=name)

@@ -25,7 +25,7 @@ from ....module_utils._services.http_checks.answers import (
     describe,
     still_failing,
 )
-from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, with_owners
+from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, RemoteCheck
 from ....module_utils._services.http_checks.model import LABEL, Check, collect_checks
 from ..._model.run import Run
 from ..._model.variables import Variables
@@ -49,7 +49,7 @@ def compares(run: Run) -> bool:
 
 def requires_answer(run: Run) -> bool:
     """Return whether a port that the run publishes fails it, if it does not answer."""
-    return bool(settings(run).value("swarm_require_answer"))
+    return settings(run).value("swarm_require_answer") is not False
 
 
 def is_role_release(run: Run) -> bool:
@@ -145,31 +145,13 @@ def switch_options(run: Run) -> Json:
     return options
 
 
-def demanding_note(run: Run, note: CheckResults) -> CheckResults:
-    """Return the note without the checks of the run's own services that pass on no node. Like new ones, they must pass in the end.
-
-    These are the services of a deploy, or the one that a restore has given other data.
-    """
-    stacks = defined_stacks(run) if run.selection else {}
-    if restored := switch_options(run).get("restored"):
-        stacks = {restored: (note.stacks or {}).get(restored, "")}
-    urls = url_checks(run)
-    own = {answer.name for answer in with_owners(note.answers, urls, stacks) if answer.service in stacks}
-    started = {service["name"] for service in defined_services(run) if service.get("replicas")} if run.selection else set()
-    stopped = set(note.stopped) - started
-    # the URL of a stack can need each of its services, such as the clients that are stopped for a restore
-    excused = {name for name, check in urls.items() if check.owners(note.stacks or {}) & stopped}
-    demanded = own - excused - {answer.name for answer in note.answers if answer.state == PASSED}
-    return replace(note, answers=[answer for answer in note.answers if answer.name not in demanded])
-
-
 def comparing_request(run: Run, note: CheckResults, removes_nodes: bool) -> CheckRequest:
     """Return the request that waits until nothing is worse than in the note."""
     timeout = settings(run).value("swarm_compare_timeout")
     changes_nodes = run.in_site and "nodes" in run.result(SITE_PLAN).get("roles", ())
     return replace(
         first_request(run, ports=True),
-        before=demanding_note(run, note),
+        before=note,
         seconds=DEFAULT_TIMEOUT if timeout is None else timeout,
         pending_is_planned=removes_nodes or changes_nodes,
     )
@@ -249,26 +231,19 @@ def unsent(remote_check: RemoteCheck, reason: str) -> list[Answer]:
     return [replace(target.answer, state=UNSENT, detail=detail) for target in remote_check.targets]
 
 
-def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None = None, requires_ports: bool = False) -> list[str]:
+def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None = None) -> list[str]:
     """Return a warning for what is broken before the run. A deploy does not name the dead ports of other services."""
     broken = [answer for answer in answers if answer.has_failures]
     if deployed is not None:
         broken = [answer for answer in broken if answer.is_check or answer.is_partial or answer.service in deployed]
-    if not broken:
-        return []
-    effect = "This does not stop the run."
-    if any(answer.is_partial and answer.is_check for answer in broken):
-        effect = "This can fail an update of that service."
-    if requires_ports and any(not answer.is_check and not answer.is_partial for answer in broken):
-        effect = "If the run deploys that service, swarm_require_answer requires an answer."
-    return [f"Already before this run, {'; '.join(describe(broken))}. {effect} The playbook doctor finds the cause."]
+    return [f"Already before this run, {'; '.join(describe(broken))}. The playbook doctor finds the cause."] if broken else []
 
 
 def warnings_after(note: CheckResults, answers: Sequence[Answer]) -> list[str]:
     """Return the warnings for the checks that do not fail the run, although they have not passed."""
     before = Baseline(note.answers)
     checks = [answer for answer in answers if answer.is_check and not before.is_worse(answer)]
-    untested = [f"{line}." for line in describe(_untested(checks, answers))]
+    untested = [f"{line}." for line in describe(_untested([check for check in checks if check.state != STOPPED], answers))]
     return [*still_failing(checks), *untested]
 
 

@@ -52,23 +52,23 @@ def compared_services(run: Run, note: CheckResults) -> list[str] | None:
     if note.fingerprints:
         return unchecked_services(run) or None
     # The swarm had no service, or no manager answered. Then any other service can have been broken before.
-    return _release_of(run).created if run.in_site else []
+    return release_of(run).created if run.in_site else []
 
 
 def released_services(run: Run) -> list[str]:
     """Return the services that this run created or updated."""
-    release = _release_of(run)
+    release = release_of(run)
     return sorted({*release.created, *release.updated})
 
 
 def services_to_verify(run: Run, taken_over: Collection[str]) -> list[str]:
     """Return the services whose release is proved if the comparison finds nothing worse."""
-    return unchecked_services(run) or sorted({*taken_over, *_release_of(run).unverified})
+    return unchecked_services(run) or sorted({*taken_over, *release_of(run).unverified})
 
 
 def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run_services: RunServices) -> Json:
     """Roll back the `failing` services as their entries ask, and return the result of the task."""
-    release = _release_of(run)
+    release = release_of(run)
     variables = settings(run)
     failure = {"msg": message, "_release": asdict(release)}
     ended = end_restart_or_rollback(failure, variables.services_list)
@@ -82,7 +82,7 @@ def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run
 
 def stopped_by_rollback(run: Run, failing: Collection[str]) -> set[str]:
     """Return those of the `failing` services that `end_with_failed_checks` stops. To wait for them is no advice."""
-    release = _release_of(run)
+    release = release_of(run)
     return undone_services(release, rollback_groups(_entries(run), release, failing)).intersection(failing)
 
 
@@ -92,7 +92,7 @@ def _entries(run: Run) -> dict[str, Sequence[Document]]:
     return {"": variables.services_list, **{stack.name: stack.services for stack in variables.stacks}}
 
 
-def _release_of(run: Run) -> Release:
+def release_of(run: Run) -> Release:
     """Return what this run did to services. The results of an earlier play do not count."""
     if is_role_release(run):
         return release_of_role(run)

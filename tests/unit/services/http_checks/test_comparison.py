@@ -36,7 +36,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import (
-    unknown_services,
     warnings_after,
     without_answer,
 )
@@ -122,9 +121,9 @@ def test_only_what_is_worse_fails_the_run(before, after, worse):
     assert Baseline(before).is_worse(after) == worse
 
 
-def test_the_check_of_a_misspelled_service_is_a_warning():
-    (target,) = check_targets(Swarm("m", NODES, [], {}), collect_checks([{"service": "wbe", "port": 80}], {}).by_name)
-    assert warnings_after(CheckResults(), [target.answer]) == ["check wbe:80/ is not tested (the swarm has no service wbe)."]
+def test_the_check_of_a_stopped_service_prints_no_warning():
+    (target,) = check_targets(Swarm("m", NODES, [service(replicas=0)], {}), collect_checks([{"service": "web", "port": 80}], {}).by_name)
+    assert warnings_after(CheckResults(), [target.answer]) == []
 
 
 @pytest.mark.parametrize(
@@ -176,12 +175,6 @@ def test_the_check_of_a_port_that_the_run_has_moved_is_a_warning():
     (target,) = check_targets(Swarm("m", NODES, [moved], {"s": [task("w")]}), checks)
     note = CheckResults([answer(PASSED, name="check web:8081/")])
     assert warnings_after(note, [target.answer]) == ["check web:8081/ is not tested (the service no longer publishes this port)."]
-
-
-@pytest.mark.parametrize(("name", "fix"), [("wbe", "mean web?"), ("api", "mean shop_api?"), ("mail", "remove the check.")])
-def test_the_plan_names_a_check_without_a_service(name, fix):
-    (warning,) = unknown_services(["web", name, name], {"web", "shop_api"})
-    assert f"no service {name} " in warning and warning.endswith(fix)
 
 
 @pytest.mark.parametrize(("before", "planned", "worse"), [(PASSED, False, True), (PASSED, True, False), (STOPPED, False, False)])

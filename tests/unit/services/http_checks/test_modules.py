@@ -56,10 +56,12 @@ def test_a_release_that_runs_and_answers_500_is_rolled_back(deploy, engine, serv
     assert image(engine) == "shop:1"
 
 
-def test_a_check_that_failed_before_does_not_block_a_release(deploy, engine, server, run_module):
+def test_a_check_that_failed_before_rolls_nothing_back_and_fails_each_run_until_it_passes(deploy, engine, server):
     server.status = lambda: 503
-    assert not deploy("shop:2")["failed"] and image(engine) == "shop:2"
-    assert any("did not pass before this run either" in warning for warning in run_module.warnings)
+    for _attempt in range(2):
+        assert "did not pass before this run either" in deploy("shop:2")["msg"] and image(engine) == "shop:2"
+    server.status = lambda: 200
+    assert not deploy("shop:2")["failed"]
 
 
 def test_a_run_without_steps_sends_no_request(deploy, server):

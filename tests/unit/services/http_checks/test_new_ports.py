@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_tcp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.history import History
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import release_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
 from fakes.container_host import WEB, Host
@@ -23,7 +24,7 @@ from fakes.site import report, run_of
 
 ON_8080 = {"8080/tcp": ["0.0.0.0"]}
 WRONG_TARGET = "port 8002/tcp of service web does not answer: the program listens on 8080/tcp, not on 80/tcp. Correct the target port"
-REQUIRED = {"swarm_require_answer": True}
+OPTIONAL = {"swarm_require_answer": False}
 
 
 def port(published, target, mode="ingress"):
@@ -41,6 +42,7 @@ class Swarm:
         self.blocked = set()
         self.module_runs = 0
         self.judges_release = True
+        self.is_site = False
         self.warnings = []
         display = SimpleNamespace(warning=self.warnings.append, display=lambda _line: None, verbosity=0)
         monkeypatch.setattr(_answers, "Display", lambda: display)
@@ -88,7 +90,8 @@ class Swarm:
         def step(name, **arguments):
             hosts = {"m1": known, "w1": {"live_manager_info": report(2, "worker"), "swarm_address": "10.0.0.12"}}
             action._task.args = arguments
-            vars(action).update(_step=name, _run=replace(run_of(hosts), selection={"service": [entry["name"] for entry in entries]}))
+            selection = {} if self.is_site else {"service": [entry["name"] for entry in entries]}
+            vars(action).update(_step=name, _run=replace(run_of(hosts), selection=selection))
             return action._run_step()
 
         known["__stacks_hosts"] = {"all": False}
@@ -119,21 +122,26 @@ def swarm(run_module, monkeypatch):
 
 
 def test_a_port_that_answers_costs_no_further_module_run(swarm):
-    result, seconds = swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)
+    result, seconds = swarm.deploy({"publish": [port(8002, 8080)]})
     assert (result, seconds, swarm.module_runs) == ({SILENT_PORTS: []}, 0, 1)
 
 
 @pytest.mark.parametrize("node", ["node1", "node2"])
 @pytest.mark.parametrize("mode", ["ingress", "host"])
 def test_a_wrong_target_port_is_named_with_its_cause(swarm, node, mode):
-    result, _seconds = swarm.deploy({"publish": [port(8002, 80, mode)], "placement": {"constraints": [f"node.hostname=={node}"]}})
+    result, seconds = swarm.deploy({"publish": [port(8002, 80, mode)], "placement": {"constraints": [f"node.hostname=={node}"]}})
+    assert result["failed"] and result["msg"].startswith(WRONG_TARGET) and seconds == pytest.approx(40)
+
+
+def test_without_the_requirement_a_dead_port_is_only_named(swarm):
+    result, _seconds = swarm.deploy({"publish": [port(8002, 80)]}, **OPTIONAL)
     (line,) = result[SILENT_PORTS]
     assert line.startswith(WRONG_TARGET) and not result.get("failed")
 
 
 def test_all_dead_ports_share_one_wait(swarm):
     one_target = {"name": "two", "publish": [port(8003, 8080, "host"), port(8004, 8080, "host")]}
-    result, seconds = swarm.deploy({"publish": [port(8002, 80)]}, one_target)
+    result, seconds = swarm.deploy({"publish": [port(8002, 80)]}, one_target, **OPTIONAL)
     first, second = result[SILENT_PORTS]
     assert first.startswith(WRONG_TARGET)
     assert second.startswith("port 8003/tcp of service two does not answer: Docker binds only one port in host mode to each target port")
@@ -146,68 +154,125 @@ def test_all_dead_ports_share_one_wait(swarm):
 )
 def test_each_cause_has_its_fix(swarm, sockets, text):
     swarm.sockets = sockets
-    assert text in swarm.deploy({"publish": [port(8002, 8080)]})[0][SILENT_PORTS][0]
+    assert text in swarm.deploy({"publish": [port(8002, 8080)]})[0]["msg"]
 
 
-@pytest.mark.parametrize(("start", "variables"), [(8, {}), (35, REQUIRED)])
-def test_a_slow_program_gets_its_time(swarm, start, variables):
+@pytest.mark.parametrize("node", ["node1", "node2"])
+@pytest.mark.parametrize("start", [8, 35, 280])
+def test_a_slow_program_gets_the_whole_timeout(swarm, start, node):
     swarm.listens_at = swarm.run_module.clock.now + start
-    assert swarm.deploy({"publish": [port(8002, 8080)]}, **variables)[0] == {SILENT_PORTS: []}
+    entry = {"publish": [port(8002, 8080)], "placement": {"constraints": [f"node.hostname=={node}"]}}
+    result, seconds = swarm.deploy(entry)
+    assert not result.get("failed") and not result[SILENT_PORTS] and seconds < start + 15
+    assert swarm.deploy(entry)[0] == {}
+
+
+@pytest.mark.parametrize("node", ["node1", "node2"])
+@pytest.mark.parametrize("on_failure", ["rollback", "rollback_all"])
+def test_a_program_that_listens_nowhere_fails_the_run_and_keeps_running(swarm, on_failure, node):
+    entry = {"on_failure": on_failure, "placement": {"constraints": [f"node.hostname=={node}"]}}
+    swarm.deploy(entry)
+    swarm.sockets = {}
+    result, seconds = swarm.deploy({**entry, "image": "web:2", "publish": [port(8002, 8080)]}, swarm_wait_timeout=90)
+    assert result["failed"] and "raise swarm_wait_timeout" in result["msg"] and swarm.images() == ["web:2"]
+    assert 89 < seconds < 110
 
 
 def test_a_port_that_is_added_later_is_named_once(swarm):
     swarm.deploy({"publish": [port(8001, 8080)]})
-    result, seconds = swarm.deploy({"publish": [port(8001, 8080), port(8002, 80)]})
+    result, seconds = swarm.deploy({"publish": [port(8001, 8080), port(8002, 80)]}, **OPTIONAL)
     assert [line[: len(WRONG_TARGET)] for line in result[SILENT_PORTS]] == [WRONG_TARGET]
     assert seconds == pytest.approx(10) and not any("answers on no node" in warning for warning in swarm.run_module.warnings)
 
 
 def test_the_eleventh_port_is_asked(swarm):
     result, _seconds = swarm.deploy({"publish": [*(port(7000 + number, 8080) for number in range(10)), port(8002, 80)]})
-    assert result[SILENT_PORTS][0].startswith(WRONG_TARGET)
+    assert result["msg"].startswith(WRONG_TARGET)
 
 
 def test_a_dead_port_gets_no_offer_to_hide_it(swarm):
     swarm.deploy({"publish": [port(8002, 80)]})
     result, _seconds = swarm.deploy({"publish": [port(8002, 81)]})
-    assert "not on 81/tcp" in result[SILENT_PORTS][0]
+    assert "not on 81/tcp" in result["msg"]
     assert any("Already before this run" in warning for warning in swarm.warnings)
-    assert "untested" not in " ".join([*swarm.warnings, *result[SILENT_PORTS]])
+    assert "untested" not in " ".join([*swarm.warnings, result["msg"]])
 
 
 def test_a_firewall_between_the_nodes_fails_no_run_and_delays_only_the_first(swarm):
     swarm.blocked = {"10.0.0.13"}
-    result, _seconds = swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)
+    result, _seconds = swarm.deploy({"publish": [port(8002, 8080)]})
     assert "does not answer the manager on node3" in result[SILENT_PORTS][0]
-    assert swarm.deploy({"publish": [port(8002, 8080)], "image": "web:2"}, **REQUIRED) == ({SILENT_PORTS: []}, 0)
+    assert swarm.deploy({"publish": [port(8002, 8080)], "image": "web:2"}) == ({SILENT_PORTS: []}, 0)
 
 
 def test_a_required_port_fails_each_retry_until_it_answers(swarm):
     for _attempt in range(2):
-        result, seconds = swarm.deploy({"publish": [port(8002, 80)], "failure_timeout": 25}, **REQUIRED)
+        result, seconds = swarm.deploy({"publish": [port(8002, 80)], "failure_timeout": 25})
         assert result["failed"] and result["msg"].startswith(WRONG_TARGET) and seconds == pytest.approx(25)
-    assert swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)[0] == {SILENT_PORTS: []}
-    assert swarm.deploy({"publish": [port(8002, 8080)]}, **REQUIRED)[0] == {}
+    assert swarm.deploy({"publish": [port(8002, 8080)]})[0] == {SILENT_PORTS: []}
+    assert swarm.deploy({"publish": [port(8002, 8080)]})[0] == {}
 
 
 @pytest.mark.parametrize(("on_failure", "image"), [("fail", "web:2"), ("rollback", "web:1"), ("rollback_all", "web:1")])
 def test_on_failure_applies_to_a_required_port(swarm, on_failure, image):
-    swarm.deploy({"publish": [port(8001, 8080)]}, **REQUIRED)
+    swarm.deploy({"publish": [port(8001, 8080)]})
     entry = {"publish": [port(8001, 8080), port(8002, 80)], "image": "web:2", "on_failure": on_failure}
-    result, _seconds = swarm.deploy(entry, **REQUIRED)
+    result, _seconds = swarm.deploy(entry)
     assert result["failed"] and swarm.images() == [image]
 
 
 def test_a_port_that_was_dead_rolls_nothing_back(swarm):
-    swarm.deploy({"publish": [port(8002, 80)]})
-    result, _seconds = swarm.deploy({"publish": [port(8002, 80)], "image": "web:2", "on_failure": "rollback"}, **REQUIRED)
-    assert result["failed"] and swarm.images() == ["web:2"]
+    swarm.deploy({"publish": [port(8002, 80)]}, **OPTIONAL)
+    for _attempt in range(2):
+        result, _seconds = swarm.deploy({"publish": [port(8002, 81)], "image": "web:2"})
+        assert result["failed"] and swarm.images() == ["web:2"]
 
 
-def test_a_changed_target_that_kills_a_port_fails_with_its_cause(swarm):
+def test_another_release_does_not_make_a_dead_port_an_unused_one(swarm):
+    for version in (1, 2, 2, 3):
+        result, _seconds = swarm.deploy({"publish": [port(8001, 8080), port(8002, 80)], "image": f"web:{version}"})
+        assert result["msg"].startswith(WRONG_TARGET)
+
+
+@pytest.mark.parametrize("cause", ["a day has passed", "another client has changed it"])
+def test_a_stale_release_still_owes_its_port_and_is_not_rolled_back(swarm, monkeypatch, cause):
+    swarm.deploy({})
+    entry = {"publish": [port(8002, 80)], "image": "web:2"}
+    swarm.deploy(entry)
+    monkeypatch.setattr(History, "why_stale", lambda _history, _name: cause)
+    for _attempt in range(2):
+        result, _seconds = swarm.deploy({**entry, "on_failure": "rollback"})
+        assert result["msg"].startswith(WRONG_TARGET) and swarm.images() == ["web:2"]
+    swarm.sockets = {"80/tcp": ["0.0.0.0"]}
+    assert [swarm.deploy(entry)[0] for _run in range(2)] == [{SILENT_PORTS: []}, {}]
+
+
+@pytest.mark.parametrize("node", ["node1", "node2"])
+@pytest.mark.parametrize("mode", ["ingress", "host"])
+def test_a_wrong_new_target_fails_each_run_after_the_failure_timeout(swarm, mode, node):
+    entry = {"placement": {"constraints": [f"node.hostname=={node}"]}}
+    swarm.deploy({**entry, "publish": [port(8002, 8080, mode)]})
+    for _attempt in range(2):
+        started = swarm.run_module.clock.now
+        result, _seconds = swarm.deploy({**entry, "publish": [port(8002, 80, mode)]})
+        assert result["msg"].startswith(WRONG_TARGET) and swarm.run_module.clock.now - started < 60
+    assert swarm.deploy({**entry, "publish": [port(8002, 8080, mode)]})[0] == {SILENT_PORTS: []}
+
+
+@pytest.mark.parametrize("variables", [{}, OPTIONAL], ids=["required", "optional"])
+def test_on_failure_returns_from_a_wrong_new_target(swarm, variables):
     swarm.deploy({"publish": [port(8002, 8080)]})
-    result, _seconds = swarm.deploy({"publish": [port(8002, 80)]})
-    assert result["failed"] and "the program listens on 8080/tcp, not on 80/tcp" in result["msg"]
+    result, _seconds = swarm.deploy({"publish": [port(8002, 80)], "image": "web:2", "on_failure": "rollback"}, **variables)
+    assert result["failed"] and swarm.images() == ["web:1"]
+
+
+@pytest.mark.parametrize("ports", [[port(8002, 80)], [port(8002, 8080), port(8003, 80)]], ids=["new target", "new port"])
+def test_the_module_alone_fails_for_a_changed_port_with_a_known_cause(swarm, ports):
+    entry = {"name": "web", "image": "web:1", "check_image": False, "placement": {"constraints": ["node.hostname==node1"]}}
+    swarm.run_module("services", swarm.engine, {"services": [{**entry, "publish": [port(8002, 8080)]}]})
+    started = swarm.run_module.clock.now
+    result = swarm.run_module("services", swarm.engine, {"services": [{**entry, "publish": ports}]})
+    assert result["failed"] and "not on 80/tcp" in result["msg"] and swarm.run_module.clock.now - started < 60
 
 
 @pytest.mark.parametrize(("target", "required"), [(8080, True), (80, False), (80, True)])
@@ -223,7 +288,7 @@ def test_the_port_of_a_standalone_container(run_module, monkeypatch, target, req
 
 
 def test_a_release_with_only_consecutive_ports_is_asked(swarm):
-    result, _seconds = swarm.deploy({"publish": [port(8002 + step, 80 + step) for step in range(5)]})
+    result, _seconds = swarm.deploy({"publish": [port(8002 + step, 80 + step) for step in range(5)]}, **OPTIONAL)
     assert len(result[SILENT_PORTS]) == 3 and result[SILENT_PORTS][0].startswith(WRONG_TARGET)
 
 
@@ -248,7 +313,7 @@ def test_another_client_ends_the_wait_for_a_required_port(swarm, monkeypatch, re
 
     monkeypatch.setattr(swarm, "_connect", meanwhile)
     with pytest.raises(SwarmError, match="Another client has changed or removed web"):
-        swarm.deploy({"publish": [port(8002, 80)], "failure_timeout": 150}, **REQUIRED)
+        swarm.deploy({"publish": [port(8002, 80)], "failure_timeout": 150})
     assert asked[-1] - asked[0] < after + 5
 
 

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
 
-from .test_new_ports import ON_8080, REQUIRED, Swarm, port
+from .test_new_ports import ON_8080, OPTIONAL, Swarm, port
 
 ON_NODE1 = {"constraints": ["node.hostname==node1"]}
 VOLUME = {"type": "volume", "source": "data", "target": "/data"}
@@ -36,18 +36,16 @@ def tasks_of(swarm, name):
 
 
 def test_rollback_all_leaves_a_new_database_in_its_first_start(swarm):
-    swarm.deploy(ALL, **REQUIRED)
-    swarm.listens_at = swarm.run_module.clock.now + 180
-    release = ({**ALL, "image": "web:2"}, {**DB, **ALL}, {**ALL, "name": "worker", "image": "worker:1"})
-    result, _seconds = swarm.deploy(*release, **REQUIRED)
+    swarm.deploy(ALL)
+    swarm.listens_at = swarm.run_module.clock.now + 400
+    release = (ALL, {**DB, **ALL}, {**ALL, "name": "worker", "image": "worker:1"})
+    result, _seconds = swarm.deploy(*release)
     assert result["failed"] and sorted(swarm.images()) == ["db:1", "web:1", "worker:1"]
-    assert "Service db is new and is left running, because its first start may still write to volume data." in result["msg"]
-    assert "These services stay on the new release: db, worker." in result["msg"], "the database can import from the worker"
     assert "wait, and run again without a change" in result["msg"]
 
     first_task = tasks_of(swarm, "db")
     swarm.listens_at = 0
-    assert swarm.deploy(*release, **REQUIRED)[0] == {SILENT_PORTS: []}
+    assert swarm.deploy(*release)[0] == {SILENT_PORTS: []}
     assert tasks_of(swarm, "db") == first_task != set()
 
 
@@ -57,24 +55,9 @@ def test_rollback_all_leaves_a_new_database_in_its_first_start(swarm):
     ids=["read-only", "disposable"],
 )
 def test_rollback_all_removes_a_new_service_without_data(swarm, options):
-    swarm.deploy(ALL, **REQUIRED)
-    swarm.sockets = {}
-    swarm.deploy({**ALL, "image": "web:2"}, {**DB, **ALL, **options}, **REQUIRED)
-    assert swarm.images() == ["web:1"]
-
-
-def test_a_new_service_that_has_the_port_of_the_earlier_release_is_removed_with_a_note(swarm):
-    swarm.deploy({**ALL, "publish": [port(8911, 8080)]})
-    result, _seconds = swarm.deploy({**ALL, "image": "web:2", "publish": []}, {**DB, **ALL, "publish": [port(8911, 80)]})
-    assert swarm.images() == ["web:1"], result["msg"]
-    assert "needed its port 8911/tcp. Its data stays in volume data, and can be an incomplete initialization." in result["msg"]
-
-
-def test_a_new_service_without_data_that_has_the_port_of_the_earlier_release_goes_although_a_database_stays(swarm):
-    swarm.deploy({**ALL, "publish": [port(8000, 8080)]})
-    proxy = {**ALL, "name": "proxy", "image": "proxy:1", "publish": [port(8000, 80)]}
-    swarm.deploy({**ALL, "image": "web:2", "publish": []}, {**DB, **ALL}, proxy)
-    assert sorted(swarm.images()) == ["db:1", "web:1"]
+    swarm.deploy(ALL)
+    result, _seconds = swarm.deploy({**ALL, "image": "web:2"}, {**DB, **ALL, **options, "publish": [port(8911, 80)]})
+    assert swarm.images() == ["web:1"] and "New, and removed again: db." in result["msg"]
 
 
 def let_start_slowly(swarm, image, seconds):
@@ -100,37 +83,32 @@ def test_a_release_that_answers_only_during_the_wait_is_verified(swarm):
 
 def test_the_first_advice_for_a_slow_database_is_to_wait(swarm):
     swarm.sockets = {}
-    message = swarm.deploy(DB, **REQUIRED)[0]["msg"]
-    advice = ["so wait", "volume data can stay incomplete", "run again without a change", "failure_timeout in the entry", "health check"]
+    message = swarm.deploy(DB)[0]["msg"]
+    advice = ["so wait", "volume data can stay incomplete", "run again without a change", "raise swarm_wait_timeout"]
     assert sorted(advice, key=message.index) == advice
-    assert "adding one restarts the tasks" in message and LABEL not in message
+    assert LABEL not in message
 
 
-@pytest.mark.parametrize(
-    ("sockets", "options"),
-    [({"8080/tcp": ["127.0.0.1"]}, {}), ({}, {"healthcheck": {"test": ["CMD", "true"]}})],
-    ids=["loopback", "has one"],
-)
-def test_no_health_check_is_advised_where_it_cannot_help(swarm, sockets, options):
-    swarm.sockets = sockets
-    result, _seconds = swarm.deploy({"publish": [port(8002, 8080)], **options}, **REQUIRED)
-    assert result["failed"] and "health check" not in result["msg"]
+UNUSED = {"publish": [port(8800, 8080), port(8805, 5005), port(8807, 5007), port(25, 25)], "labels": {LABEL: "25"}}
 
 
 def test_an_unused_port_gets_the_label_with_its_value(swarm):
-    entry = {"publish": [port(8800, 8080), port(8805, 5005), port(8807, 5007), port(25, 25)], "labels": {LABEL: "25"}}
-    swarm.deploy(entry)
-    result, _seconds = swarm.deploy({**entry, "image": "web:2", "on_failure": "rollback"}, **REQUIRED)
-    assert result["failed"] and swarm.images() == ["web:2"]
+    result, _seconds = swarm.deploy(UNUSED)
     assert 0 < result["msg"].index("Correct the target port") < result["msg"].index(f'{LABEL}: "25,8805,8807"')
-    (warning,) = [warning for warning in swarm.warnings if "Already before" in warning]
-    assert "does not stop the run" not in warning and "swarm_require_answer" in warning
-    assert swarm.deploy({**entry, "image": "web:2", "labels": {LABEL: "25,8805,8807"}}, **REQUIRED)[0] == {SILENT_PORTS: []}
+    assert swarm.deploy({**UNUSED, "labels": {LABEL: "25,8805,8807"}})[0] == {SILENT_PORTS: []}
+
+
+def test_an_unused_port_of_an_older_release_fails_no_later_deploy(swarm):
+    swarm.deploy(UNUSED, **OPTIONAL)
+    assert swarm.deploy({**UNUSED, "image": "web:2"}) == ({SILENT_PORTS: []}, 0)
+    result, _seconds = swarm.deploy({**UNUSED, "publish": [*UNUSED["publish"], port(8900, 80)]})
+    assert "port 8900/tcp" in result["msg"] and "port 8805/tcp" not in result["msg"]
+    assert swarm.deploy({**UNUSED, "image": "web:3"}) == ({SILENT_PORTS: []}, 0)
 
 
 def test_a_program_that_rejects_the_test_gets_the_label(swarm):
     swarm._connect = lambda *_target: results.ConnectAnswer(results.REFUSED)
-    assert f'{LABEL}: "7000"' in swarm.deploy({"publish": [port(7000, 8080, "host")]}, **REQUIRED)[0]["msg"]
+    assert f'{LABEL}: "7000"' in swarm.deploy({"publish": [port(7000, 8080, "host")]})[0]["msg"]
 
 
 @pytest.mark.parametrize("mode", ["ingress", "host"])
@@ -143,12 +121,12 @@ def test_a_program_that_rejects_the_test_gets_the_label(swarm):
 )
 def test_another_protocol_is_named(swarm, mode, sockets, text):
     swarm.sockets = sockets
-    assert text in swarm.deploy({"publish": [port(8306, 8080, mode)]})[0][SILENT_PORTS][0]
+    assert text in swarm.deploy({"publish": [port(8306, 8080, mode)]})[0]["msg"]
 
 
 def test_a_port_without_a_published_number_is_called_a_target_port(swarm):
     result, _seconds = swarm.deploy({"publish": [{"target_port": 80, "mode": "host"}]})
-    assert result[SILENT_PORTS][0].startswith("target port 80/tcp of service web does not answer")
+    assert result["msg"].startswith("target port 80/tcp of service web does not answer")
 
 
 class HalfDead:
@@ -173,10 +151,10 @@ class HalfDead:
 @pytest.mark.parametrize("phase", [0, 1, 6, 7])
 def test_one_bad_task_is_named_by_its_own_deploy_and_fails_no_other(swarm, monkeypatch, phase):
     HalfDead(swarm, monkeypatch, phase)
-    (line,) = swarm.deploy(HALF, **REQUIRED)[0][SILENT_PORTS]
+    (line,) = swarm.deploy(HALF)[0][SILENT_PORTS]
     assert "of service half does not answer in task half.2 on node" in line and "listens on 8082/tcp, not on 8080/tcp" in line
     for version in range(4):
-        other = swarm.deploy({"image": f"web:{version}"}, swarm_checks=[{"service": "half", "port": 8920}], **REQUIRED)
+        other = swarm.deploy({"image": f"web:{version}"}, swarm_checks=[{"service": "half", "port": 8920}])
         assert other == ({SILENT_PORTS: []}, 0)
     assert any("of service half fails for some connections" in warning for warning in swarm.warnings)
 
@@ -198,9 +176,9 @@ def test_a_run_that_kills_the_last_good_task_still_fails(swarm, monkeypatch):
 
 @pytest.mark.parametrize(("before", "is_named"), [(0, True), (2, False)])
 def test_scale_from_zero_names_a_dead_port(swarm, before, is_named):
-    swarm.deploy({"publish": [port(8092, 80)], "replicas": before})
+    swarm.deploy({"publish": [port(8092, 80)], "replicas": before}, **OPTIONAL)
     swarm.judges_release = False
-    result, _seconds = swarm.deploy({"publish": [port(8092, 80)], "replicas": 1}, **REQUIRED)
+    result, _seconds = swarm.deploy({"publish": [port(8092, 80)], "replicas": 1})
     assert not result.get("failed")
     assert ["listens on 8080/tcp, not on 80/tcp" in line for line in result[SILENT_PORTS]] == [True] * is_named
 
@@ -214,8 +192,8 @@ def test_a_url_with_one_bad_server_fails_no_deploy(swarm, monkeypatch, phase):
     assert any("Already before this run" in warning for warning in swarm.warnings)
 
 
-@pytest.mark.parametrize(("replicas", "is_demanded"), [(0, False), (1, True)], ids=["stays stopped", "starts"])
-def test_a_deploy_demands_the_url_of_its_stack_only_with_its_clients(swarm, monkeypatch, replicas, is_demanded):
+@pytest.mark.parametrize(("replicas", "is_demanded"), [(None, False), (0, True), (1, True)], ids=["stopped by hand", "always 0", "starts"])
+def test_only_a_service_that_was_stopped_by_hand_excuses_the_url_of_its_stack(swarm, monkeypatch, replicas, is_demanded):
     monkeypatch.setattr(send, "send_check", lambda *_request: (FAILED, "status 503"))
     web, database = {"stack": "shop", "name": "shop_web", "replicas": 0}, {"stack": "shop", "name": "shop_db"}
     swarm.deploy({**web, "stack": None}, {**database, "stack": None})
@@ -226,3 +204,25 @@ def test_a_deploy_demands_the_url_of_its_stack_only_with_its_clients(swarm, monk
         {**web, "replicas": replicas}, {**database, "image": "db:2"}, swarm_checks=checks, swarm_compare_timeout=0
     )
     assert ("The application does not work" in result.get("msg", ""), bool(result.get("failed"))) == (is_demanded,) * 2, result
+
+
+@pytest.mark.parametrize("is_dead", [True, False], ids=["failed release", "one port answers"])
+def test_only_the_correction_of_a_dead_release_needs_no_consent(swarm, is_dead):
+    others = [] if is_dead else [port(8001, 8080)]
+    assert swarm.deploy({"publish": [port(8002, 80), *others], "replicas": 2})[0]["failed"]
+    result, _seconds = swarm.deploy({"publish": [port(8002, 8080, "host"), *others], "replicas": 2})
+    assert result == {SILENT_PORTS: []} if is_dead else "swarm_allow_interruption" in result["msg"]
+
+
+@pytest.mark.parametrize(
+    "check", [{"service": "web", "port": 8002}, {"url": "http://10.0.0.11/", "service": "web"}, {"url": "http://10.0.0.11/"}]
+)
+def test_a_check_fails_each_site_until_it_passes(swarm, monkeypatch, check):
+    swarm.is_site = True
+    swarm.deploy({"publish": [port(8002, 8080)]})
+    monkeypatch.setattr(send, "send_check", lambda *_request: (FAILED, "status 503"))
+    release, variables = {"publish": [port(8002, 8080)], "image": "web:2"}, {"swarm_checks": [check], "swarm_compare_timeout": 0}
+    for _attempt in range(2):
+        assert "The application does not work" in swarm.deploy(release, **variables)[0]["msg"]
+    monkeypatch.setattr(send, "send_check", lambda *_request: (PASSED, ""))
+    assert [swarm.deploy(release, **variables)[0] for _run in range(2)] == [{SILENT_PORTS: []}, {}]

@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A check for a service that does not exist is refused."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.unknown_services import check_problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
+from fakes.site import report, run_of
+
+
+@pytest.fixture
+def problems(tmp_path):
+    (tmp_path / "stack.yml").write_text("services: {admin: {image: 'admin:1'}}")
+
+    def find(check, selection=None, knows_swarm=True):
+        info = {**report(1, "manager"), "services": [{"name": "foreign", "stack": "team"}]}
+        if not knows_swarm:
+            del info["services"]
+        stacks = [{"name": name, "files": [str(tmp_path / "stack.yml")]} for name in ("shop", "blog")]
+        known = {"swarm_stacks": stacks, "swarm_services": [{"name": "web", "image": "web:1"}], "swarm_checks": [check]}
+        run = run_of({"m1": {"live_manager_info": info, **known}})
+        if selection:
+            run = replace(run, selection=selection, site=run.site.changed(lambda whole: Selected(whole, selection)))
+        return " ".join(check_problems(run))
+
+    return find
+
+
+@pytest.mark.parametrize(
+    ("name", "in_site", "in_deploy", "without_swarm"),
+    [
+        ("admin", True, True, True),
+        ("shop_admn", True, True, False),
+        ("shop_x", True, True, False),
+        ("mail", True, False, False),
+        ("blog_x", True, False, False),
+        ("blog_admin", False, False, False),
+        ("web", False, False, False),
+        ("foreign", False, False, False),
+    ],
+)
+def test_which_run_refuses_a_check(problems, name, in_site, in_deploy, without_swarm):
+    check = {"service": name, "port": 80}
+    found = (problems(check), problems(check, {"stack": ["shop"]}), problems(check, knows_swarm=False))
+    assert [f"there is no service {name}," in text for text in found] == [in_site, in_deploy, without_swarm]
+    assert problems(check, {"stack": ["shop"], "action": "rollback"}) == ""
+
+
+def test_the_refusal_has_the_line_to_write(problems):
+    assert "Write `service: shop_admin`" in problems({"service": "admin", "port": 80}, {"stack": ["shop"]})
+    assert "Write `stack: shop`" in problems({"url": "http://shop.example.org/", "stack": "shp"})
+    assert problems({"url": "http://shop.example.org/", "stack": "team"}) == ""
