@@ -35,7 +35,7 @@ from .._model.without_effect import files_for_no_host, variables_without_effect
 from .._plan.on_each_host import LISTS
 from .._plan.phases import PHASES, Phase
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW
-from .._roles.checks_role.answers import plan_warnings
+from .._roles.checks_role.unknown_services import check_problems
 from .._roles.firewall_role.limits import misplaced_limits
 from .._roles.firewall_role.missed_ports import missed_limits
 from .._roles.live_manager_role.tasks import compare_reports
@@ -142,7 +142,8 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     report.refuse([*misplaced_limits(run, run.host), *missed_limits(run)])
     parent_problems, parent_warnings = judge_parents(run, run.host)
     report.refuse(parent_problems)
-    report.warn([*plan_warnings(run), *backup_warnings(run), *parent_warnings])
+    report.refuse(check_problems(run))
+    report.warn([*backup_warnings(run), *parent_warnings])
     report.counts = _counts(run, listed)
 
 
