@@ -81,7 +81,7 @@ def test_a_stack_cannot_take_ssh(swarm: Machines, ansible: Ansible, tmp_path: Pa
     finally:
         swarm.shell(worker, "systemctl stop other-server")
     assert done.returncode and done.shows("22/tcp is the SSH port of") and done.shows("the swarm itself uses 2377/tcp"), done.output
-    assert done.shows(f"listens on 8099/tcp on {worker}"), done.output
+    assert done.shows("8099/tcp is in use by") and done.shows(f"on {worker}"), done.output
     assert "git" not in swarm.shell(swarm.manager, "docker service ls --format '{{.Name}}'")
 
 

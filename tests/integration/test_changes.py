@@ -82,7 +82,7 @@ def test_changed_equals_built(machines: Machines, site: Site, rows: list[Row], t
 
 def test_failed_changes_return_to_their_modes(machines: Machines, site: Site, tmp_path: Path) -> None:
     """The run rolls back web and api. Docker rolls back late, when all its tasks are in the routing mesh."""
-    by_docker = {"failure_action": "rollback", "monitor": "5m", "parallelism": 0}
+    by_docker = {"failure_action": "rollback", "monitor": "45s", "parallelism": 0}
     web = service("web", port(9400), replicas=2, args=["/serve"])
     api = service("api", mode="global", networks=[on("front")], args=["/serve"])
     late = service("late", port(9402, "host"), replicas=2, args=["/serve"])

@@ -155,7 +155,7 @@ def test_another_service_with_the_name_web_takes_no_request(week):
     (week.owner.folder / "shop.yml").write_text(compose.replace("  blog:\n", "  web:\n"))
     with week.writing("a second service web") as failed:
         deploy = "ansible-playbook meshwork.swarm.stack -e stack=shop -e file=shop.yml"
-        week.owner.types(deploy, warnings=["the name web leads to the services app_web and shop_web"])
+        week.owner.types(deploy)
         answers = week.owner.types(f"curl --parallel -H 'Connection: close' -w '%{{http_code}}\\n' '{URL}/?[1-12]'")
     assert failed == []
     assert answers.count("200\n") == 12

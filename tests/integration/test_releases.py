@@ -98,20 +98,17 @@ def test_refused_token_and_missing_tag_change_nothing(shop: Shop) -> None:
     assert shop.docker(versions) == before
 
 
-def test_moved_tag_is_named(shop: Shop) -> None:
+def test_moved_tag_is_deployed(shop: Shop) -> None:
     shop.registry.push("latest", "MESSAGE=moved")
-    done = shop.deploy("latest").succeeded()
-    assert done.shows("has moved") and done.shows("digests: true"), done.output
-    shop.serves(WEB, "v1")
+    shop.deploy("latest").succeeded()
+    shop.serves(WEB, "moved")
 
 
 def test_rollback_has_the_earlier_build_of_a_moved_tag_and_the_new_token(shop: Shop) -> None:
     shop.registry.accept("token-2")
     shop.registry.push("latest", "MESSAGE=broken BAD_API=1")
-    (shop.folder / "compose.yml").write_text(COMPOSE.replace("api: {", "api: {environment: [A=b], "))
-    assert "with the digest of its earlier build" in shop.deploy("latest").refused()
-    (shop.folder / "compose.yml").write_text(COMPOSE)
-    shop.serves(API, "v1")
+    assert "Also rolled back: release_web." in shop.deploy("latest").refused()
+    shop.serves(API, "moved")
     assert not shop.deploy("latest", "--check").succeeded().shows("new credentials")
 
 
@@ -134,7 +131,8 @@ def test_failed_migration_runs_once(shop: Shop) -> None:
     shop.registry.push("4", "MESSAGE=v4 BAD_MIGRATE=1")
     assert "The job failed" in shop.deploy("4").refused()
     shop.serves(WEB, "v2")
-    assert shop.docker("service ps --format '{{.Image}}' release_migrate").count(f"{SERVER}/shop:4") == 1
+    images = shop.docker("service ps --format '{{.Image}}' release_migrate")
+    assert [image.partition("@")[0] for image in images].count(f"{SERVER}/shop:4") == 1
 
 
 def test_renamed_service_is_pointed_to_prune(shop: Shop) -> None:

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS 
 FILES = Path(__file__).with_name("traefik")
 PORT = 8300
 LBSWARM = "traefik.swarm.lbswarm=true"
-GAP = "service shop_pages: Traefik sends requests to a stopped task"
+GAP = "Traefik sends requests to a stopped task"
 
 
 def site(version: int, label: str = "team=shop") -> tuple[str, ...]:

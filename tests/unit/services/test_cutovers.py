@@ -140,8 +140,8 @@ def test_what_all_engines_can_roll_out_stays_a_rolling_update(swarm, old, new, v
 def test_a_removed_alias_needs_consent_only_if_another_service_has_it(swarm, run_module):
     swarm.deploy(ALIAS | TWO)
     assert swarm.deploy(VIP, {"name": "next", **ALIAS}, allowed=False)["failed"]
-    assert impacts(swarm.deploy(VIP, allowed=False, check=True)) == ["replaces 2 tasks"]
-    assert "its removed aliases still resolve" in run_module.warnings[0]
+    (impact,) = impacts(swarm.deploy(VIP, allowed=False, check=True))
+    assert impact.startswith("replaces 2 tasks; its removed aliases still resolve") and not run_module.warnings
 
 
 @pytest.mark.parametrize(("old", "new"), [(MESH, HOST), (VIP, DNSRR)])
@@ -252,9 +252,9 @@ def test_a_new_port_names_the_limits_of_the_routing_mesh_once(swarm, run_module,
     api = {"name": "api", "replicas": 0, "labels": {"meshwork.swarm.check": '{"port": 53}'}}
     dns = {"name": "dns", "publish": [{"target_port": 53, "published_port": 53, "protocol": each} for each in ("tcp", "udp")]}
     for expected, image in ((limits, "dns:1"), ([], "dns:2")):
-        swarm.deploy(api, dns | {"image": image})
-        warnings = [warning for warning in run_module.warnings if warning.startswith("port 53:")]
-        assert all(limit in warning for limit, warning in zip(expected, warnings, strict=True))
+        (impact,) = [step["impact"] for step in swarm.deploy(api, dns | {"image": image})["steps"] if step["item"] == "service dns"]
+        parts = [part for part in impact.split("; ") if part and not part.startswith("replaces")]
+        assert all(limit in part for limit, part in zip(expected, parts, strict=True))
 
 
 @pytest.mark.parametrize("more", [{}, {"env": {"PASSWORD": "new"}}], ids=["alone", "with env"])
@@ -280,8 +280,8 @@ def test_a_later_task_rolls_a_complete_change_back(swarm, run_module, old, new, 
 )
 def test_the_plan_says_where_a_port_in_host_mode_stops_answering(swarm, run_module, old, shape, texts):
     swarm.deploy(old | shape)
-    swarm.deploy(HOST | {"image": "web:2"}, check=True)
-    assert all(text in warning for text, warning in zip(texts, run_module.warnings, strict=True))
+    (step,) = swarm.deploy(HOST | {"image": "web:2"}, check=True)["steps"]
+    assert all(text in part for text, part in zip(texts, step["impact"].split("; ")[1:], strict=True))
 
 
 def test_a_cutover_keeps_the_way_back_to_a_secret_label(swarm, run_module):

@@ -34,7 +34,9 @@ def test_a_new_and_a_changed_service_are_refused(swarm, options, reason):
 def test_a_port_in_host_mode_answers_only_under_the_number_of_its_target(swarm):
     assert swarm.deploy(ON_HOST | {"publish": [PORT | {"mode": "host", "published_port": 8080}]}) == "silent"
     outcome = swarm.deploy(ON_HOST | {"publish": [PORT | {"mode": "host"}]})
-    assert outcome.startswith("warned") and "port 8000->8080/tcp will never answer" in outcome
+    assert outcome.startswith("refused") and "port 8000->8080/tcp will never answer" in outcome
+    assert "`meshwork.swarm.untested-ports: 8000`" in outcome
+    assert swarm.deploy(ON_HOST | {"publish": [PORT | {"mode": "host"}], "labels": {"meshwork.swarm.untested-ports": "8000"}}) == "silent"
 
 
 def test_a_service_without_tasks_is_refused_only_when_it_starts(swarm):

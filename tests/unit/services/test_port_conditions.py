@@ -33,7 +33,8 @@ def test_only_a_taken_port_in_host_mode_endangers_the_other_tasks_of_a_network(m
     web = {"name": "web", "image": "web:1", "state": "present", "publish": publish, "networks": [{"name": "back"}]}
     entries = parse_items(SERVICE, [web], "services")
     plan = plan_services(RequestedServices(entries), Services(nodes=(node,)), assumed=True)
-    assert bool(with_taken_ports(plan, entries, lambda: HOSTS).problems) == (mode == "host")
+    (problem,) = with_taken_ports(plan, entries, lambda: HOSTS).problems
+    assert ("disconnects other tasks" in problem.reason) == (mode == "host")
 
 
 def test_a_cutover_after_an_ordinary_update_needs_consent(swarm):

@@ -22,42 +22,38 @@ def deploy(run_module):
     two = {"name": "two", "subnets": [{"subnet": "10.26.0.0/29"}, {"subnet": "10.26.1.0/24"}]}
     assert not run_module("networks", engine, {"networks": [{"name": "proxy"}, {"name": "back"}, two]})["failed"]
 
-    def warnings(*services):
+    def messages(*services):
         result = run_module("services", engine, {"services": list(services)})
-        assert not result["failed"], result
+        assert result["failed"] == bool(result.get("faults")), result
         assert {each["name"] for each in services} <= {each["Spec"]["Name"] for each in engine.get("/services")}
-        return "\n".join(run_module.warnings)
+        return "\n".join([*result.get("faults", ()), *run_module.warnings])
 
-    return warnings
+    return messages
 
 
 def app(*networks, **options):
     return {"name": "app", "image": "app:1", "networks": [{"name": name} for name in networks], **options}
 
 
-def test_two_stacks_with_one_short_name_are_deployed_with_a_warning(deploy):
-    services = [{"name": name, "image": "app:1", "networks": [{"name": "proxy", "aliases": ["app"]}]} for name in ("blog_app", "wiki_app")]
-    assert "the name app leads to the services blog_app and wiki_app on network proxy" in deploy(*services)
-    assert deploy(*services) == ""
-
-
 def test_a_routed_service_without_a_network_of_traefik(deploy):
     assert deploy(app("back", labels=ROUTED)) == "", "Traefik can be a standalone container"
-    assert deploy(TRAEFIK) == (
-        "service app: it has labels for Traefik, but shares no network with edge, so Traefik cannot reach it. Add it to the network proxy."
-    )
+    for _retry in range(2):
+        assert deploy(TRAEFIK, app("back", labels=ROUTED)).startswith(
+            "service app: it has labels for Traefik, but shares no network with edge, so Traefik cannot reach it. Add it to the network"
+        )
+    assert deploy(TRAEFIK, {"name": "app", "replicas": 2}) == "", "an old flaw stops neither another deploy nor a scale"
 
 
 def test_the_network_of_the_host_is_no_fix():
     proxy = Item("edge", {"image": "traefik:3", "labels": {}, "networks": [{"name": "host"}]})
     routed = Item("app", app("back", labels=ROUTED))
-    (warning,) = unreachable_by_traefik({"edge": proxy, "app": routed}, {"app"})
-    assert warning.endswith("Add both to one overlay network.")
+    (fault,) = unreachable_by_traefik({"edge": proxy, "app": routed}, {"app"})
+    assert fault.fix.startswith("Add both to one overlay network.")
 
 
 def test_a_label_that_chooses_a_network_without_traefik(deploy):
     warning = deploy(TRAEFIK, app("back", "proxy", labels={**ROUTED, "traefik.swarm.network": "back"}))
-    assert warning == "service app: its label sends Traefik to the network back, which edge is not on. Set the label to proxy."
+    assert warning.startswith("service app: its label sends Traefik to the network back, which edge is not on. Set the label to proxy.")
 
 
 @pytest.mark.parametrize(
@@ -65,6 +61,7 @@ def test_a_label_that_chooses_a_network_without_traefik(deploy):
     [
         app("back", "proxy", labels=ROUTED),
         app("back", image="traefik/whoami"),
+        app("back", labels={**ROUTED, "meshwork.swarm.accept": "traefik"}),
         app("back", labels={**ROUTED, "traefik.enable": "false"}),
         app(labels={**ROUTED, "traefik.http.services.app.loadbalancer.server.url": "http://nas"}),
     ],

@@ -56,7 +56,7 @@ def volume(name: str, **options: Any) -> dict[str, Any]:
     [
         *((volume(name), "refused") for name in ("d", "_data", "my data", "shop/data", "shop/{{.Task.Slot}}")),
         (volume("d", volume_options={"driver": "local"}), "refused"),
-        (volume("d") | {"mode": "replicated", "replicas": 0}, "warned"),
+        (volume("d") | {"mode": "replicated", "replicas": 0}, "refused"),
         *((volume(name), "silent") for name in ("", "db", "d{{.Task.Slot}}", "{{ .Service.Name }}")),
         (volume("server/share", volume_options={"driver": "nfs"}), "silent"),
     ],

@@ -39,6 +39,16 @@ def test_a_ciphertext_replaces_no_content(run_module: Runner, engine: FakeEngine
     assert f"still encrypted with {tool}" in result["msg"]
 
 
+@pytest.mark.parametrize("module", ["secrets", "configs"])
+def test_the_text_of_a_vault_file_needs_consent(run_module: Runner, engine: FakeEngine, module: str) -> None:
+    given = options("$ANSIBLE_VAULT;1.1;AES256\n3132", module)
+    result = run_module(module, engine, given)
+    assert (result["failed"], result["changed"]) == (True, False) and "still encrypted with Ansible Vault" in result["msg"]
+    given[module][0]["labels"] = {"meshwork.swarm.accept": "vault"}
+    result = run_module(module, engine, given)
+    assert (result["failed"], result["changed"], run_module.warnings) == (False, True, [])
+
+
 def test_a_whole_file_of_sops_gets_a_warning(run_module: Runner, engine: FakeEngine) -> None:
     result = run_module("secrets", engine, options(f"password: {SOPS}\nsops: {{mac: '{SOPS}'}}"))
     assert (result["failed"], result["changed"]) == (False, True)

@@ -23,11 +23,11 @@ def host(published, target=8080):
 
 
 def dead(report):
-    assert report.problems == []
-    return [warning for warning in report.warnings if "never answer" in warning]
+    assert all("never answer" in problem for problem in report.problems)
+    return [message for message in (*report.problems, *report.warnings) if "never answer" in message]
 
 
-def test_services_stacks_and_containers_get_a_warning_each():
+def test_services_stacks_and_containers_get_a_message_each():
     compose = """services:
   web:
     image: app
@@ -91,7 +91,7 @@ def test_an_alias_needs_a_network_with_service_discovery():
         "  - {name: c, image: app, networks: [nat]}",
         "  - {name: d, image: app, networks: [{name: nat, aliases: [api]}, {name: front, aliases: [api]}]}",
     )
-    assert_messages(report.warnings, ("swarm.yml:3", "db will never resolve on nat"), ("swarm.yml:6", "api will never resolve on nat"))
+    assert_messages(report.problems, ("swarm.yml:3", "db will never resolve on nat"), ("swarm.yml:6", "api will never resolve on nat"))
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from .errors import about
 from .item import STACK_LABEL, Item, of_ours, of_users
 from .plan import Problem
 from .table import Difference, Json, Kind, Row, dig
@@ -96,22 +95,3 @@ def stack_problems(item: Item, current: Item | None, stack: str, changes: Sequen
 
 def _owned_by_stack(change: Difference) -> bool:
     return change.option == "image" or not change.mutable
-
-
-def stack_warnings(present: Sequence[Item], found: Mapping[str, Item], changed: frozenset[str]) -> list[str]:
-    """Warn of changed services that the next `docker stack deploy` overwrites, and of names that a stack could need."""
-    stacks = {stack_of(item.document) for item in found.values()} - {""}
-    warnings = []
-    for item in present:
-        if _defined_stack(item):
-            continue
-        current = found.get(item.name)
-        stack = stack_of(current.document) if current else ""
-        similar = next((name for name in sorted(stacks) if item.name.startswith(f"{name}_")), "")
-        if stack and item.name in changed and item.values:
-            warnings.append(about(item.where, f"the next `docker stack deploy` of {stack} will overwrite these changes."))
-        elif current is None and similar:
-            inner = item.name[len(similar) + 1 :]
-            reason = f"stack {similar} can no longer have a service {inner}, because its full name would be the same."
-            warnings.append(about(item.where, reason))
-    return warnings

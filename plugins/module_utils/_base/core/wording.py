@@ -79,6 +79,9 @@ def describe_change(option: str, before: Any, after: Any) -> str:
     """Describe a change: "replicas from 1 to 2". Of a mapping or a list only what differs: "labels (team added, tier removed)"."""
     if _is_hidden(option, before) or _is_hidden(option, after):
         return f"{option} changed {HIDDEN}"
+    # a digest matters only if the tag is the same
+    if option == "image" and before and "@" not in str(after):
+        before = str(before).partition("@")[0]
     parts: Sequence[str] = ()
     if isinstance(before or after, Mapping):
         parts = [*_mapping_changes(before or {}, after or {})]

@@ -2,61 +2,64 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warns about the limits of the routing mesh when a plan opens a port. No order of steps avoids them."""
+"""What it costs to open a port of the routing mesh. No order of steps avoids that, so it is the impact of the step."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import Any
 
 from ..._base.core.item import Item
+from ..._base.core.plan import Plan, Step
 from ..._base.core.table import dig
 from ..._base.core.wording import list_names
 from ..http_checks.model import Check
-from ..spec.ports import Port, published_ports, ranges
+from ..spec.ports import Port, published_ports
 from .engines import CLOSES_OTHER_PORTS, DROPS_DATAGRAMS, HAS_INGRESS_CHAIN, nodes_with
 
 
-def mesh_warnings(before: Sequence[Item], after: Sequence[Item], nodes: Sequence[Item], checks: Iterable[Check]) -> Iterator[str]:
-    """Yield the warnings for the services `after` a plan. `checks` show on which ports services listen."""
-    old = _mesh(before)
-    requested = _mesh(after)
-    new = requested.keys() - old.keys()
-    if not new:
-        return
-    others = {requested[port] for port in requested.keys() - new} - {requested[port] for port in new}
-    if others and nodes_with(CLOSES_OTHER_PORTS, nodes):
-        yield (
-            f"{_named(new)}: while this Engine opens a port of the routing mesh, a few new connections to "
-            f"{list_names(sorted(others))} can time out. docs/deploy/updates.md has a rule that prevents this."
-        )
-    udp = [port for port in new if port.protocol == "udp"]
-    if udp and nodes_with(DROPS_DATAGRAMS, nodes):
-        yield (
-            f"{_named(udp)}: before Engine 28, the routing mesh drops UDP datagrams for a moment whenever a node gets a network. "
-            "If the clients do not send them again, upgrade Docker."
-        )
-    with_chain = nodes_with(HAS_INGRESS_CHAIN, nodes)
+def with_impacts(step: Step, impacts: Iterable[str]) -> Step:
+    return replace(step, impact="; ".join(filter(None, [step.impact, *impacts])))
+
+
+def with_mesh_impacts(plan: Plan[Any], checks: Collection[Check]) -> Plan[Any]:
+    """Return a plan of services with the limits of its new ports. `checks` show on which ports services listen."""
+    old, requested = _mesh(plan.before.items), _mesh(plan.after.items)
+    new: dict[str, list[Port]] = {}
+    for port in requested.keys() - old.keys():
+        new.setdefault(requested[port], []).append(port)
+    others = sorted(set(requested.values()).difference(new))
+    steps = []
+    for step in plan.steps:
+        # an update without an impact starts no task
+        opens = step.name in new and (step.action == "create" or (step.action == "update" and step.impact))
+        steps.append(with_impacts(step, _limits(new[step.name], others, plan.after, checks)) if opens else step)
+    return replace(plan, steps=tuple(steps))
+
+
+def mesh_warnings(*_arguments: Any) -> tuple[str, ...]:
+    return ()
+
+
+def _limits(new: Sequence[Port], others: Sequence[str], after: Any, checks: Iterable[Check]) -> Iterator[str]:
+    if others and nodes_with(CLOSES_OTHER_PORTS, after.nodes):
+        yield f"a few new connections to {list_names(others)} can time out while the port opens"
+    if any(port.protocol == "udp" for port in new) and nodes_with(DROPS_DATAGRAMS, after.nodes):
+        yield "before Engine 28, the routing mesh drops UDP datagrams for a moment whenever a node gets a network"
+    with_chain = nodes_with(HAS_INGRESS_CHAIN, after.nodes)
     if any(":" in (dig(node.document, ("Status", "Addr")) or "") for node in with_chain):
-        yield f"{_named(new)}: before Engine 29.8, the routing mesh does not serve IPv6 clients. For these, use `mode: host`."
+        yield "before Engine 29.8, IPv6 clients need `mode: host`"
     if with_chain:
-        yield from _opened_to_containers(new, after, checks)
+        yield from _opened_to_containers(new, after.items, checks)
 
 
 def _opened_to_containers(new: Iterable[Port], services: Sequence[Item], checks: Iterable[Check]) -> Iterator[str]:
     private = {service.name for service in services if not service.values["publish"]}
     numbers = {port.published for port in new if port.protocol == "tcp"}
     for number, name in sorted({(check.port, check.service) for check in checks if check.service in private and check.port in numbers}):
-        yield (
-            f"port {number}: the routing mesh opens this number between all containers of a node, and service {name} listens on it. "
-            "To keep that service private to its networks, publish another port."
-        )
+        yield f"opens port {number} between all containers of a node, and service {name} listens on it"
 
 
 def _mesh(services: Sequence[Item]) -> dict[Port, str]:
     return {port: service.name for service in services for port in published_ports(service) if port.mode == "ingress"}
-
-
-def _named(ports: Iterable[Port]) -> str:
-    numbers = {port.published for port in ports}
-    noun = "ports" if len(numbers) > 1 else "port"
-    return f"{noun} {', '.join(ranges(numbers).split())}"

@@ -10,7 +10,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..._base.core.errors import sentence
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import Document, dig
@@ -23,6 +22,7 @@ from ..spec.spec import service_from_spec, with_placement
 from ..spec.tasks import is_global, of_template
 from ..spec.writes import ServiceWrite, write_service
 from .conflicts import Conflict, Update, find_conflicts, published, starts_first
+from .mesh_limits import with_impacts
 from .stopped import IS_STOPPED, WAS_STOPPED, replicas_of
 
 CONSENT = "set `swarm_allow_interruption=true` (in a module: `allow_interruption: true`)"
@@ -41,13 +41,12 @@ def with_cutovers(plan: Plan[Any], updates: Mapping[str, Update], allowed: bool)
     """Return the plan of services with its cutovers. `allowed` is the user's consent to their downtime."""
     steps = list(plan.steps)
     problems = list(plan.problems)
-    warnings = list(plan.warnings)
     for index, step in enumerate(plan.steps):
         if step.action != "update" or step.name not in updates or not isinstance(step.call, ServiceWrite):
             continue
         update = updates[step.name]
-        if step.impact:
-            warnings += host_mode_warnings(update.service["Spec"], update.spec, Candidates(update.nodes))
+        impacts = [*host_mode_impacts(update.service["Spec"], update.spec, Candidates(update.nodes))] if step.impact else []
+        steps[index] = with_impacts(step, impacts)
         if IS_STOPPED in update.service:
             steps[index] = _cutover(step, update, "starts its tasks")
             continue
@@ -57,14 +56,13 @@ def with_cutovers(plan: Plan[Any], updates: Mapping[str, Update], allowed: bool)
         reason = ", and ".join(conflict.reason for conflict in conflicts)
         if _keeps_serving(update) and not allowed:
             if _leaves_only_unused_aliases(conflicts, plan.after.items):
-                fix = f"To remove an alias with a short downtime, {CONSENT} for that change."
-                warnings.append(f"{step.item}: its removed aliases still resolve afterwards. {sentence(reason)} {fix}")
+                steps[index] = with_impacts(step, [*impacts, f"its removed aliases still resolve, unless you {CONSENT}"])
                 continue
             need = f"this change stops all its tasks before the new ones start, because {reason}"
             problems.append(Problem(step.item, need, f"to accept this downtime, {CONSENT}"))
         problems += _paused_nodes(step, update) if is_global(update.service) else _no_active_node(step, update)
-        steps[index] = _cutover(step, update, DOWNTIME)
-    return replace(plan, steps=tuple(steps), problems=tuple(problems), warnings=tuple(warnings))
+        steps[index] = with_impacts(_cutover(step, update, DOWNTIME), impacts)
+    return replace(plan, steps=tuple(steps), problems=tuple(problems))
 
 
 def as_cutover(rollback: Step, update: Update) -> Step:
@@ -130,8 +128,8 @@ def _no_active_node(step: Step, update: Update) -> Iterator[Problem]:
         yield Problem(step.item, reason, "make one of these nodes active first")
 
 
-def host_mode_warnings(before: Document, after: Document, candidates: Candidates) -> Iterator[str]:
-    """Yield the warnings for an update that replaces the tasks of a service."""
+def host_mode_impacts(before: Document, after: Document, candidates: Candidates) -> Iterator[str]:
+    """Yield where ports in host mode answer after an update that replaces the tasks of a service."""
     ports = published(after, "host").keys()
     from_mesh = ports & published(before, "ingress")
     kept = from_mesh | (ports & published(before, "host"))
@@ -141,10 +139,7 @@ def host_mode_warnings(before: Document, after: Document, candidates: Candidates
     suitable = candidates.active(service_from_spec(name, dict(after)).values)
     others = [node_name(node) for node in candidates.nodes if ready(node) and node not in suitable]
     if from_mesh and others:
-        yield f"service {name}: port {' '.join(sorted(from_mesh))} stops answering on {list_names(others)}, where no task can run."
+        yield f"port {' '.join(sorted(from_mesh))} stops answering on {list_names(others)}, where no task can run"
     replicas = replicas_of(after)
     if replicas and replicas < len(suitable):
-        yield (
-            f"service {name}: port {' '.join(sorted(kept))} then answers on {replicas} of {len(suitable)} suitable nodes, "
-            "which Docker chooses again in each update. If clients use fixed nodes, set `mode: global` or placement constraints."
-        )
+        yield f"port {' '.join(sorted(kept))} then answers on {replicas} of {len(suitable)} suitable nodes, which Docker chooses again"

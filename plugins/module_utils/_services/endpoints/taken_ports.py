@@ -10,19 +10,21 @@ program keeps its port, and the task fails. From Engine 29.8 on, the routing mes
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem
 from ..._base.core.wording import list_names
+from ..spec.labels import accepts, to_accept
 from ..spec.listeners import Listeners
 from ..spec.model import PREDEFINED
-from ..spec.ports import Port, published_ports, ranges
+from ..spec.ports import Port, published_ports
 from ..spec.scheduling import Candidates
 from .engines import MISCOUNTS_TASKS, NEEDS_FREE_PORT, nodes_with
 
+DNS_PORT = 53
 OTHER_PORT = "Publish another port"
 CLOSES_ALL = "From Engine 29.8 on, the routing mesh then opens no port of the service on that node"
 REJECTS_SAME_PORT = "With Docker's firewall backend nftables, tasks reject each port of the routing mesh that equals its target port"
@@ -35,6 +37,7 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
     existing = {port for service in plan.before.items for port in published_ports(service)}
     before = {_name(port): port.mode for port in existing}
     after = {service.name: service for service in plan.after.items}
+    specs = {step.name: step.call.body for step in plan.steps if step.action in ("create", "update")}
     candidates = Candidates(plan.before.nodes)
     strict = {node.id for node in nodes_with(NEEDS_FREE_PORT, plan.before.nodes)}
     has_host_tasks = any("host" in _networks(service) for service in plan.before.items)
@@ -47,53 +50,75 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
         nodes = {node.id for node in candidates.active(service.values)}
         for port in ports:
             affected = [host for host in hosts() if port.mode == "ingress" or not nodes or host.node_id in nodes]
-            problem, count = _vital_port(entry.where, port, affected)
+            is_new = before.get(_name(port)) != port.mode
+            problem, taken = _vital_port(entry.where, port, affected)
+            if not problem:
+                is_accepted = not is_new or accepts(specs.get(entry.name, {}), _name(port))
+                problem, taken = _used_port(entry.where, port, affected, strict, is_accepted)
+                taken = [host for host in taken if service.values["replicas"] != 0 and _stays(host, port, has_host_tasks)]
             # Docker moves a task that fails to another node, if there is one
-            certain = port.mode == "ingress" or (nodes and (count == len(nodes) or service.values["mode"] == "global"))
-            closed = [host for host in affected if host.node_id in strict and host.foreign_user(_name(port))]
-            if closed and port.mode == "ingress" and not problem:
-                problem = Problem(entry.where, f"{_in_use(port, closed)}. {CLOSES_ALL}", f"{OTHER_PORT}, or stop the program")
-                certain = service.values["replicas"] != 0 and any(_stays(host, port, has_host_tasks) for host in closed)
-            if problem and certain and before.get(_name(port)) != port.mode:
+            cannot_move = port.mode == "ingress" or (nodes and (len(taken) == len(nodes) or service.values["mode"] == "global"))
+            endangered = _endangered(service, port, affected, candidates) if _name(port) not in before else []
+            if endangered:
+                problems.append(_cuts_off(entry.where, port, endangered))
+            elif problem and is_new and taken and cannot_move:
                 problems.append(problem)
             elif problem:
                 warnings.append(str(problem))
-            elif _name(port) not in before:
-                endangered = _endangered(service, port, affected, candidates)
-                problems += _cuts_off(entry.where, port, endangered)
-                warnings += _other_programs(entry.where, port, [host for host in affected if host not in endangered])
-        rejecting = [host for host in hosts() if host.nftables and (not nodes or host.node_id in nodes)]
-        new = [port for port in ports if port not in existing]
-        problems += _same_ports(entry.where, new, [host for host in rejecting if host.refuses])
-        warnings += map(str, _same_ports(entry.where, new, [host for host in rejecting if not host.refuses]))
-        if deploys:
-            warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
-    all_problems = (*plan.problems, *problems)
-    return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
+            elif is_new:
+                warnings += _unread_ssh(entry.where, port, affected)
+        rejecting = [host for host in hosts() if host.nftables and host.refuses and (not nodes or host.node_id in nodes)]
+        problems += _same_ports(entry.where, [port for port in ports if port not in existing], rejecting)
+    return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
 
 
 def _same_ports(where: str, ports: Sequence[Port], hosts: Sequence[Listeners]) -> Iterator[Problem]:
     same = list_names([_name(port) for port in ports if port.mode == "ingress" and port.published == port.target])
     if same and hosts:
-        reason = f"{same} will not reach tasks on {list_names([host.name for host in hosts])}. {REJECTS_SAME_PORT}"
-        yield Problem(where, reason, f"{OTHER_TARGET}. {IF_MENDED}" if hosts[0].refuses else OTHER_TARGET)
+        reason = f"{same} will not reach tasks on {_names(hosts)}. {REJECTS_SAME_PORT}"
+        yield Problem(where, reason, f"{OTHER_TARGET}. {IF_MENDED}")
 
 
 def _name(port: Port) -> str:
     return f"{port.published}/{port.protocol}"
 
 
-def _vital_port(where: str, port: Port, hosts: Sequence[Listeners]) -> tuple[Problem | None, int]:
-    """Return the problem if SSH or the swarm needs the port, and on how many hosts."""
+def _vital_port(where: str, port: Port, hosts: Sequence[Listeners]) -> tuple[Problem | None, list[Listeners]]:
+    """Return the problem if SSH, the swarm or the nameserver of a node needs the port, and these hosts."""
     name = _name(port)
-    ssh = [host.name for host in hosts if name in host.ssh and not host.unread]
+    ssh = [host for host in hosts if name in host.ssh and not host.unread]
     if ssh:
-        reason = f"{name} is the SSH port of {list_names(ssh)}. {_effect(port, 'SSH')}"
-        return Problem(where, reason, f"{OTHER_PORT}, or first move sshd to another port on these hosts"), len(ssh)
-    count = sum(name in host.swarm_ports for host in hosts)
-    if count:
-        return Problem(where, f"the swarm itself uses {name}. {_effect(port, 'Docker')}", OTHER_PORT), count
-    return None, 0
+        reason = f"{name} is the SSH port of {_names(ssh)}. {_effect(port, 'SSH')}"
+        return Problem(where, reason, f"{OTHER_PORT}, or first move sshd to another port on these hosts"), ssh
+    members = [host for host in hosts if name in host.swarm_ports]
+    if members:
+        return Problem(where, f"the swarm itself uses {name}. {_effect(port, 'Docker')}", OTHER_PORT), members
+    resolving = [host for host in hosts if port.published == DNS_PORT and host.nameserver and host.foreign_user(name)]
+    if resolving:
+        reason = f"{name} is the port of the nameserver {resolving[0].nameserver} of {_names(resolving)}. {_effect(port, 'it')}"
+        fix = "first stop that nameserver (for systemd-resolved: DNSStubListener=no), and put another one into /etc/resolv.conf"
+        return Problem(where, reason, f"{OTHER_PORT}, or {fix}"), [host for host in resolving if not host.outdated]
+    return None, []
+
+
+def _used_port(
+    where: str, port: Port, hosts: Sequence[Listeners], strict: Collection[str], is_accepted: bool
+) -> tuple[Problem | None, list[Listeners]]:
+    """Return the problem if another program has the port, and its hosts. The routing mesh of the `strict` nodes cannot take it over."""
+    users = [host for host in hosts if host.foreign_user(_name(port))]
+    closed = [host for host in users if host.node_id in strict]
+    fix = f"{OTHER_PORT}, or stop the program"
+    if closed and port.mode == "ingress":
+        return Problem(where, f"{_in_use(port, closed)}. {CLOSES_ALL}", fix), closed
+    if not users or is_accepted:
+        return None, []
+    if port.mode == "ingress":
+        fix += f". To take the port from it, {to_accept(_name(port))}"
+    return Problem(where, f"{_in_use(port, users)}. {_effect(port, 'this program')}", fix), users
+
+
+def _names(hosts: Sequence[Listeners]) -> str:
+    return list_names([host.name for host in hosts])
 
 
 def _effect(port: Port, program: str) -> str:
@@ -128,35 +153,13 @@ def _in_use(port: Port, hosts: Sequence[Listeners]) -> str:
     return f"{_name(port)} is in use by {list_names(users)}"
 
 
-def _cuts_off(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[Problem]:
-    if hosts:
-        reason = f"{_in_use(port, hosts)}. When a task fails at this port, Engine 29 disconnects other tasks from its network"
-        yield Problem(where, reason, f"{OTHER_PORT}, stop the program, or exclude the node with a placement constraint")
+def _cuts_off(where: str, port: Port, hosts: Sequence[Listeners]) -> Problem:
+    reason = f"{_in_use(port, hosts)}. When a task fails at this port, Engine 29 disconnects other tasks from its network"
+    return Problem(where, reason, f"{OTHER_PORT}, stop the program, or exclude the node with a placement constraint")
 
 
-def _other_programs(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[str]:
-    name = _name(port)
-    users: dict[str, list[str]] = {}
-    for host in hosts:
-        if name in host.programs:
-            users.setdefault(host.programs[name] or "a program", []).append(host.name)
-    for program, names in users.items():
-        reason = f"{program} listens on {name} on {list_names(names)}. {_effect(port, 'this program')}"
-        yield str(Problem(where, reason, f"{OTHER_PORT}, or stop the program"))
-    unread = [host.name for host in hosts if host.unread and name in host.ssh]
+def _unread_ssh(where: str, port: Port, hosts: Sequence[Listeners]) -> Iterator[str]:
+    unread = [host for host in hosts if host.unread and _name(port) in host.ssh]
     if unread:
-        reason = f"{name} can be the SSH port of {list_names(unread)}, which this run has not read. {_effect(port, 'SSH')}"
+        reason = f"{_name(port)} can be the SSH port of {_names(unread)}, which this run has not read. {_effect(port, 'SSH')}"
         yield str(Problem(where, reason, "Run on all hosts to check this"))
-
-
-def _earlier_senders(where: str, new: Sequence[Port]) -> Iterator[str]:
-    """Warn about clients that already send to a new UDP port.
-
-    conntrack keeps a flow on its first path for as long as it sends (moby/moby#35135).
-    """
-    numbers = [port.published for port in new if (port.protocol, port.mode) == ("udp", "ingress")]
-    if numbers:
-        reason = f"clients that already send to {ranges(numbers)}/udp miss the service until their conntrack entries are deleted"
-        command = f"conntrack -D -p udp --dport {numbers[0] if len(numbers) == 1 else 'PORT'}"
-        fix = f"The playbooks and roles do so on their hosts. After a failed run, or on other nodes, run `{command}`"
-        yield str(Problem(where, reason, fix))

@@ -85,7 +85,7 @@ class PullTests:
         return replace(entry, values={**entry.values, **parse(SERVICE, {"image": reference}, entry.where)})
 
     def test(
-        self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item], _unused: bool = False
+        self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item]
     ) -> tuple[list[Problem], list[str]]:
         """Return the problems and warnings about the images of these entries. The steps lead to the `planned` services."""
         before = {service.name: service for service in current}
@@ -124,9 +124,6 @@ class PullTests:
         """Return a step that creates or updates a service with the digest of its image, so that all new tasks run one build."""
         reference = self._references.get(step.name)
         return replace(step, call=replace(step.call, body=with_image(step.call.body, reference))) if reference else step
-
-    def labeled(self, step: Step, _old_spec: Document) -> Step:
-        return self.with_digest(step)
 
     def _reference(self, image: str) -> str:
         """Return an image with the digest of its tag, if that is known."""

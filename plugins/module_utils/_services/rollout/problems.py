@@ -7,18 +7,17 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Collection, Container, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
-from ..._base.core.errors import about, at
+from ..._base.core.errors import at
 from ..._base.core.item import STACK_LABEL, Item, owned
 from ..._base.core.plan import Problem, Step
 from ..._base.core.stack import stack_of
-from ..._base.core.table import Difference, dig
+from ..._base.core.table import Difference
 from ..._base.core.wording import value_text
 from ..._networks.definitions.traits import Traits
 from ..spec.check import conflicts
-from ..spec.model import JOBS, MONITOR, PREDEFINED, SECOND
-from ..spec.names import Aliases, shared_names
+from ..spec.model import MONITOR, SECOND
 from ..spec.ports import ranges, with_chosen
 from ..spec.references import config_names, secret_names
 from ..spec.suspended_ports import has_suspended_ports, mesh_ports
@@ -145,53 +144,11 @@ def _fix_for_shared_port(publishers: Sequence[Item], present: Sequence[Item]) ->
     return "use different ports"
 
 
-def names_of_several_services(services: Mapping[str, Item], changed: set[str]) -> list[str]:
-    """Return warnings for the names that a `changed` service shares with another one on a network.
-
-    This is no problem: it is usual on the network of a proxy, where no client asks for the short name.
-    """
-    warnings = []
-    for shared in shared_names(_aliases(services)):
-        if changed.intersection(shared.services):
-            warnings.append(str(Problem(f"network {shared.network}", shared.reason, shared.fix)))
-    return warnings
-
-
-def _aliases(services: Mapping[str, Item]) -> dict[str, Aliases]:
-    return {
-        name: {network["name"]: network.get("aliases") or () for network in item.values["networks"] if network["name"] not in PREDEFINED}
-        for name, item in services.items()
-    }
-
-
-def monitor_warnings(
-    present: Iterable[Item], after: Mapping[str, Item], changed: Container[str], wait_timeout: float | None, timeout_name: str
-) -> list[str]:
-    """Return warnings for services whose monitor time is longer than the wait: the run would fail although the new tasks run.
-
-    `wait_timeout` is in seconds, None if the run does not wait.
-    """
-    if wait_timeout is None:
+def monitor_problems(item: Item, wait_timeout: float | None, timeout_name: str) -> list[Problem]:
+    """Refuse an entry whose monitor time is longer than the wait for its new tasks. `wait_timeout` is None if the run does not wait."""
+    monitor = int(item.values.get("update_config.monitor") or 0)
+    if wait_timeout is None or monitor < wait_timeout * SECOND:
         return []
     timeout = "swarm_wait_timeout, or the option wait_timeout of the module" if timeout_name == "wait_timeout" else timeout_name
-    warnings = []
-    for item in present:
-        values = after[item.name].values
-        monitor = int(values.get("update_config.monitor") or 0)
-        if item.name in changed and values["mode"] not in JOBS and monitor >= wait_timeout * SECOND:
-            monitored = f"Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor)"
-            warnings.append(about(item.where, f"{monitored}, but the run waits only {wait_timeout:g} s and will fail. Raise {timeout}."))
-    return warnings
-
-
-def start_first_warnings(item: Item, step: Step) -> list[str]:
-    """Return a warning if a step replaces the tasks behind a published port with start-first, but without a health check."""
-    spec = step.call.body
-    if not step.replaces_tasks or dig(spec, ("UpdateConfig", "Order")) != "start-first":
-        return []
-    # settings without a test are for the HEALTHCHECK of the image
-    settings = dig(spec, ("TaskTemplate", "ContainerSpec", "Healthcheck"))
-    if (settings and settings.get("Test") != ["NONE"]) or not dig(spec, ("EndpointSpec", "Ports")):
-        return []
-    fix = "Enable the health check." if settings else "Add `healthcheck`, unless the image has one."
-    return [about(item.where, f"it has start-first, but no health check. Docker can stop an old task before the new one listens. {fix}")]
+    reason = f"Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor), but the run waits only {wait_timeout:g} s"
+    return [Problem(item.where, reason, f"raise {timeout}")]

@@ -10,30 +10,26 @@ from collections.abc import Mapping, Sequence
 
 from ..._base.core.errors import at
 from ..._base.core.item import Item
-from ..._base.core.stack import stack_warnings
-from ..._base.core.table import dig
+from ..._base.core.plan import Problem, Step
+from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import takes_tasks
 from ..._networks.definitions.capacity import check_capacity
-from ..._networks.definitions.traits import with_planned
+from ..._networks.definitions.traits import Traits, with_planned
+from ..endpoints.mesh_limits import with_impacts
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..secrets.model import sops_problems
-from ..spec.dead_ports import dead_alias_warnings, dead_port_warnings
-from ..spec.labels import label_warnings
+from ..spec.dead_ports import dead_alias_problems, dead_port_problems, has_route_by_port
+from ..spec.labels import label_problems
+from ..spec.model import is_job
 from ..spec.node_size import check_sizes
-from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_windows, task_count
-from ..spec.traefik import traefik_gap, unreachable_by_traefik
+from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_room, check_windows, task_count
+from ..spec.taken_names import taken_names
+from ..spec.traefik import traefik_impact, unreachable_by_traefik
 from ..spec.volume_names import check_volume_names
 from .draft import Draft
 from .model import RequestedServices, Services
-from .problems import (
-    missing_ingress,
-    monitor_warnings,
-    names_of_several_services,
-    option_conflicts,
-    ports_of_several_services,
-    start_first_warnings,
-)
+from .problems import missing_ingress, monitor_problems, option_conflicts, ports_of_several_services
 
 
 def check_services(draft: Draft, present: Sequence[Item], requested: RequestedServices, found: Services) -> None:
@@ -42,26 +38,19 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     steps = [*draft.updates, *draft.creations]
     draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
     draft.problems += ports_of_several_services(draft.after, present)
-    draft.warnings += names_of_several_services(draft.after, draft.changed)
-    draft.warnings += unreachable_by_traefik(draft.after, draft.changed)
-    draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout, requested.timeout_name)
-    draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
     sent = {step.name for step in steps}
     draft.warnings += requested.logins.warnings([draft.after[item.name] for item in present if item.name not in sent])
     traits = with_planned(found.traits, requested.planned_traits)
-    bodies = {step.name: step.call.body for step in steps}
-    for item in present:
-        draft.warnings += label_warnings(item)
-        spec = bodies.get(item.name) or draft.after[item.name].document["Spec"]
-        draft.warnings += [*dead_port_warnings(item, spec, traits), *dead_alias_warnings(item, spec, traits)]
+    # only the playbook rollback needs all contents. It returns to a release with the flaws that this had
+    refuses = not requested.needs_contents
+    _check_specs(draft, present, {**requested.former, **by_name}, traits, refuses)
     entries = {item.name: item for item in present}
     waits = requested.wait_timeout is not None
     for step in steps:
-        draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes, waits))
+        draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes))
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
-        draft.warnings += start_first_warnings(entries[step.name], step)
-        if step.replaces_tasks or step.restore:
-            draft.warnings += filter(None, [traefik_gap(step.call.body)])
+        if _starts_tasks(step):
+            draft.problems += monitor_problems(entries[step.name], requested.wait_timeout, requested.timeout_name)
     of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins)
     of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
     draft.note(of_changes.problems, of_changes.warnings)
@@ -75,6 +64,56 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
+    draft.updates = [_with_impacts(step, by_name.get(step.name), traits) for step in draft.updates]
+    draft.creations = [_with_impacts(step, by_name.get(step.name), traits) for step in draft.creations]
+
+
+def service_faults(after: Mapping[str, Item], requested: RequestedServices) -> tuple[Problem, ...]:
+    """Return what does not work in the services that the entries define. An entry that scales or restarts one names no networks."""
+    defined = {item.name for item in requested.items if item.name in requested.exact or "networks" in item.values}
+    return () if requested.needs_contents else tuple(unreachable_by_traefik(after, defined))
+
+
+def _check_specs(draft: Draft, present: Sequence[Item], current: Mapping[str, Item], traits: Mapping[str, Traits], refuses: bool) -> None:
+    """Refuse what Docker would accept and ignore. A flaw that the service already has stops no run."""
+    before = {name: item.document["Spec"] for name, item in current.items()}
+    after = {name: item.document["Spec"] for name, item in draft.after.items()}
+    after.update({step.name: step.call.body for step in (*draft.updates, *draft.creations)})
+    new: list[Problem] = []
+    for item in present:
+        flaws = _flaws(item.where, after[item.name], traits)
+        old = _flaws(item.where, before[item.name], traits) if flaws and item.name in before else []
+        new += [flaw for flaw in flaws if flaw not in old]
+        draft.warnings += [str(flaw) for flaw in flaws if flaw in old]
+    if draft.changed:
+        new += taken_names(before, after, traits)
+    if refuses:
+        draft.problems += new
+    else:
+        draft.warnings += map(str, new)
+
+
+def _flaws(where: str, spec: Document, traits: Mapping[str, Traits]) -> list[Problem]:
+    return [*label_problems(where, spec), *dead_port_problems(where, spec, traits), *dead_alias_problems(where, spec, traits)]
+
+
+def _starts_tasks(step: Step) -> bool:
+    spec = step.call.body
+    is_stopped = dig(spec, ("Mode", "Replicated", "Replicas")) == 0
+    return (step.replaces_tasks or step.action == "create") and not is_stopped and not is_job({"Spec": spec})
+
+
+def _with_impacts(step: Step, current: Item | None, traits: Mapping[str, Traits]) -> Step:
+    """Return a step with what its new tasks cost besides their start."""
+    if not _starts_tasks(step):
+        return step
+    spec = step.call.body
+    impacts = []
+    if has_route_by_port(spec, traits) and not (current and has_route_by_port(current.document["Spec"], traits)):
+        impacts.append("its published port gives it a route out, although all its networks are internal")
+    if step.replaces_tasks or step.restore:
+        impacts.append(traefik_impact(spec))
+    return with_impacts(step, impacts)
 
 
 def check_ingress(draft: Draft, requested: RequestedServices, found: Services) -> None:
@@ -101,6 +140,8 @@ def _check_capacity(draft: Draft, present: Sequence[Item], found: Services, plan
     encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
     draft.note(*check_windows(present, draft.after, candidates, encrypted, found.ingress))
     draft.note(*check_placement(present, frozenset(draft.changed), draft.after, found.nodes))
+    replaced = {step.name for step in draft.updates if step.replaces_tasks}
+    draft.note(*check_room([item for item in present if item.name in replaced], draft.after, candidates))
     draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed, candidates.active_ids))
 
 

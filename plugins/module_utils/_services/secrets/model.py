@@ -36,6 +36,9 @@ _NAME = re.compile(r"[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?")
 STILL_ENCRYPTED = "the content is still encrypted with"
 SOPS_VALUE = re.compile(rb"ENC\[AES256_GCM,[^\[\]]*\]")
 VAULT_HEADER = b"$ANSIBLE_VAULT;"
+ACCEPT_LABEL = "meshwork.swarm.accept"
+"""What the user accepts in spite of a refusal, separated by commas: names, ports such as 25/tcp, and the words traefik and vault."""
+KEEPS_VAULT = {ACCEPT_LABEL: "vault"}
 SOURCES = ("content", "content_base64", "src")
 
 COMMON: Table = (
@@ -223,3 +226,12 @@ def sops_problems(where: str, content: bytes) -> list[Problem]:
         return []
     fix = "add community.sops.sops to vars_plugins_enabled in ansible.cfg, or use the lookup of that name"
     return [Problem(where, f"{STILL_ENCRYPTED} SOPS", fix)]
+
+
+def vault_problems(item: Item, content: bytes) -> list[Problem]:
+    """Refuse the text of a vault file, unless the entry says that its containers decrypt it."""
+    if not content.startswith(VAULT_HEADER) or KEEPS_VAULT.items() <= (item.values.get("labels") or {}).items():
+        return []
+    fix = "Ansible decrypts only files on the controller: use the lookup `file`, or the `file` of a Compose file"
+    accept = f"If the containers decrypt it, add the label `{ACCEPT_LABEL}: vault`"
+    return [Problem(item.where, f"{STILL_ENCRYPTED} Ansible Vault", f"{fix}. {accept}")]

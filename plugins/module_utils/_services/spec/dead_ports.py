@@ -9,11 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
+from ..._networks.connectivity.untested_ports import LABEL as UNTESTED_LABEL
+from ..._networks.connectivity.untested_ports import parse_entries
 from ..._networks.definitions.traits import ON_PARENT, PREDEFINED_TRAITS, Traits, networks_of, traits_of, with_config
+from .labels import accepts, labels_of, to_accept
 from .names import Aliases, aliases_of
 from .ports import Port, port_text, read_port
 
@@ -52,16 +54,34 @@ def without_bound(dead: Sequence[DeadPort], tasks: Iterable[Document]) -> list[D
     ]
 
 
-def dead_port_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
-    """Return one warning for each cause. The spec has the names of its networks."""
+def dead_port_problems(where: str, spec: Document, known: Mapping[str, Traits]) -> list[Problem]:
+    """Return one problem for each cause, except for ports that no client needs. The spec has the names of its networks."""
+    unused = parse_entries(labels_of(spec).get(UNTESTED_LABEL, "")).values()
     dead = dead_service_ports(_ports(spec), [network["Target"] for network in networks_of(spec)], known)
-    return [str(Problem(entry.where, f"{ports} will never answer: {cause.reason}", cause.fix)) for cause, ports in by_cause(dead)]
+    dead = [each for each in dead if not any((each.port.published or each.port.target) in ports for ports in unused)]
+    problems = []
+    for cause, ports in by_cause(dead):
+        numbers = ",".join(str(each.port.published or each.port.target) for each in dead if each.reason == cause.reason)
+        fix = f"{cause.fix}. If no client needs it, add the label `{UNTESTED_LABEL}: {numbers}`"
+        problems.append(Problem(where, f"{ports} will never answer: {cause.reason}", fix))
+    return problems
 
 
-def dead_alias_warnings(entry: Item, spec: Document, known: Mapping[str, Traits]) -> list[str]:
+def dead_alias_problems(where: str, spec: Document, known: Mapping[str, Traits]) -> list[Problem]:
+    """Return the problem for the aliases that the user has written. A stack adds the short name of each service."""
     drivers = {name: traits.driver for name, traits in {**known, **PREDEFINED_TRAITS}.items()}
-    cause = dead_aliases(entry.name, aliases_of(spec, {}), drivers)
-    return [str(Problem(entry.where, *cause))] if cause else []
+    written = {}
+    for network, aliases in aliases_of(spec, {}).items():
+        written[network] = [alias for alias in aliases if not spec["Name"].endswith(f"_{alias}") and not accepts(spec, alias)]
+    cause = dead_aliases(spec["Name"], written, drivers)
+    return [Problem(where, cause.reason, f"{cause.fix}. If no client needs it, {to_accept('ALIAS')}")] if cause else []
+
+
+def has_route_by_port(spec: Document, known: Mapping[str, Traits]) -> bool:
+    """Return whether the routing mesh connects a service to docker_gwbridge, although all its networks are internal."""
+    names = [network["Target"] for network in networks_of(spec)]
+    is_internal = bool(names) and all(name in known and known[name].internal for name in names)
+    return is_internal and any(port.mode == "ingress" for port in _ports(spec))
 
 
 def dead_aliases(service: str, aliases: Aliases, drivers: Mapping[str, str]) -> Cause | None:

@@ -2,44 +2,60 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warns about labels of a service that have the prefix of this collection, but no effect."""
+"""The labels that users write with the prefix of this collection, and those of them that would have no effect."""
 
 from __future__ import annotations
 
 import difflib
 
-from ..._base.core.errors import about
-from ..._base.core.item import Item
+from ..._base.core.plan import Problem
+from ..._base.core.table import Document, dig
 from ..._networks.connectivity.untested_ports import LABEL as UNTESTED_LABEL
 from ..._networks.connectivity.untested_ports import parse_entries
 from ..http_checks.model import LABEL as CHECK_LABEL
 from ..http_checks.model import label_problem
-from .local_data import ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, SHARED_LABEL
+from ..secrets.model import ACCEPT_LABEL
+from .local_data import ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, KEEP_LABEL, SHARED_LABEL, label_entries
 from .schedule import SCHEDULE_LABEL, TIMEOUT_LABEL
 
 PREFIX = "meshwork.swarm."
 OF_JOBS = (SCHEDULE_LABEL, TIMEOUT_LABEL)
-KNOWN = (CHECK_LABEL, UNTESTED_LABEL, ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, SHARED_LABEL, *OF_JOBS)
+OF_DATA = (ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, KEEP_LABEL, SHARED_LABEL)
+KNOWN = (ACCEPT_LABEL, CHECK_LABEL, UNTESTED_LABEL, *OF_DATA, *OF_JOBS)
 OPTIONS = ("pinned", "on_failure", "failure_timeout")
 """Options of the inventory that a user can expect to be labels."""
 
 
-def label_warnings(service: Item) -> list[str]:
-    """Return a warning for each label that is unknown or not valid."""
-    labels = {**(service.values.get("container_labels") or {}), **(service.values.get("labels") or {})}
-    warnings = []
+def labels_of(spec: Document) -> dict[str, str]:
+    """Return the labels of a service with those of its containers, which `labels` outside of `deploy` are in a Compose file."""
+    return {**(dig(spec, ("TaskTemplate", "ContainerSpec", "Labels")) or {}), **(spec.get("Labels") or {})}
+
+
+def accepts(spec: Document, word: str) -> bool:
+    return word.lower() in map(str.lower, label_entries(spec, ACCEPT_LABEL))
+
+
+def to_accept(word: str) -> str:
+    return f"add the label `{ACCEPT_LABEL}: {word}`"
+
+
+def label_problems(where: str, spec: Document) -> list[Problem]:
+    """Return a problem for each label that is unknown or not valid."""
+    labels = labels_of(spec)
+    problems = []
     for name in sorted(labels):
         if name.lower().startswith(PREFIX) and name not in KNOWN:
-            warnings.append(f"the label {name} is unknown, and has no effect. {_what_was_meant(name)}")
-        elif name in OF_JOBS and name not in (service.values.get("labels") or {}):
-            warnings.append(f"the label {name} has no effect on a container. In a Compose file, move it to deploy.labels.")
-    problem = label_problem(labels)
-    if problem:
-        warnings.append(f"its check is not sent: {problem}")
+            problems.append(Problem(where, f"the label {name} is unknown, and has no effect", _what_was_meant(name)))
+        elif name in OF_JOBS and name not in (spec.get("Labels") or {}):
+            problems.append(Problem(where, f"the label {name} has no effect on a container", "in a Compose file, move it to deploy.labels"))
+    invalid = label_problem(labels)
+    if invalid:
+        problems.append(Problem(where, f"its check cannot be sent: {invalid}", "correct the label, or remove it"))
     for entry, ports in parse_entries(labels.get(UNTESTED_LABEL, "")).items():
         if not ports:
-            warnings.append(f"the label {UNTESTED_LABEL} has {entry!r}, which is no port. Use a list such as 25,8000-8001, or all.")
-    return [about(service.where, warning) for warning in warnings]
+            reason = f"the label {UNTESTED_LABEL} has {entry!r}, which is no port"
+            problems.append(Problem(where, reason, "use a list such as 25,8000-8001, or all"))
+    return problems
 
 
 def _what_was_meant(label: str) -> str:

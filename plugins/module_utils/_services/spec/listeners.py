@@ -22,6 +22,7 @@ class OpenPorts(TypedDict):
     loopback: Sequence[str]
     containers: Mapping[str, str]
     nftables: bool
+    nameserver: str
 
 
 @dataclass(frozen=True)
@@ -44,6 +45,8 @@ class Listeners:
     """Whether that is the firewall backend of its Docker."""
     refuses: bool = False
     """Whether a port that this backend rejects stops the run. Only a role has a variable that allows it."""
+    nameserver: str = ""
+    """The address at which the host asks itself for names, as with systemd-resolved."""
 
     def foreign_user(self, port: str) -> str:
         """Name what has this port at any address, "" if it is free or belongs to a service."""

@@ -49,7 +49,7 @@ def check_sizes(
         elif values["mode"].startswith("global"):
             reason = f"its tasks cannot start on {', '.join(map(node_name, small))}: {shortage}"
             problem = Problem(item.where, reason, "lower the reservation, or exclude these nodes with a constraint")
-            if item.name in before and any(fits(before[item.name].values, node) for node in small):
+            if item.name not in before or any(fits(before[item.name].values, node) for node in small):
                 problems.append(problem)
             else:
                 warnings.append(str(problem))

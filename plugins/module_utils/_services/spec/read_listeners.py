@@ -12,6 +12,7 @@ from ..._base.core.docker_names import DOCKER_TABLE, PORT_HOLDERS
 from ..._base.core.table import Json, dig
 from ..._base.core.values import loopback_address
 from ..._base.engine.client import Engine
+from ..._base.kernel.host_network import nameservers
 from ..._base.kernel.netlink import nftables_chains
 from ..._base.kernel.ports import listening, programs
 from ..._base.system.host import Host
@@ -30,9 +31,11 @@ def read_listeners() -> OpenPorts:
     # with socket activation, the port of this connection belongs to systemd
     connected = (Host().ssh_connection() or "").rpartition(" ")[2]
     ssh = [port for port, name in found.items() if name in SSH_SERVERS or port == f"{connected}/tcp"]
-    loopback = [port for port in listening() if port not in found]
+    addresses = listening()
+    loopback = [port for port in addresses if port not in found]
     nftables = any(chain["table"] == DOCKER_TABLE for chain in nftables_chains())
-    return {"programs": found, "ssh": ssh, "loopback": loopback, "containers": {}, "nftables": nftables}
+    own = [server for server in nameservers() if server.startswith("127.") or server in addresses.get("53/udp", ())]
+    return {"programs": found, "ssh": ssh, "loopback": loopback, "containers": {}, "nftables": nftables, "nameserver": "".join(own[:1])}
 
 
 def with_containers(ports: OpenPorts, engine: Engine) -> OpenPorts:
@@ -71,7 +74,7 @@ def read_published(engine: Engine) -> Json:
                 same_ports[f"{port.get('PublishedPort')} of service {service['Spec']['Name']}"] = constraints
         for port in dig(service, ("Spec", "EndpointSpec", "Ports")) or ():
             if port.get("PublishedPort"):
-                fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp"}
+                fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp", "target": port.get("TargetPort")}
                 by_service.setdefault(service["Spec"]["Name"], []).append(fixed)
     ports = {"_published": published, "_service_ports": by_service, "_updates": sorted(filter(None, states))}
     return {**ports, "_same_ports": same_ports, "_local_registries": sorted(filter(loopback_address, registries))}

@@ -45,7 +45,6 @@ def check_placement(
     """
     candidates = Candidates(nodes)
     texts = [_constraint_warning(item, after[item.name], candidates) for item in present]
-    texts += [_start_first_warning(item, after[item.name], candidates) for item in present if item.name in changed]
     warnings = [text for text in texts if text]
     problems: list[Problem] = []
     for item in present:
@@ -171,15 +170,21 @@ def _why_no_node(values: Mapping[str, Any], nodes: Sequence[Item]) -> str:
     return "no node has one of the platforms"
 
 
-def _start_first_warning(item: Item, after: Item, candidates: Candidates) -> str:
-    """Return a warning if updates start new tasks first, but replicas_max_per_node leaves no room for another task; otherwise empty."""
-    maximum = int(after.values.get("placement.replicas_max_per_node") or 0)
-    capacity = maximum * len(candidates.active(after.values))
-    full = after.values["mode"] == "replicated" and int(after.values["replicas"] or 0) >= capacity > 0
-    if not full or after.values.get("update_config.order") != "start-first":
-        return ""
-    reason = f"with placement.replicas_max_per_node {maximum}, no node has room for a new task before an old one stops"
-    return about(item.where, f"{reason}. Updates would never end. Lower replicas, or set `update_config.order: stop-first`.")
+def check_room(replaced: Sequence[Item], after: Mapping[str, Item], candidates: Candidates) -> tuple[list[Problem], list[str]]:
+    """Refuse updates with start-first for which replicas_max_per_node leaves no room. An entry without the order gets a warning."""
+    problems, warnings = [], []
+    for item in replaced:
+        values = after[item.name].values
+        maximum = int(values.get("placement.replicas_max_per_node") or 0)
+        is_full = values["mode"] == "replicated" and int(values["replicas"] or 0) >= maximum * len(candidates.active(values)) > 0
+        if is_full and values.get("update_config.order") == "start-first":
+            reason = f"with placement.replicas_max_per_node {maximum}, no node has room for a new task before an old one stops"
+            problem = Problem(item.where, reason, "lower replicas, or set `update_config.order: stop-first`")
+            if "update_config.order" in item.values:
+                problems.append(problem)
+            else:
+                warnings.append(str(problem))
+    return problems, warnings
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,9 @@ from collections.abc import Container, Mapping
 from typing import Any
 
 from ..._base.core.item import Item
+from ..._base.core.plan import Problem
 from ..._base.core.table import dig
+from .labels import accepts, to_accept
 
 SWARM_LABEL, DOCKER_LABEL = "traefik.swarm.lbswarm", "traefik.docker.lbswarm"
 _ROUTES = ("traefik.http.", "traefik.tcp.", "traefik.udp.")
@@ -22,7 +24,13 @@ _TRUE = ("true", "t", "1")
 
 
 def traefik_gap(spec: Mapping[str, Any]) -> str:
-    """Return the warning for a plan that replaces or moves tasks of this service (its `Spec`). Empty if Traefik loses no request."""
+    """Return the `traefik_impact` as a sentence about the service."""
+    impact = traefik_impact(spec)
+    return impact and f"service {spec['Name']}: {impact}."
+
+
+def traefik_impact(spec: Mapping[str, Any]) -> str:
+    """Return the impact of a step that replaces or moves tasks of this service (its `Spec`). Empty if Traefik loses no request."""
     labels = _lowercase(spec.get("Labels") or {})
     if not _is_routed(labels):
         return ""
@@ -33,13 +41,13 @@ def traefik_gap(spec: Mapping[str, Any]) -> str:
     older = any(name.startswith("traefik.docker.") for name in labels)
     fix = f"add the label {DOCKER_LABEL}=true" if older else f"add the label {SWARM_LABEL}=true (before Traefik 3.2.2: {DOCKER_LABEL})"
     fix += ", and set `endpoint_mode: vip`" if without_vip else ""
-    sticky = " Sticky sessions do not work with it." if any(".sticky" in name for name in labels) else ""
+    sticky = ". Sticky sessions do not work with it" if any(".sticky" in name for name in labels) else ""
     gap = "Traefik sends requests to a stopped task for up to 15 s, and they fail"
-    return f"service {spec['Name']}: {gap}. To avoid this, {fix}.{sticky}"
+    return f"{gap}. To avoid this, {fix}{sticky}"
 
 
-def unreachable_by_traefik(services: Mapping[str, Item], changed: Container[str]) -> list[str]:
-    """Return warnings for services with routes that Traefik cannot reach, if the plan changes them or Traefik.
+def unreachable_by_traefik(services: Mapping[str, Item], judged: Container[str]) -> list[Problem]:
+    """Return a fault for each of the `judged` services that has routes, and that Traefik cannot reach.
 
     Without a service of Traefik, nothing is known: it can be a standalone container.
     """
@@ -50,27 +58,24 @@ def unreachable_by_traefik(services: Mapping[str, Item], changed: Container[str]
     for proxy in proxies:
         # the host has no route to an overlay network
         reached |= _networks(proxy) - {"host"}
-    proxy_changes = any(proxy.name in changed for proxy in proxies)
     proxy_names = " and ".join(proxy.name for proxy in proxies)
 
-    warnings = []
+    faults = []
     for service in services.values():
-        if not (proxy_changes or service.name in changed) or not _needs_network(service):
+        if service.name not in judged or not _needs_network(service):
             continue
         networks = _networks(service)
         chosen = _chosen_network(service)
         if networks.isdisjoint(reached):
+            reason = f"it has labels for Traefik, but shares no network with {proxy_names}, so Traefik cannot reach it"
             fix = f"Add it to the network {' or '.join(sorted(reached))}" if reached else "Add both to one overlay network"
-            warnings.append(
-                f"service {service.name}: it has labels for Traefik, but shares no network with {proxy_names}, "
-                f"so Traefik cannot reach it. {fix}."
-            )
         elif chosen in networks and chosen not in reached:
-            warnings.append(
-                f"service {service.name}: its label sends Traefik to the network {chosen}, which {proxy_names} is not on. "
-                f"Set the label to {' or '.join(sorted(networks & reached))}."
-            )
-    return warnings
+            reason = f"its label sends Traefik to the network {chosen}, which {proxy_names} is not on"
+            fix = f"Set the label to {' or '.join(sorted(networks & reached))}"
+        else:
+            continue
+        faults.append(Problem(f"service {service.name}", reason, f"{fix}. If another Traefik serves it, {to_accept('traefik')}"))
+    return faults
 
 
 def _lowercase(labels: Mapping[str, Any]) -> dict[str, str]:
@@ -91,7 +96,9 @@ def _is_traefik(service: Item) -> bool:
 def _needs_network(service: Item) -> bool:
     """Return whether Traefik connects to the tasks of a service over an overlay network."""
     labels = _lowercase(service.values["labels"])
-    if _is_traefik(service) or not _is_routed(labels):
+    container = {"Labels": service.values.get("container_labels")}
+    spec = {"Labels": service.values["labels"], "TaskTemplate": {"ContainerSpec": container}}
+    if _is_traefik(service) or not _is_routed(labels) or accepts(spec, "traefik"):
         return False
     has_own_address = any(name.endswith(".loadbalancer.server.url") for name in labels)
     return not has_own_address and "host" not in _networks(service)

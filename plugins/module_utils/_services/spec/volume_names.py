@@ -19,20 +19,14 @@ TEMPLATE = re.compile(r"({{.*?}})")
 FIX = "use two or more letters, digits, _, . or -, and begin with a letter or a digit. For a folder, use its absolute path"
 
 
-def check_volume_names(
-    entry: Item, spec: Document, current: Item | None, nodes: Sequence[Item], waits: bool
-) -> tuple[list[Problem], list[str]]:
-    """Return the problems and warnings for such names that are new in the `spec` of a service. A run that `waits` would fail on them."""
+def check_volume_names(entry: Item, spec: Document, current: Item | None, nodes: Sequence[Item]) -> tuple[list[Problem], list[str]]:
+    """Return the problems for such names that are new in the `spec` of a service, or warnings if a volume plugin can have them."""
     known = _invalid_names(current.document.get("Spec", {})) if current else set()
     names = sorted(_invalid_names(spec) - known)
     problems = [Problem(at(entry.where, "mounts"), f"Docker cannot create a local volume with the name {name!r}", FIX) for name in names]
-    has_tasks = dig(spec, ("Mode", "Replicated", "Replicas")) != 0
-    does_harm = bool(names) and has_tasks and (waits or current is not None)
     # a mount without a driver takes an existing volume of any driver
     may_exist = not nodes or any(map(_has_volume_plugin, nodes))
-    if does_harm and not may_exist:
-        return problems, []
-    return [], [str(problem) for problem in problems]
+    return ([], [str(problem) for problem in problems]) if may_exist else (problems, [])
 
 
 def _invalid_names(spec: Document) -> set[str]:

@@ -60,18 +60,17 @@ def test_verify_leaves_out_the_same_ports():
         ("labels", "check.port", "Put all options into the label meshwork.swarm.check"),
         ("labels", "pinned", "Set the option `pinned`"),
         ("container_labels", "disposible", "Did you mean meshwork.swarm.disposable?"),
-        ("labels", "xyz", "use one of abandon, check"),
+        ("labels", "xyz", "use one of abandon, accept, check"),
         ("labels", "untested-ports", "has 'data', which is no port"),
-        ("container_labels", "check", "its check is not sent"),
+        ("container_labels", "check", "its check cannot be sent"),
     ],
 )
-def test_the_plan_names_a_label_without_effect(run_module, place, word, expected):
+def test_the_plan_refuses_a_label_without_effect(run_module, place, word, expected):
     engine = FakeEngine()
     run_module("cluster", engine, {})
     entry = {"name": "web", "image": "app:1", "check_image": False, place: {f"meshwork.swarm.{word}": "data", "team": "a"}}
-    assert not run_module("services", engine, {"services": [entry]}, check=True)["failed"]
-    (warning,) = run_module.warnings
-    assert expected in warning
+    result = run_module("services", engine, {"services": [entry]})
+    assert (result["failed"], result["changed"]) == (True, False) and expected in result["msg"]
 
 
 def test_each_label_in_the_source_is_known():

@@ -63,14 +63,12 @@ def test_a_message_of_a_module_gets_the_names_of_the_inventory(message, variable
         ({"swarm_wait_timeout": 900, "services_wait_timeout": 60}, "services_wait_timeout"),
     ],
 )
-def test_a_warning_advises_the_timeout_that_counts(run_module, variables, advised):
+def test_a_refusal_advises_the_timeout_that_counts(run_module, variables, advised):
     engine = FakeEngine()
     engine.do(Call("POST", "/swarm/init", body={}))
     run_module("services", engine, {"services": [{"name": "web", "image": "web:0"}]})
     options = services_options(run_of({"m1": {**MANAGER, "swarm_services": [SLOW], **variables}}))
-    run_module("services", engine, options, True)
-    (warning,) = run_module.warnings
-    assert f"waits only 60 s and will fail. Raise {advised}" in warning
+    assert f"waits only 60 s. Raise {advised}" in run_module("services", engine, options, True)["msg"]
 
 
 def test_a_stack_has_its_own_timeout():

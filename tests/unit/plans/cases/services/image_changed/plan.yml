@@ -1,8 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service web: image from ''nginx:1.27@sha256:abababababababababababababababababababababababababababababababab''
-      to ''nginx:1.28'', update_config.delay from ''5s'' to ''10s'''
+    description: 'update service web: image from ''nginx:1.27'' to ''nginx:1.28'', update_config.delay from ''5s'' to ''10s'''
     call: POST /services/ml2pywqu6fcjqdect8be9dwz8/update
     query:
       version: 22

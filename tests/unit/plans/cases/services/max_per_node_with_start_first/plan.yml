@@ -24,9 +24,6 @@ steps:
         Monitor: 5000000000
         MaxFailureRatio: 0
         Order: start-first
-warnings:
-  - 'services[0] (web): with placement.replicas_max_per_node 1, no node has room for a new task before an old one stops. Updates would
-    never end. Lower replicas, or set `update_config.order: stop-first`.'
 gone: []
 after:
   web:

@@ -14,8 +14,6 @@ steps:
           Image: nginx:1.27
       Mode:
         Replicated: {}
-warnings:
-  - 'services[0] (shop_api): stack shop can no longer have a service api, because its full name would be the same.'
 gone: []
 after:
   shop_api:

@@ -36,9 +36,6 @@ steps:
           Image: nginx:1.27
       Mode:
         Replicated: {}
-warnings:
-  - 'services[0] (web): clients that already send to 5300-5301 9000-9002/udp miss the service until their conntrack entries are deleted.
-    The playbooks and roles do so on their hosts. After a failed run, or on other nodes, run `conntrack -D -p udp --dport PORT`.'
 gone: []
 after:
   web:

@@ -23,9 +23,6 @@ steps:
           Image: coredns:1
       Mode:
         Replicated: {}
-warnings:
-  - 'services[0] (dns): clients that already send to 53/udp miss the service until their conntrack entries are deleted. The playbooks
-    and roles do so on their hosts. After a failed run, or on other nodes, run `conntrack -D -p udp --dport 53`.'
 gone: []
 after:
   dns:

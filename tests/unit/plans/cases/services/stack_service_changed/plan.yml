@@ -48,8 +48,6 @@ steps:
         MaxFailureRatio: 0
         Order: stop-first
     impact: replaces 2 tasks
-warnings:
-  - 'services[0] (shop_web): the next `docker stack deploy` of shop will overwrite these changes.'
 gone: []
 after:
   shop_web:

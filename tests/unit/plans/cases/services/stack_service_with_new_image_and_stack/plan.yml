@@ -1,8 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service shop_web: image from ''nginx:1.27@sha256:abababababababababababababababababababababababababababababababab''
-      to ''httpd:2'''
+    description: 'update service shop_web: image from ''nginx:1.27'' to ''httpd:2'''
     call: POST /services/idshop_web/update
     query:
       version: 22
@@ -42,8 +41,6 @@ steps:
         MaxFailureRatio: 0
         Order: stop-first
     impact: replaces 2 tasks
-warnings:
-  - 'services[0] (shop_web): the next `docker stack deploy` of shop will overwrite these changes.'
 gone: []
 after:
   shop_web:
