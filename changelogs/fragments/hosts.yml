@@ -26,6 +26,13 @@ breaking_changes:
   - >-
     With autolock and one or two managers, ``reboot``, ``upgrade``, ``backup`` and other restarts of Docker on a manager are refused without the
     unlock key, because an interrupted run would lose the swarm. Save the output of ``docker swarm unlock-key -q`` as ``swarm_unlock_key``.
+  - >-
+    ``site`` and the roles ``engine`` and ``host`` fail at their end for a host whose flaw was a warning: a share or the data folder of Docker that is
+    not mounted, a changed ``data-root`` that would lose the swarm at the next start, a blocked kernel module, and rules that break the firewall
+    backend nftables. Each message names its fix.
+  - >-
+    With ``engine_source: auto``, a new host is refused if the AppArmor profile of Debian's ``docker.io`` would deny Unix sockets in its containers.
+    Write ``engine_source: docker``, or ``distribution`` to accept this.
 bugfixes:
   - >-
     No run reloads a Docker that has ``--authorization-plugin`` on its command line, because the reload turned the plugin off. The run refuses, and
@@ -38,3 +45,7 @@ bugfixes:
   - >-
     ``readdress`` also starts a Docker without a route to the address of its join if the node has a separate data path, is behind NAT, or advertises
     no address.
+minor_changes:
+  - >-
+    The costs of a new Engine, of another image store and of the firewall backend nftables are impacts of their steps. Only a run that changes the
+    managers or their zones warns of their number.

@@ -149,7 +149,7 @@ def announce(run: Run, plan: SitePlan, allowed: Collection[str]) -> tuple[list[s
         lines += [f"HAProxy on {host} follows the change of {moved}." for host in hosts if host in allowed]
         warnings += [not_updated(host, OUTSIDE_OF_LIMIT, moved) for host in hosts if host not in allowed]
     if displaced := titles(changes.displaced_routes):
-        warnings.append(
+        lines.append(
             f"These routes are down from the start of this run until their new tasks run, because another service takes their port: "
             f"{displaced}. To avoid that, reuse the port in a later run."
         )

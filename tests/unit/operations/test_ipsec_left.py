@@ -32,4 +32,6 @@ def test_the_last_test_expects_no_answer_from_a_host_that_is_left():
 
     plan = tasks.plan_address_moves(planned())
     assert (plan["problems"], plan["_left"]) == ([], ["m1"])
-    assert tasks.list_last_restarts(planned(readdress_plan=plan)) == {"restarts": {}, "dead": ["back"]}
+    last = tasks.list_last_restarts(planned(readdress_plan=plan))
+    assert (last["restarts"], last["dead"]) == ({}, ["back"])
+    assert [line.partition(":")[0] for line in last["broken"]] == ["m1"]

@@ -78,7 +78,7 @@ def test_a_backup_server_in_the_inventory_is_not_the_manager_of_the_backup(play)
     done = play(
         "backup", {"m1": Node("manager", variables={"backup_node": "nas"})}, "--check", swarm_allow_interruption=True, backup_encrypt=False
     )
-    assert done.returncode == 0 and "so the backup is made on m1" in done.text, done.output
+    assert done.returncode == 0 and "m1 (manager, active): stop Docker" in done.text, done.output
 
 
 def test_a_backup_that_nothing_would_encrypt_is_refused_before_the_drain(play):

@@ -156,8 +156,8 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     managers = [node for node in after if node.values["role"] == "manager" and (manager(node) or ready(node))]
     managers = [node for node in managers if node.id not in requested.demoted_later]
     warnings = list(spread([str(node.values["labels"].get(requested.zone_label) or "") for node in managers]))
-    if requested.rejoins or any(manager(node) and not reachable(node) for node in after):
-        # these numbers hold only for managers that all work
+    # these numbers hold only for managers that all work, and a choice that the user has made needs no reminder
+    if requested.rejoins or any(manager(node) and not reachable(node) for node in after) or not _changes_managers(requested, found, after):
         warnings.clear()
     if (demoting or requested.demoted_later) and len(managers) == 1 and len(after) > 1:
         warnings.append(LAST_MANAGER)
@@ -165,6 +165,15 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
         warnings += _lost_data(removed)
     warnings += _unknown_hostnames(requested, found)
     return Plan(found, after, tuple(steps), tuple(problems), tuple(warnings))
+
+
+def _changes_managers(requested: RequestedNodes, before: Nodes, after: Nodes) -> bool:
+    """Return whether the run changes the managers or their zones. A node that has yet to join has no version."""
+
+    def zones(nodes: Nodes) -> dict[str, Any]:
+        return {node.id: node.values["labels"].get(requested.zone_label) for node in nodes if node.values["role"] == "manager"}
+
+    return bool(requested.demoted_later) or zones(tuple(node for node in before if node.version)) != zones(after)
 
 
 def _lost_data(removed: Sequence[Item]) -> Iterator[str]:

@@ -106,21 +106,21 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
             yield Problem(path, _unused_rules(family, found), fix)
 
 
-def backend_warnings(path: str, facts: BackendFacts, settings: Settings) -> Iterator[str]:
+def backend_impacts(facts: BackendFacts, settings: Settings) -> Iterator[str]:
     """Yield what can stop working, or does so without harm to the swarm."""
     if facts.same_ports and facts.may_be_mended:
-        yield f"{path}: up to Engine 29.10.1, {_rejected_ports(facts)}. Test these ports after the restart."
+        yield f"up to Engine 29.10.1, {_rejected_ports(facts)}. Test these ports after the restart."
     if facts.lacks_dsr:
         yield (
-            f"{path}: with {SETTING}: nftables, networks with the option dsr use NAT on this host, which hides the addresses of clients. "
+            f"with {SETTING}: nftables, networks with the option dsr use NAT on this host, which hides the addresses of clients. "
             f"Use Linux 5.16 or newer for the hook egress, {KEEP}."
         )
     for family, found in facts.families.items():
         if found.user_rule and not found.user_rules_decide:
-            yield f"{path}: {_unused_rules(family, found)}."
+            yield _unused_rules(family, found)
         if found.accepting and family in _filtered(facts, settings):
             yield (
-                f"{path}: table inet {TABLE} forwards only the packets of Docker, so it overrules `{found.accepting}`. "
+                f"table inet {TABLE} forwards only the packets of Docker, so it overrules `{found.accepting}`. "
                 f"With {NO_DROP}: true, the host forwards all packets that your own rules do not deny."
             )
 

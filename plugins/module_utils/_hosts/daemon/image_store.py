@@ -51,7 +51,7 @@ def check_store(
     containers: tuple[Container, ...],
     version: tuple[int, ...],
 ) -> tuple[list[Problem], list[str]]:
-    """Refuse another store if standalone containers of a node would be lost, and else warn."""
+    """Refuse another store if standalone containers of a node would be lost, and else return its impact."""
     if before == after or not folder.member:
         return [], []
     keys = " and ".join(key for key, old, new in zip(KEYS, before, after) if old != new)
@@ -69,12 +69,12 @@ def check_store(
             )
             fix = "Keep the setting, or remove the containers first, and create them again afterwards"
             return [Problem(file, reason, fix)], []
-    warning = (
-        f"{file}: the change of {keys} can give Docker another image store, which hides the images "
+    impact = (
+        f"the change of {keys} can give Docker another image store, which hides the images "
         "and the containers of this node. Tasks then start only if a registry has their image. "
         "Volumes stay, and the previous setting brings the rest back."
     )
-    return [], [warning]
+    return [], [impact]
 
 
 def _next_driver(current: str, choice: Choice, has_layers: bool, version: tuple[int, ...]) -> str:

@@ -115,15 +115,14 @@ def source_of(role: Role, system: System) -> str:
     return "docker" if engine == OF_DOCKER[0] or (without_package and not engine) else "distribution"
 
 
-def source_warnings(role: Role, system: System) -> list[str]:
-    """Return a warning if the host keeps or gets an Engine that does not work with its kernel."""
+def source_problems(role: Role, system: System) -> list[Problem]:
+    """Return a problem if the host keeps or gets an Engine that does not work with its kernel."""
     gets_other_engine = source_of(role, system) == "docker" and role.source != "present"
     if not system.denies_sockets or gets_other_engine:
         return []
-    return [
-        "With this kernel, the AppArmor profile of Debian's docker.io denies Unix sockets in containers, so PostgreSQL and other programs "
-        "do not start. Set `engine_source: docker`: Docker 29.4.3 has corrected the profile."
-    ]
+    reason = "with this kernel, the AppArmor profile of Debian's docker.io denies Unix sockets in containers"
+    fix = "set `engine_source: docker`: Docker 29.4.3 has corrected the profile"
+    return [Problem("engine_source", f"{reason}, so PostgreSQL and other programs do not start", fix)]
 
 
 def installed_engine(system: System) -> str:

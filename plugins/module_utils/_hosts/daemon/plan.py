@@ -15,11 +15,11 @@ from ..._base.core.private import mask
 from .config_file import DEFAULT_FILE, Settings, argument
 from .data_folder import Container, DataFolder, move_problem
 from .default_bridge import DefaultBridge
-from .firewall_backend import SETTING, BackendFacts, backend_warnings, obstacles, prepare_steps, return_steps, selects_nftables
+from .firewall_backend import SETTING, BackendFacts, backend_impacts, obstacles, prepare_steps, return_steps, selects_nftables
 from .image_store import NestedOverlay, check_overlay, check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
-from .model import changes, effects, flag_keys, merge, same_settings
+from .model import DIAGNOSTIC_PORT, changes, effects, flag_keys, merge, same_settings
 from .own_keys import Record
 from .packages import Versions, missing_libraries, missing_packages
 from .series import NEWEST_TESTED
@@ -119,6 +119,17 @@ class Daemon:
     """The requested settings that are not worth a restart. They wait for the next one."""
 
 
+@dataclass(frozen=True)
+class _Part:
+    """What one rule adds to the plan. The `impacts` are those of writing the settings."""
+
+    steps: Sequence[Step] = ()
+    problems: Sequence[Problem] = ()
+    faults: Sequence[Problem] = ()
+    impacts: Sequence[str] = ()
+    warnings: Sequence[str] = ()
+
+
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the required packages and libraries that are not installed."""
     return missing_packages(requested.packages, found.packages), missing_libraries(found.libraries) if requested.libraries else ()
@@ -154,15 +165,15 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     if reload and not restarts:
         problems += reload_problems(requested.path, found.arguments)
     problems += _set_twice(requested, found, after)
-    refused, warnings = _check_state(requested.path, found, after, bool(differ or restart or restarts))
-    problems += [*refused, *found.bridge.problems, *found.zones.problems()]
-    refused, faults = _check_rules(requested, found, after)
-    problems += refused
-    warnings += found.bridge.warnings
-    warnings += [*_firewall_warnings(requested.path, found, after), *backend.warnings]
-    refused, slow = _check_overlay(requested, found, after)
-    problems += refused
-    warnings += slow
+    state = _check_state(requested.path, found, after, bool(differ or restart or restarts))
+    rules = _check_rules(requested, found, after)
+    overlay = _check_overlay(requested, found, after)
+    problems += [*state.problems, *found.bridge.problems, *found.zones.problems(), *rules.problems, *overlay.problems]
+    impacts = (*state.impacts, *_experimental(found, after), *backend.impacts)
+    steps = [with_impacts(step, impacts) if step.action == "write" and step.item == requested.path else step for step in steps]
+    warnings = (*found.bridge.warnings, *overlay.warnings, *_diagnostic_server(requested.path, after))
+    # an old flaw stops no restart in an incident
+    faults = () if requested.restart else (*state.faults, *rules.faults, *backend.faults)
     if found.objection and not problems:
         problems.append(Problem(requested.path, f"dockerd refuses the settings: {found.objection}", "correct the settings"))
     keeps_previous = found.has_previous and (waits or not (found.running or restarts))
@@ -179,21 +190,24 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
         has_previous=keeps_previous or saves_previous,
         restarted=found.restarted or restarts,
     )
-    return Plan(found, outcome, tuple(steps), tuple(problems), tuple(warnings), tuple(faults))
+    return Plan(found, outcome, tuple(steps), tuple(problems), warnings, faults)
 
 
-def _plan_backend(path: str, found: Daemon, after: Settings, needs_restart: bool, waits: bool) -> Plan[Daemon]:
+def with_impacts(step: Step, impacts: Sequence[str]) -> Step:
+    """Return the step with further impacts."""
+    return replace(step, impact=". ".join(text.rstrip(".") for text in (step.impact, *impacts) if text))
+
+
+def _plan_backend(path: str, found: Daemon, after: Settings, needs_restart: bool, waits: bool) -> _Part:
     """Plan the host for Docker's firewall backend. An obstacle stops only a change: a host that has nftables gets no worse."""
     facts = found.backend
     if facts is None:
-        return Plan(found, found)
+        return _Part()
     if not selects_nftables(after, found.arguments):
-        return Plan(found, found, () if needs_restart and waits else tuple(return_steps(facts)))
+        return _Part(steps=() if needs_restart and waits else tuple(return_steps(facts)))
     is_new = needs_restart or not selects_nftables(found.settings or {}, found.arguments)
-    problems, warnings = tuple(obstacles(path, facts)), tuple(backend_warnings(path, facts, after))
-    if not is_new:
-        problems, warnings = (), (*map(str, problems), *warnings)
-    return Plan(found, found, tuple(prepare_steps(facts, after, is_new)), problems, warnings)
+    steps, problems = tuple(prepare_steps(facts, after, is_new)), tuple(obstacles(path, facts))
+    return _Part(steps, problems, impacts=tuple(backend_impacts(facts, after))) if is_new else _Part(steps, faults=problems)
 
 
 def write_step(path: str, before: Settings, after: Settings) -> Step:
@@ -201,51 +215,54 @@ def write_step(path: str, before: Settings, after: Settings) -> Step:
     return Step("write", path, f"{path}: {'; '.join(changes(before, after))}", Work(f"write {path}"))
 
 
-def _check_overlay(requested: RequestedDaemon, found: Daemon, after: Settings) -> tuple[list[Problem], list[str]]:
+def _check_overlay(requested: RequestedDaemon, found: Daemon, after: Settings) -> _Part:
     """Return the problem or the warning for a data folder on overlayfs. A manager without tasks works with it."""
     if not found.overlay:
-        return [], []
+        return _Part()
     choice = read_choice(after)
     driver = argument(found.arguments, "--storage-driver") or argument(found.arguments, "-s") or choice.driver
     problem, is_fatal = check_overlay(found.overlay, choice._replace(driver=driver), requested.next_version or found.version)
     if not problem:
-        return [], []
-    return ([problem], []) if is_fatal and not found.member else ([], [str(problem)])
+        return _Part()
+    return _Part(problems=[problem]) if is_fatal and not found.member else _Part(warnings=[str(problem)])
 
 
-def _check_state(path: str, found: Daemon, after: Settings, acts: bool) -> tuple[list[Problem], list[str]]:
-    """Return the problems and the warnings for settings that part a node from its state.
+def _check_state(path: str, found: Daemon, after: Settings, acts: bool) -> _Part:
+    """Check the settings that make a node lose its state.
 
     Unless the run `acts`, another user has changed the file, and the run makes nothing worse.
     """
     move = move_problem(path, found.folder, found.next_folder, found.running, found.containers)
-    if move and acts:
-        return [move], []
     if move:
-        return [], [str(move)]
+        return _Part(problems=[move]) if acts else _Part(faults=[move])
     before = read_choice(found.settings or {})
-    return check_store(path, before, read_choice(after), found.folder, found.containers, found.version)
+    problems, impacts = check_store(path, before, read_choice(after), found.folder, found.containers, found.version)
+    return _Part(problems=problems, impacts=impacts)
 
 
-def _check_rules(requested: RequestedDaemon, found: Daemon, after: Settings) -> tuple[list[Problem], list[Problem]]:
+def _check_rules(requested: RequestedDaemon, found: Daemon, after: Settings) -> _Part:
     """Return the problem for a Docker without firewall rules, or the fault if a member has this setting already.
 
     The old rules stay until the next boot, so nothing shows the harm at first.
     """
     if not (requested.swarm or found.member):
-        return [], []
+        return _Part()
     if "--iptables=false" in found.arguments:
         fix, is_old = "remove --iptables=false from the ExecStart of docker.service (systemctl edit docker.service)", True
     elif after.get("iptables") is False:
         fix = "set `iptables: null` in engine_daemon, which removes the key. To limit the clients of a port, use swarm_published"
         is_old = (found.settings or {}).get("iptables") is False
     else:
-        return [], []
+        return _Part()
     problem = Problem(requested.path, WITHOUT_IPTABLES, fix)
-    if not (found.member and is_old):
-        return [problem], []
-    # an old flaw stops no restart in an incident
-    return [], [] if requested.restart else [problem]
+    return _Part(faults=[problem]) if found.member and is_old else _Part(problems=[problem])
+
+
+def _diagnostic_server(path: str, after: Settings) -> list[str]:
+    if not after.get(DIAGNOSTIC_PORT):
+        return []
+    effect = "each reload of Docker opens a server without authentication on 127.0.0.1"
+    return [f"{path}: with {DIAGNOSTIC_PORT}, {effect}. After your diagnosis, set this key to null in engine_daemon."]
 
 
 def reload_problems(path: str, arguments: Sequence[str]) -> list[Problem]:
@@ -256,11 +273,9 @@ def reload_problems(path: str, arguments: Sequence[str]) -> list[Problem]:
     return [Problem(path, reason, "move the plugin from ExecStart to `authorization-plugins` in this file, and restart Docker")]
 
 
-def _firewall_warnings(path: str, found: Daemon, after: Settings) -> list[str]:
+def _experimental(found: Daemon, after: Settings) -> list[str]:
     is_new = _uses_nftables(after) and not _uses_nftables(found.settings or {})
-    if is_new and found.member and found.version[:2] > NFTABLES_REFUSED[1]:
-        return [f"{path}: {EXPERIMENTAL_NFTABLES}"]
-    return []
+    return [EXPERIMENTAL_NFTABLES] if is_new and found.member and found.version[:2] > NFTABLES_REFUSED[1] else []
 
 
 def _uses_nftables(settings: Settings) -> bool:

@@ -26,12 +26,12 @@ from .installation import (
     refuse_python,
     repository_url,
     source_of,
-    source_warnings,
+    source_problems,
 )
 from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
 from .own_keys import RECORD_FILE, record_of
-from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, write_step
+from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, with_impacts, write_step
 from .role import Role, SwarmEngines
 from .series import series, untested_lines
 from .start_order import plan_start_order
@@ -57,7 +57,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     if found.installed and (pending or not found.running):
         settings = plan_daemon(replace(requested, restart=True), found, True)
     steps, problems = plan_certificates(role.registry_cas, found.files)
-    order, warnings = plan_start_order(found.order, found.files)
+    order, warnings, faults = plan_start_order(found.order, found.files)
     steps += [*order, *_other_steps(role, installation, found)]
     package_problems = _still_missing(role, found.system) if role.installed else installation.problems
     problems = [*package_problems, *settings.problems, *problems]
@@ -65,11 +65,12 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
         problems += _unavailable(installation, found.system)
     if found.stranded and requested.swarm:
         problems.append(stranded_problem(requested.path, found.next_folder.path, found.stranded))
-    warnings += containerd_warnings(found.system.offer, found.system.packages)
-    warnings += source_warnings(role, found.system)
-    warnings += first_engine_warnings(role, installation, found.system)
-    if installs:
-        warnings += untested_lines([new_engine])
+    unfit = source_problems(role, found.system)
+    if role.source == "auto" and not found.system.engine:
+        problems += unfit
+    else:
+        warnings += map(str, unfit)
+    installs = _with_engine_impacts(installs, role, installation, found.system)
     if installs and not checking:
         # the Engine that the role is about to install decides which settings are valid
         if found.objection:
@@ -81,7 +82,17 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
         warnings.append(f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.")
     record = record_of(requested.settings)
     all_steps = (*installs, *steps, *_with_record(settings.steps, found.record != record))
-    return Plan(found, replace(after, record=record), all_steps, tuple(problems), (*settings.warnings, *warnings), settings.faults)
+    return Plan(
+        found, replace(after, record=record), all_steps, tuple(problems), (*settings.warnings, *warnings), (*settings.faults, *faults)
+    )
+
+
+def _with_engine_impacts(installs: Sequence[Step], role: Role, installation: Installation, system: System) -> tuple[Step, ...]:
+    """Add what the new version brings to the last step that installs packages."""
+    impacts = [*containerd_warnings(system.offer, system.packages), *first_engine_impacts(role, installation, system)]
+    impacts += untested_lines([_new_engine(role, installation, system)])
+    last = next((step for step in reversed(installs) if step.item == "packages"), None)
+    return tuple(with_impacts(step, impacts) if step is last else step for step in installs)
 
 
 def _with_record(steps: Sequence[Step], is_outdated: bool) -> Sequence[Step]:
@@ -251,8 +262,8 @@ def next_engine(installation: Installation, system: System) -> str:
     return system.offer.engine_version or requested or default
 
 
-def first_engine_warnings(role: Role, installation: Installation, system: System) -> list[str]:
-    """Warn before a host gets an Engine with other SPIs that the user has not asked for."""
+def first_engine_impacts(role: Role, installation: Installation, system: System) -> list[str]:
+    """Name an Engine with other SPIs that the user has not asked for."""
     version = next_engine(installation, system)
     if system.engine or role.version or not has_other_spi(version):
         return []

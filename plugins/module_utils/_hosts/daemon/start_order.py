@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from ..._base.core.commands import Action, Command, Commands, RemoveFile, WriteFile
 from ..._base.core.mount_paths import unescape
-from ..._base.core.plan import Step
+from ..._base.core.plan import Problem, Step
 
 UNITS = "/etc/systemd/system"
 DROP_IN = "91-meshwork-swarm-mounts.conf"
@@ -41,7 +41,7 @@ MOUNTS_FILE = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-mounts.con
 INTERFACES_FILE = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-interfaces.conf"
 RELOAD = Command(("systemctl", "daemon-reload"))
 WAITING = "{0} is not mounted, so the containers that use it cannot start. `systemctl status {0}` shows why."
-OCCUPIED = "{0} is not mounted, so containers use the files in the folder below it. Run `mount {0}`, and run again."
+OCCUPIED = "it is not mounted, so containers use the files in the folder below it"
 NESTED = (
     "{0} is mounted below the source of a bind mount. A container that starts before this mount uses the empty folder "
     "in its place. Add a bind mount of {0} itself, so that the container waits for it."
@@ -164,9 +164,10 @@ def nested_mounts(mounts: Sequence[Mount], paths: Sequence[str]) -> tuple[str, .
     return tuple(mount.point for mount in mounts if mount.late and mount not in awaited and mount.point.startswith(parents))
 
 
-def plan_start_order(order: StartOrder, files: Mapping[str, str | None]) -> tuple[list[Step], list[str]]:
-    """Return the steps and the warnings. `files` has the units and drop-ins that the role has written."""
+def plan_start_order(order: StartOrder, files: Mapping[str, str | None]) -> tuple[list[Step], list[str], list[Problem]]:
+    """Return the steps, the warnings and the faults. `files` has the units and drop-ins that the role has written."""
     steps: list[Step] = []
+    faults = []
     warnings = [NESTED.format(point) for point in order.nested]
     if order.mounts is not None:
         required = []
@@ -175,18 +176,22 @@ def plan_start_order(order: StartOrder, files: Mapping[str, str | None]) -> tupl
             if not mount.automount and (mount.mounted or _is_required(mount, files)):
                 required.append(mount.point)
             if not (mount.mounted or mount.automount):
-                warnings.append(f"{mount.point} is not mounted, but the data folder of Docker is on it. Mount it, and run again.")
+                faults.append(Problem(mount.point, "it is not mounted, but the data folder of Docker is on it", "mount it, and run again"))
         shares = [mount for mount in order.mounts if mount not in order.data_mounts]
         guarded = [mount for mount in shares if _can_guard(mount, files)]
         for mount in shares:
-            if not (mount.mounted or mount.automount):
-                warnings.append((WAITING if mount in guarded else OCCUPIED).format(mount.point))
+            if mount.mounted or mount.automount:
+                continue
+            if mount in guarded:
+                warnings.append(WAITING.format(mount.point))
+            else:
+                faults.append(Problem(mount.point, OCCUPIED, f"run `mount {mount.point}`, and run again"))
         steps += _automount_steps(guarded, files)
         impact = "Docker does not start without the mount of its data folder"
         steps += _steps(MOUNTS_FILE, ["[Unit]", *map(_requires, required)], "mount", required, files, impact)
     if order.interfaces is not None:
         steps += _steps(INTERFACES_FILE, ["[Service]", *map(_awaits, order.interfaces)], "interface", order.interfaces, files)
-    return steps, warnings
+    return steps, warnings, faults
 
 
 def _is_required(mount: Mount, files: Mapping[str, str | None]) -> bool:

@@ -10,6 +10,7 @@ import posixpath
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
+from ..._base.core.plan import Problem
 from .model import MODULES, Desired, Feature
 
 FOLDERS = ("/etc/modprobe.d", "/run/modprobe.d", "/usr/local/lib/modprobe.d", "/usr/lib/modprobe.d", "/lib/modprobe.d")
@@ -78,11 +79,12 @@ def block_fix(block: Block) -> str:
     return f"{fix}, or use networks without `encrypted`" if is_for_encryption else fix
 
 
-def lost_at_boot(desired: Desired, blocks: Mapping[str, Block], loaded: Collection[str]) -> tuple[str, ...]:
-    """Return a warning for each needed module that works now only because it was loaded before it was blocked."""
-    warnings = []
+def lost_at_boot(desired: Desired, blocks: Mapping[str, Block], loaded: Collection[str]) -> tuple[Problem, ...]:
+    """Return a fault for each needed module that works now only because it was loaded before it was blocked."""
+    faults = []
     for module in MODULES:
         block = blocks.get(module.name)
         if block and not block.only_on_demand and module.name in loaded and (desired.encrypted or not module.encrypted):
-            warnings.append(f"{block}. After the next boot, Docker cannot use it for {module.reason}. To keep it: {block_fix(block)}.")
-    return tuple(warnings)
+            reason = f"{block}. After the next boot, Docker cannot use it for {module.reason}"
+            faults.append(Problem(f"kernel module {module.name}", reason, block_fix(block)))
+    return tuple(faults)

@@ -84,8 +84,7 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
         warnings += (f"{NO_MEMORY_CGROUP}.",)
     if found.outer:
         warnings += tuple(map(str, missing_settings(desired, found.outer, found.parameters)))
-    warnings += lost_at_boot(desired, found.blocks, found.loaded)
-    return Plan(found, _after(found, steps), steps, problems, warnings)
+    return Plan(found, _after(found, steps), steps, problems, warnings, lost_at_boot(desired, found.blocks, found.loaded))
 
 
 def requested_parameters(desired: Desired, found: Observed) -> tuple[Parameter, ...]:

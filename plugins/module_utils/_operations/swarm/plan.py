@@ -126,18 +126,17 @@ def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
         Item("swarm", merged(SWARM, requested.values, defaults)),
         found.interfaces,
     )
-    warnings = _shared_pool_warnings(body.get("DefaultAddrPool") or [DEFAULT], found.local)
-    return Plan(found, after, (*restart, *wait_for_gossip_port(found.gossip_port_free), step), problems, warnings)
+    step = replace(step, impact=_shared_pools(body.get("DefaultAddrPool") or [DEFAULT], found.local))
+    return Plan(found, after, (*restart, *wait_for_gossip_port(found.gossip_port_free), step), problems)
 
 
-def _shared_pool_warnings(pools: Sequence[str], host: LocalAddresses) -> tuple[str, ...]:
-    """Warn if the swarm and the Engine take subnets from the same range. Neither knows those of the other."""
+def _shared_pools(pools: Sequence[str], host: LocalAddresses) -> str:
+    """Return the impact if the swarm and the Engine take subnets from the same range. Neither knows those of the other."""
     fix = "Set another `default_addr_pool` in swarm_settings (module cluster) now: it cannot change later"
     effect = "Docker rejects the tasks of an overlay network that gets the subnet of a bridge"
     shared = {pool: ", ".join(base for base, _size in host.pools if overlap(pool, base)) for pool in pools}
-    return tuple(
-        f"swarm: its pool {pool} overlaps {POOLS_SETTING} of the Engine ({own}). {effect}. {fix}." for pool, own in shared.items() if own
-    )
+    overlaps = [f"its pool {pool} overlaps {POOLS_SETTING} of the Engine ({own})" for pool, own in shared.items() if own]
+    return ". ".join((*overlaps, effect, fix)) if overlaps else ""
 
 
 def _force_new_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:

@@ -99,7 +99,7 @@ def choose_backup_manager(run: Run) -> Json:
     # an inventory can use this name for its backup server
     is_other = run.own.source("backup_node") == "backup_node" and run.own.text("backup_node") not in ("", *run.site.groups.managers)
     if is_other and "backup_node" not in extra_variables():
-        return {"host": best, "warnings": [f"backup_node is not a manager of the inventory, so the backup is made on {best}."]}
+        return {"host": best}
     return {"host": run.own.value("backup_node") or best}
 
 

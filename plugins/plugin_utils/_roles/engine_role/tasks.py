@@ -17,6 +17,7 @@ from ..._members.rolling_restart import DRAINED
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import ENGINE_CONFIG
+from ..._runtime.ansible_internals import extra_variables
 from ..entries import present
 from ..host_role.bridges import bridge_option
 from ..maintenance_role.turns import Operation, plan_turns
@@ -50,12 +51,19 @@ def find_waiting_engines(run: Run) -> Json:
     return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
 
 
+def _has_all_settings(run: Run) -> bool:
+    """Return whether engine_daemon has all keys of the inventory. A play can lack it, and `-e` with only removals replaces it."""
+    settings = run.own.engine_daemon
+    if "engine_daemon" in extra_variables() and settings and all(value is None for value in settings.values()):
+        return False
+    return run.with_plan or bool(settings)
+
+
 @module_task(after=after_engine)
 def configure_engine(run: Run) -> Json:
     """Return the options of daemon_config. The module decides on the host what it lacks."""
     role = run.own.options("engine", *VARIABLES)
-    # a play that lacks the variable does not know the keys of the inventory
-    role["_whole"] = run.with_plan or bool(run.own.engine_daemon)
+    role["_whole"] = _has_all_settings(run)
     options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)

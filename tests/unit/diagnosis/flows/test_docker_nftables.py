@@ -183,7 +183,7 @@ def test_a_policy_that_returns_is_that_of_the_user_once_docker_has_left_iptables
     restart_with_nftables(node)
     plan = files.plan(NFTABLES)
     assert (plan.steps, plan.problems) == ((), ())
-    assert any("-I FORWARD -o docker_gwbridge -j ACCEPT" in warning for warning in plan.warnings)
+    assert any("-I FORWARD -o docker_gwbridge -j ACCEPT" in str(fault) for fault in plan.faults)
 
 
 def test_a_stored_policy_is_that_of_the_user(files, tmp_path, monkeypatch):
@@ -218,7 +218,7 @@ def test_a_network_with_dsr_gets_a_warning_without_the_hook_egress(node, monkeyp
     monkeypatch.setattr(read_forwarding, "_networks", lambda *_arguments: [{"Options": options}])
     facts = BackendFacts(lacks_dsr=read_forwarding.lacks_dsr(Host(), is_requested=False))
     plan = plan_daemon(RequestedDaemon("daemon.json", NFTABLES), Daemon({}, running=True, member=True, version=(29, 10), backend=facts))
-    assert (plan.problems, "option dsr use NAT" in str(plan.warnings)) == ((), warns)
+    assert (plan.problems, "option dsr use NAT" in str([step.impact for step in plan.steps])) == ((), warns)
 
 
 @pytest.mark.parametrize(
@@ -242,7 +242,7 @@ def test_equal_ports_stop_a_change_only_where_they_are_known_to_fail(monkeypatch
     params = {"path": "daemon.json", "settings": NFTABLES, "swarm": True, "packages": [], "libraries": False, "restart": False}
     work = apply_daemon.DaemonAndRules(SimpleNamespace(params={**params, "_role": role}, check_mode=True), host)
     plan = plan_daemon(work.requested, work._read_daemon())
-    assert ("service web" in str(plan.problems), "service web" in str(plan.warnings)) == (stops, warns)
+    assert ("service web" in str(plan.problems), "service web" in str([step.impact for step in plan.steps])) == (stops, warns)
 
 
 def test_a_worker_knows_the_ports_that_equal_their_target(monkeypatch):
@@ -261,7 +261,7 @@ def test_a_dead_routing_mesh_stops_only_a_change(facts):
     requested = RequestedDaemon("daemon.json", NFTABLES)
     (problem,) = plan_daemon(requested, found).problems
     in_use = plan_daemon(requested, replace(found, settings=NFTABLES))
-    assert (in_use.problems, in_use.warnings) == ((), (str(problem),))
+    assert (in_use.problems, in_use.faults) == ((), (problem,))
 
 
 @pytest.mark.parametrize(("port", "error"), [(8080, ""), (8081, "does not match a test connection")])

@@ -70,7 +70,7 @@ def test_another_folder_is_refused_only_for_a_member(current, planned, fix):
 def test_a_key_that_is_already_in_the_file_stops_only_a_run_that_would_apply_it():
     assert plan({}, next_folder=DataFolder(REMAPPED), restart=("userns-remap",)).problems
     idle = plan({}, next_folder=DataFolder(REMAPPED))
-    assert not idle.problems and REMAPPED in idle.warnings[0]
+    assert not idle.problems and REMAPPED in str(idle.faults[0])
 
 
 @pytest.mark.parametrize(
@@ -111,7 +111,7 @@ def test_another_image_store_is_refused_only_with_standalone_containers(major, d
     state = {"settings": before, "version": (major, 1)}
     assert bool(plan(requested, containers=(Container("vpn", driver),), **state).problems) is changes
     only_tasks = plan(requested, containers=(Container("web.1", driver, True),), **state)
-    assert not only_tasks.problems and bool(only_tasks.warnings) is changes
+    assert not only_tasks.problems and any("another image store" in step.impact for step in only_tasks.steps) is changes
 
 
 @pytest.fixture

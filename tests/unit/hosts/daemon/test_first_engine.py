@@ -78,10 +78,10 @@ def test_an_installed_engine_and_a_choice_of_the_user_stay():
     assert follow_swarm(Role(version="29.7"), system, swarm) == Role(source="docker", version="29.7")
 
 
-def test_a_new_swarm_on_ubuntu_gets_a_warning():
+def test_a_new_swarm_on_ubuntu_sees_the_cost_of_its_engine():
     found = bare("ubuntu", candidate="29.1.3")
-    assert "installs Docker 29.1.3" in planned(found).warnings[0]
-    assert planned(found, source="docker", version="29.7").warnings == ()
+    assert "installs Docker 29.1.3" in planned(found).steps[0].impact
+    assert not any(step.impact for step in planned(found, source="docker", version="29.7").steps)
 
 
 def host(number, role="", has="", gets=""):

@@ -144,12 +144,12 @@ def test_the_port_of_the_own_node_is_a_warning(way, version, count):
 @pytest.mark.parametrize(("version", "count"), [("29.7.9", 0), ("29.8.0", 1), ("29.10.0", 1), ("30.0.0", 1)])
 def test_an_untested_engine_has_one_line(version, count):
     installation = planned(bare("rocky"), version=version)
-    for problems, lines in (judged("upgrade", version), (installation.problems, installation.warnings)):
+    for problems, lines in (judged("upgrade", version), (installation.problems, [step.impact for step in installation.steps])):
         assert not problems and sum("tested up to Docker 29.7" in line for line in lines) == count
 
 
 def test_the_latest_engine_of_a_new_repository_is_untested():
-    assert planned(bare("rocky")).warnings[0].startswith("The run installs the latest Docker.")
+    assert any("The run installs the latest Docker." in step.impact for step in planned(bare("rocky")).steps)
 
 
 @pytest.mark.parametrize(

@@ -160,6 +160,6 @@ def test_missing_packages_and_libraries_are_problems() -> None:
     assert problems(daemon, complete) == []
 
 
-def test_experimental_nftables_is_a_warning() -> None:
+def test_experimental_nftables_is_an_impact() -> None:
     plan = plan_daemon(requested(firewall_backend="nftables"), Daemon({}, version=(29, 10), member=True, running=True))
-    assert not plan.problems and "is experimental" in plan.warnings[0]
+    assert not plan.problems and "is experimental" in plan.steps[0].impact

@@ -132,7 +132,7 @@ def test_a_version_applies_to_the_installed_engine(name: str) -> None:
 )
 def test_the_plan_names_each_removed_package(offer: Offer, source: str, impact: str) -> None:
     found = running("ubuntu", member=True, offer=offer, **({"packages": CE} if source == "distribution" else {}))
-    assert planned(found, source=source, version="29").steps[-1].impact == impact
+    assert planned(found, source=source, version="29.7").steps[-1].impact == impact
 
 
 def test_packages_of_docker_bring_its_repository() -> None:
@@ -226,3 +226,9 @@ def test_a_stopped_engine_is_started_now_and_at_boot() -> None:
     plan = planned(replace(running(member=True), running=False, enabled=False, disabled=True), False)
     assert [step.description for step in plan.steps] == ["start Docker at boot", "start the Engine"]
     assert planned(plan.after, False).steps == ()
+
+
+@pytest.mark.parametrize(("source", "is_refused"), [("auto", True), ("distribution", False), ("docker", False)])
+def test_an_engine_that_denies_unix_sockets_is_installed_only_on_request(source: str, is_refused: bool) -> None:
+    assert bool(planned(bare(denies_sockets=True), source=source).problems) == is_refused
+    assert not planned(running(denies_sockets=True)).problems

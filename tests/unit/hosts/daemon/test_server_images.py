@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import distribution
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.installation import System, source_warnings
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.installation import System, source_problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_system import denies_sockets, kernel_companions
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
@@ -90,10 +90,10 @@ def test_where_debians_engine_denies_unix_sockets(release, files, engine, denies
     assert denies_sockets(host, System(distribution.read_distribution(host), "apt", engine), release) == denies
 
 
-def test_the_warning_names_the_source_that_ends_it():
+def test_the_problem_names_the_source_that_ends_it():
     system = System(distribution.read_distribution(Server(DEBIAN)), "apt", denies_sockets=True)
-    assert "`engine_source: docker`" in source_warnings(Role(), system)[0]
-    assert source_warnings(Role(source="docker"), system) == []
+    assert "`engine_source: docker`" in str(source_problems(Role(), system)[0])
+    assert source_problems(Role(source="docker"), system) == []
 
 
 @pytest.mark.parametrize(("modules", "is_refused"), [("kernel/net/bridge/bridge.ko:", True), ("kernel/drivers/net/vxlan/vxlan.ko:", False)])

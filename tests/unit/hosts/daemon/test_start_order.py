@@ -85,7 +85,9 @@ def test_the_files_are_written_once_and_docker_does_not_restart():
     assert files[INTERFACES_FILE].endswith("done' wg0\n")
     assert files[UNIT].endswith("Where=/mnt/share\n") and files[BOOT_FILE].endswith("Wants=mnt-share.automount\n")
     assert {str(action) for action in actions(order, {})} == {"systemctl daemon-reload", *(f"write {path}" for path in files)}
-    assert plan_start_order(order, files) == plan_start_order(StartOrder(), files) == plan_start_order(StartOrder((), ()), {}) == ([], [])
+    assert (
+        plan_start_order(order, files) == plan_start_order(StartOrder(), files) == plan_start_order(StartOrder((), ()), {}) == ([], [], [])
+    )
     removal = {str(action) for action in actions(StartOrder((), ()), files)}
     assert removal == {"systemctl daemon-reload", *(f"remove {path}" for path in files)}
 
@@ -102,13 +104,13 @@ def test_the_automount_replaces_the_drop_in_of_1_3_also_while_the_share_is_down(
 
 def test_a_mount_of_the_data_folder_that_is_down_is_neither_added_nor_removed():
     for files in ({}, OF_1_3):
-        steps, (warning,) = plan_start_order(StartOrder((), data_mounts=(DOWN,)), files)
-        assert steps == [] and warning.startswith("/mnt/share is not mounted")
+        steps, _warnings, (fault,) = plan_start_order(StartOrder((), data_mounts=(DOWN,)), files)
+        assert steps == [] and str(fault).startswith("/mnt/share: it is not mounted")
 
 
 def test_files_below_a_share_that_was_never_mounted_are_not_hidden():
-    steps, (warning,) = plan_start_order(StartOrder((DOWN._replace(occupied=True),)), {})
-    assert steps == [] and "containers use the files in the folder below it" in warning
+    steps, _warnings, (fault,) = plan_start_order(StartOrder((DOWN._replace(occupied=True),)), {})
+    assert steps == [] and "containers use the files in the folder below it" in str(fault)
     assert UNIT in written(StartOrder((DOWN,)))
 
 
@@ -177,5 +179,5 @@ def test_each_host_gets_the_sources_of_services_containers_and_volumes():
 @pytest.mark.parametrize(("sources", "warned"), [(["/nas"], True), (["/nas", "/nas/c"], False), (["/"], False), (["/na"], False)])
 def test_a_share_below_a_bind_source_gets_a_warning(sources, warned):
     nested = nested_mounts(list(read_fstab("nas:/c /nas/c nfs nofail 0 0")), sources)
-    _steps, warnings = plan_start_order(StartOrder(nested=nested), {})
+    _steps, warnings, _faults = plan_start_order(StartOrder(nested=nested), {})
     assert ["Add a bind mount of /nas/c itself" in warning for warning in warnings] == [True] * warned

@@ -35,7 +35,7 @@ def test_the_problem_names_the_file_and_no_package():
 
 @pytest.mark.parametrize("encrypted", [True, False])
 def test_a_loaded_module_that_the_next_boot_lacks(encrypted):
-    assert any(FILE in warning for warning in plan(encrypted, loaded=["esp4"]).warnings) == encrypted
+    assert any(FILE in str(fault) for fault in plan(encrypted, loaded=["esp4"]).faults) == encrypted
 
 
 @pytest.mark.parametrize(

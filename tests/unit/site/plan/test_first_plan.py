@@ -232,7 +232,7 @@ def test_a_new_swarm_that_shares_its_pool_with_the_engine(site: Site, base: str 
     site.variables["engine_daemon"] = {"default-address-pools": [{"base": base, "size": 24}]} if base else {}
     site.variables["swarm_settings"] = {"default_addr_pool": [pool]} if pool else {}
     text = "its pool 10.0.0.0/8 overlaps default-address-pools of the Engine (10.0.0.0/8)"
-    assert [text in warning for warning in site.plan()["cluster"]["warnings"]] == [True] * warns
+    assert any(text in step.get("impact", "") for step in site.plan()["cluster"]["steps"]) == warns
     site.create()
     assert site.plan()["cluster"]["warnings"] == []
 
