@@ -104,7 +104,9 @@ options:
   swarm_compare_timeout:
     description: How many seconds this comparison waits for a port or a check. By default V(120).
   swarm_require_answer:
-    description: Fail if a TCP port of a service or a container that the run creates or changes does not answer. By default, the run only names it.
+    description: >-
+      Fail if a TCP port of a service or a container that the run creates or changes does not answer. By default V(true).
+      With V(false), the run only names it.
     version_added: 1.10.0
   swarm_progress:
     description: Show the progress of services. By default V(true).

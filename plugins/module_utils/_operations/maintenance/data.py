@@ -20,7 +20,7 @@ from ..._services.local_data.data_rule import judge, with_order
 from ..._services.local_data.lost_data import anonymous_volume
 from ..._services.local_data.risks import report
 from ..._services.rollout.convergence import progress
-from ..._services.spec.auto_pin import has_auto_pin, without_auto_pin
+from ..._services.spec.auto_pin import has_auto_pin, released
 from ..._services.spec.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
 from ..._services.spec.writes import write_service
 from .hold import Hold
@@ -89,11 +89,11 @@ def release_steps(services: Sequence[Service], away: Away) -> Iterator[Step]:
 
 
 def unpin_steps(nodes: Sequence[Item], services: Sequence[Service], away: Away, accepted: Collection[str]) -> Iterator[Step]:
-    """Yield the removal of each automatic pin to a node that goes for good, if the user has `accepted` the loss."""
+    """Yield the removal of each default pin to a node that goes for good, if the user has `accepted` the loss."""
     gone = {node.id for node in nodes if away.get(node.id) in (DRAIN, REMOVAL)}
     for service in services:
         if service.name in accepted and has_auto_pin(service.spec) and gone.intersection(service.suitable(nodes)):
-            call = write_service(service.document, without_auto_pin(service.spec), may_unpin=True)
+            call = write_service(service.document, released(service.spec), may_unpin=True)
             text = f"unpin service {service.name}"
             yield Step("update", f"service {service.name}", text, call, f"it starts without its {service.data_names}")
 
@@ -135,7 +135,7 @@ def data_problems(
             if service.name not in accepted and node.id in service.placed and ready(node):
                 # also on the same node, the next task gets a new anonymous volume
                 risks = anonymous_volume(Change(service.spec, service.spec, nodes, service.tasks))
-                yield from report((service.name, risk) for risk in risks).problems
+                yield from report((service.name, risk) for risk in risks if risk.certain).problems
 
 
 def _loss(service: Service, host: str, kind: str, option: str) -> Problem:
