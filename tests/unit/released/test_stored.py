@@ -44,7 +44,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network
     moved_spec,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import Check, check_labels, collect_checks
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.pinning import node_label
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.homes import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.digest import same_content
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import is_pinned
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.suspended_ports import SUSPENDED_PORTS_LABEL, restore_ports

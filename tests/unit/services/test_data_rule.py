@@ -7,9 +7,12 @@ from __future__ import annotations
 
 import copy
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import data_steps
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.risks import DataReport
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.service_backups import backups_option
@@ -60,7 +63,9 @@ class Swarm:
         return self.run("services", services=list(entries), **options)
 
     def create(self, entry: dict[str, Any]) -> None:
-        outcome = self.deploy(entry)
+        """Deploy a service as it is, also with a flaw that only another client or an earlier version would accept."""
+        with patch.object(data_steps, "report", return_value=DataReport()):
+            outcome = self.deploy(entry)
         assert outcome.startswith(("silent", "warned")), outcome
         self.engine.starts.clear()
 
@@ -75,7 +80,7 @@ def swarm(run_module: Runner) -> Swarm:
 
 SECOND_SERVER = "refused", "starts a second database server"
 WITHOUT_FILES = "refused", "starts without these files"
-TWO_WRITERS = "warned", "an old and a new task can write"
+TWO_WRITERS = "refused", "an old and a new task can write"
 SILENT = "silent", ""
 CASES = {
     "start-first": (DB, OVERLAP, SECOND_SERVER),
@@ -92,27 +97,30 @@ CASES = {
     "uploads": (WEB, OVERLAP, TWO_WRITERS),
     "uploads with the label": (WEB, OVERLAP | {"labels": {CONCURRENT: "/data"}}, SILENT),
     "database with the label": (DB, OVERLAP | {"labels": {CONCURRENT: "db"}}, SILENT),
-    "only the order": (DB, START_FIRST, ("warned", "an update starts a second")),
-    "no change": (DB | START_FIRST, {}, ("warned", "an update starts a second")),
-    "order of rollbacks": (DB, NEW_ENV | {"rollback_config": {"order": "start-first"}}, ("warned", "a rollback starts a second")),
+    "only the order": (DB, START_FIRST, ("refused", "an update starts a second")),
+    "no change": (DB | START_FIRST, {}, SILENT),
+    "order of rollbacks": (DB, NEW_ENV | {"rollback_config": {"order": "start-first"}}, ("refused", "a rollback starts a second")),
     "corrected order": (DB | START_FIRST, NEW_ENV | {"update_config": {"order": "stop-first"}}, SILENT),
     "second replica": (DB, {"replicas": 2}, ("refused", "several database servers")),
-    "second replica elsewhere": (FREE_DB, {"replicas": 2}, ("refused", "other data under the same name")),
+    "second replica elsewhere": (FREE_DB, {"replicas": 2}, ("refused", "several database servers")),
     "a volume for each slot": (DB | mount("db{{.Task.Slot}}"), {"replicas": 2}, SILENT),
-    "second writer of uploads": (WEB, {"replicas": 2}, ("warned", "several write")),
+    "second writer of uploads": (WEB, {"replicas": 2}, ("refused", "several write")),
     "cluster on a plugin": (
         FREE_DB | mount("db", driver="zfs") | {"replicas": 3, "labels": {CONCURRENT: "db"}},
         NEW_ENV | {"labels": {}},
-        ("warned", "several database servers"),
+        SILENT,
     ),
+    "replicas that can spread": (WEB | {"placement": {}, "pinned": False}, {"replicas": 2}, ("refused", "each of its 2 tasks")),
+    "uploads for two tasks": (WEB | {"placement": {}}, {"replicas": 2, "labels": {CONCURRENT: "uploads"}}, SILENT),
+    "logs with start-first": (WEB | mount("/var/log/web", "/log"), OVERLAP, SILENT),
     "no replica": (DB, {"replicas": 0}, SILENT),
     "other mode": (DB, {"mode": "global", "recreate": True}, ("refused", "still writes")),
     "copy of the service": (DB, {"name": "postgres"}, ("refused", "service db still writes")),
     "copy on another node": (DB, {"name": "postgres"} | on("node3"), SILENT),
     "other volume": (DB, mount("db2"), WITHOUT_FILES),
     "no volume": (DB, {"mounts": []}, WITHOUT_FILES),
-    "anonymous volume": (DB | {"mounts": []}, NEW_ENV, ("warned", "on no named volume")),
-    "first volume": (DB | {"mounts": []}, mount("db"), ("warned", "on no named volume")),
+    "anonymous volume": (DB | {"mounts": []}, NEW_ENV, ("refused", "on no named volume")),
+    "first volume": (DB | {"mounts": []}, mount("db"), ("refused", "on no named volume")),
     "database for tests": (DB | {"mounts": []}, NEW_ENV | {"labels": {ABANDON: PGDATA}}, SILENT),
     "other target": (DB, mount("db", "/var/lib/postgresql"), WITHOUT_FILES),
     "subpath": (DB, mount("db", subpath="17"), WITHOUT_FILES),
@@ -123,18 +131,18 @@ CASES = {
     "own image": (DB, {"image": "ours:1"}, SILENT),
     "abandoned volume": (DB, mount("db2") | {"labels": {ABANDON: "db"}}, SILENT),
     "label of an earlier change": (DB, mount("db2") | {"labels": {ABANDON: "db0"}}, WITHOUT_FILES),
-    "other volume while stopped": (DB | {"replicas": 0}, mount("db2") | {"replicas": 1}, ("warned", "without these files")),
-    "other volume of uploads": (WEB, mount("files", "/data"), ("warned", f"{ABANDON}=uploads")),
-    "other path of uploads": (WEB, mount("uploads", "/srv"), ("warned", "in volume uploads at /data")),
-    "mount inside of uploads": (WEB, THUMBS, ("warned", "hides any files")),
+    "other volume while stopped": (DB | {"replicas": 0}, mount("db2") | {"replicas": 1}, WITHOUT_FILES),
+    "other volume of uploads": (WEB, mount("files", "/data"), ("refused", f"{ABANDON}=uploads")),
+    "other path of uploads": (WEB, mount("uploads", "/srv"), SILENT),
+    "mount inside of uploads": (WEB, THUMBS, ("refused", "hides any files")),
     "mount on an empty folder": (WEB, THUMBS | {"labels": {ABANDON: "/data/thumbs"}}, SILENT),
     "other node": (WEB, on("node3"), ("refused", "move_volume_service=db")),
     "abandoned node": (WEB, on("node3") | {"labels": {ABANDON: "node2"}}, SILENT),
-    "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("warned", "is on node2")),
-    "other node with a folder": (WEB | mount("/var/log/web", "/log"), on("node3"), ("warned", "is on node2")),
+    "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("refused", "is on node2")),
+    "other node with a folder": (WEB | mount("/var/log/web", "/log"), on("node3"), SILENT),
     "other node with a share": (DB | mount("db", **NFS), on("node3"), SILENT),
-    "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, ("warned", "database is not pinned")),
-    "any node": (FREE_DB, NEW_ENV, ("warned", "this run pins it there")),
+    "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, SILENT),
+    "any node": (FREE_DB, NEW_ENV, SILENT),
 }
 
 
@@ -145,6 +153,27 @@ def test_change_of_a_service(swarm: Swarm, case: str, exact: bool) -> None:
     swarm.create(service | {"exact": exact})
     outcome = swarm.deploy(service | {"exact": exact} | change)
     assert outcome.startswith(kind) and text in outcome, outcome
+
+
+@pytest.mark.parametrize(
+    ("entry", "text", "labels"),
+    [
+        (FREE_DB | {"mounts": []}, "on no named volume", {"meshwork.swarm.disposable": PGDATA}),
+        (FREE_DB | mount("db", "/var/lib/postgresql"), "is mounted at /var/lib/postgresql, but", {"meshwork.swarm.disposable": PGDATA}),
+        (DB | START_FIRST, "second database server", {CONCURRENT: "db"}),
+        (WEB | {"placement": {}, "replicas": 2}, "each of its 2 tasks", {"meshwork.swarm.disposable": "uploads"}),
+    ],
+)
+def test_new_service_needs_the_label_of_its_refusal(swarm: Swarm, entry: dict[str, Any], text: str, labels: dict[str, str]) -> None:
+    outcome = swarm.deploy(entry)
+    assert outcome.startswith("refused") and text in outcome and "=".join(*labels.items()) in outcome, outcome
+    assert swarm.deploy(entry | {"labels": labels}) == "silent"
+
+
+@pytest.mark.parametrize("replicas", [0, 3])
+def test_old_flaw_stops_no_scaling(swarm: Swarm, replicas: int) -> None:
+    swarm.create(WEB | START_FIRST | {"placement": {}, "replicas": 2})
+    assert swarm.deploy({"name": "db", "replicas": replicas}) == "silent"
 
 
 @pytest.mark.parametrize("order", ["stop-first", "start-first"])
@@ -196,22 +225,24 @@ def test_volume_that_the_hosts_define_as_a_share_follows_the_service(swarm: Swar
 @pytest.mark.parametrize(
     ("backup", "kind"),
     [
-        ({"command": ["sh", "-c", "pg_dump -h localhost shop"]}, "refused"),
-        ({"command": ["pg_dump", "--host=postgres"]}, "warned"),
-        ({"volumes": ["uploads"]}, "warned"),
+        ({"command": ["sh", "-c", "pg_dump -h localhost shop"]}, "second database server"),
+        ({"command": ["pg_dump", "--host=postgres"]}, "an old and a new task"),
+        ({"volumes": ["uploads"]}, "an old and a new task"),
     ],
 )
 def test_database_is_known_by_its_dump(swarm: Swarm, backup: dict[str, Any], kind: str) -> None:
     swarm.create(WEB)
     variables = Variables({"swarm_backups": [{"name": "night", "service": "db", **backup}]}, lambda value: value)
-    assert swarm.deploy(WEB | OVERLAP, **backups_option(variables)).startswith(kind)
+    assert kind in swarm.deploy(WEB | OVERLAP, **backups_option(variables))
 
 
 def test_backup_of_a_volume_that_is_no_longer_mounted_is_reported_in_each_plan(swarm: Swarm) -> None:
     backups = [{"name": "night", "service": "db", "volumes": ["uploads"]}]
     assert swarm.deploy(WEB, _backups=backups) == "silent"
     for _run in range(2):
-        assert "not mount volume uploads, which backup night saves" in swarm.deploy(WEB | mount("files", "/data"), _backups=backups)
+        assert "not mount volume uploads, which backup night saves" in swarm.deploy(
+            WEB | mount("files", "/data") | {"labels": {ABANDON: "uploads"}}, _backups=backups
+        )
 
 
 def test_backup_that_is_absent_says_nothing_about_its_service(swarm: Swarm) -> None:
@@ -273,9 +304,9 @@ def test_user_chooses_the_copy_after_another_client_has_dropped_the_pin(swarm: S
     (service,) = swarm.engine.get("/services")
     spec = service["Spec"] | {"Labels": {}, "TaskTemplate": service["Spec"]["TaskTemplate"] | {"Placement": {}, "ForceUpdate": 1}}
     swarm.engine.do(Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, spec))
-    swarm.create({"name": "db"})
-    outcome = swarm.deploy(pinned)
-    assert outcome.startswith("refused") and "it was on node2, which has its data, but runs on node1" in outcome
+    swarm.deploy({"name": "db"})
+    swarm.engine.starts.clear()
+    assert "it runs on node1 without the data that it had on node2" in swarm.deploy(pinned)
     assert swarm.deploy(pinned | {"labels": {ABANDON: abandoned}}) == "silent"
     assert [start.hostname for start in swarm.engine.starts] == starts
 
@@ -291,7 +322,7 @@ def test_rollback_stops_first_and_keeps_a_new_pin(swarm: Swarm) -> None:
 
 
 @pytest.mark.parametrize("kind", ["secrets", "configs"])
-@pytest.mark.parametrize(("service", "expected"), [(DB | START_FIRST, SECOND_SERVER), (FREE_DB, ("warned", "pins it")), (DB, SILENT)])
+@pytest.mark.parametrize(("service", "expected"), [(DB | START_FIRST, SECOND_SERVER), (FREE_DB, SILENT), (DB, SILENT)])
 def test_rotation(swarm: Swarm, kind: str, service: dict[str, Any], expected: tuple[str, str]) -> None:
     swarm.run(kind, **{kind: [{"name": "file", "content": "one"}]})
     swarm.create(service | {kind: [{"source": "file"}]})
@@ -343,8 +374,8 @@ def test_a_label_that_leaves_a_pinned_database_without_a_node(swarm: Swarm) -> N
     assert label("no", accept_data_loss=["db"]) == "silent"
 
 
-@pytest.mark.parametrize("change", [mount("db2"), {"image": "postgres:18"}], ids=["volume", "version"])
-@pytest.mark.parametrize(("state", "kind"), [("shutdown", "refused"), ("failed", "warned")], ids=["it ran", "it never ran"])
+@pytest.mark.parametrize("change", [mount("db", subpath="17"), {"image": "postgres:18"}], ids=["folder", "version"])
+@pytest.mark.parametrize(("state", "kind"), [("shutdown", "refused"), ("failed", "silent")], ids=["it ran", "it never ran"])
 def test_database_that_is_down_after_a_failed_deploy(swarm: Swarm, monkeypatch, change: dict[str, Any], state: str, kind: str) -> None:
     swarm.create(DB)
     (task,) = swarm.engine.get("/tasks")
@@ -352,5 +383,5 @@ def test_database_that_is_down_after_a_failed_deploy(swarm: Swarm, monkeypatch, 
     get = swarm.engine.get
     monkeypatch.setattr(swarm.engine, "get", lambda path, query=None: [earlier] if path == "/tasks" else get(path, query))
     result = swarm.run_module("services", swarm.engine, {"services": [DB | change]}, check=True)
-    assert ("refused" if result["failed"] else "warned") == kind
-    assert "without these files" in result.get("msg", "") + " ".join(swarm.run_module.warnings)
+    assert ("refused" if result["failed"] else "silent") == kind
+    assert ("without these files" in result.get("msg", "")) == result["failed"]

@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from fakes.module import Runner
 
-from .test_data_rule import ABANDON, DB, FREE_DB, NEW_ENV, NFS, PGDATA, START_FIRST, Swarm, mount, on
+from .test_data_rule import ABANDON, DB, FREE_DB, NEW_ENV, NFS, PGDATA, Swarm, mount
 
 HOME = "/var/lib/postgresql"
 OWN_IMAGE = {"Cmd": ["postgres"], "Env": [f"PGDATA={PGDATA}", "PG_MAJOR=17"], "Volumes": {PGDATA: {}}}
@@ -42,8 +42,10 @@ def test_database_beside_its_volume(swarm: Swarm, image: str, target: str, folde
     swarm.engine.images["ours:1"] = {"Id": "sha256:1", "Config": OWN_IMAGE}
     entry = server(image, target)
     both_paths = f"service db: volume db is mounted at {target}, but the database is in {folder},"
-    for _run in range(2):
-        assert swarm.deploy(entry).startswith(f"warned: {both_paths}")
+    assert swarm.deploy(entry).startswith(f"refused: {both_paths}")
+    swarm.create(entry)
+    assert both_paths in swarm.deploy(entry)
+    assert swarm.deploy({"name": "db", "replicas": 1}) == "silent"
     assert swarm.deploy(entry | NEW_ENV).startswith(f"refused: {both_paths}")
     assert swarm.deploy(server(image, folder)).startswith("refused")
     assert swarm.deploy(server(image, folder) | {"labels": {ABANDON: folder}}) == "silent"
@@ -74,8 +76,7 @@ def test_configuration_file_can_name_the_folder(swarm: Swarm) -> None:
     entry = server("mongo:8", "/store") | {"args": ["--config", "/etc/mongod.conf"]}
     swarm.create(entry)
     assert swarm.deploy(entry) == "silent"
-    outcome = swarm.deploy(entry | NEW_ENV)
-    assert outcome.startswith("warned") and "unless its configuration" in outcome
+    assert swarm.deploy(entry | NEW_ENV) == "silent"
 
 
 def test_drain_does_not_delete_a_database_beside_its_volume(swarm: Swarm) -> None:
@@ -127,42 +128,12 @@ def test_failed_upgrade_can_be_reverted(swarm: Swarm) -> None:
     assert swarm.deploy(DB, wait=False) == "silent"
 
 
-@pytest.mark.parametrize(("image", "warnings"), [("busybox:1", 0), ("our-backup:1", 1)])
-def test_sidecar_is_no_database(swarm: Swarm, image: str, warnings: int) -> None:
+@pytest.mark.parametrize("image", ["busybox:1", "our-backup:1"])
+def test_sidecar_is_no_database(swarm: Swarm, image: str) -> None:
     sidecar = DB | {"name": "fix", "image": image}
-    swarm.deploy(DB, sidecar)
-    assert len(swarm.run_module.warnings) == warnings
+    assert swarm.deploy(DB, sidecar) == "silent"
     assert swarm.deploy(DB | NEW_ENV, sidecar | NEW_ENV) == "silent"
     assert swarm.deploy(DB, sidecar | {"mounts": []}) == "silent"
-
-
-def test_one_warning_for_each_cause_and_databases_first(swarm: Swarm) -> None:
-    others = [{"name": name, "image": "app:1", **mount(f"{name}-files", "/data"), **START_FIRST} for name in ("api", "web")]
-    swarm.deploy(*others, FREE_DB)
-    swarm.deploy(*(entry | NEW_ENV for entry in (*others, FREE_DB)))
-    database, moving, writers = swarm.run_module.warnings
-    assert database.startswith("service db: its database is in volume db on node1, so this run pins it")
-    assert moving.startswith("services api (api-files), web (web-files): Docker can start a new task on another node")
-    assert writers.startswith("services api (api-files), web (web-files): with the order start-first")
-
-
-@pytest.mark.parametrize(
-    ("option", "warnings"),
-    [
-        ({}, 1),
-        ({"labels": {"meshwork.swarm.disposable": "cache"}}, 0),
-        ({"labels": {"meshwork.swarm.shared": "cache"}}, 0),
-        ({"pinned": True}, 0),
-        ({"mode": "global"}, 0),
-        (on("node2"), 0),
-        (mount("cache", "/data", **NFS), 0),
-    ],
-)
-def test_task_that_can_leave_its_volume(swarm: Swarm, option: dict[str, Any], warnings: int) -> None:
-    cache = {"name": "cache", "image": "redis:7", **mount("cache", "/data"), **option}
-    for entry in (cache, cache | NEW_ENV):
-        swarm.deploy(entry)
-        assert len(swarm.run_module.warnings) == warnings
 
 
 def test_share_that_the_same_run_creates_is_no_local_data(swarm: Swarm) -> None:
@@ -170,5 +141,5 @@ def test_share_that_the_same_run_creates_is_no_local_data(swarm: Swarm) -> None:
     host = {"docker_host": "tcp://127.0.0.1:9"}
     volumes = {"name": "volumes", "module": "volumes", "options": {"volumes": [{"name": "db", **NFS}], **host}}
     services = {"name": "services", "module": "services", "options": {"services": [FREE_DB], **host}}
-    assert plan_modules([services])["services"]["warnings"]
-    assert plan_modules([volumes, services])["services"]["warnings"] == []
+    assert "pinned to" in plan_modules([services])["services"]["steps"][-1]["description"]
+    assert "pinned to" not in plan_modules([volumes, services])["services"]["steps"][-1]["description"]

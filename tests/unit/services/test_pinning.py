@@ -70,7 +70,8 @@ class Swarm:
 def swarm(request):
     """A database that runs on node3."""
     found = Swarm(exact=request.param)
-    found.deploy(DB)
+    found.deploy({**DB, "pinned": False})
+    del found.specs["db"]["Labels"]["io.meshwork.swarm.pinned"]
     found.running = ["n3"]
     return found
 
@@ -110,7 +111,7 @@ def test_unpinned_service_keeps_nothing(swarm):
 
 def test_constraint_that_excludes_the_node_with_the_data_is_refused(swarm):
     swarm.deploy(PINNED)
-    (problem,) = swarm.plan({**PINNED, "placement": {"constraints": ["node.role == manager"]}}).problems
+    problem = swarm.plan({**PINNED, "placement": {"constraints": ["node.role == manager"]}}).problems[0]
     assert "pinned to node3, which has its data and does not meet the constraint 'node.role == manager'" in problem.reason
 
 
@@ -139,11 +140,7 @@ def test_placement_of_a_service_that_waits_for_its_node_stays(swarm):
     assert swarm.constraints() == ["node.id==n3"] and "waits for the node with its data" in plan.warnings[0]
 
 
-def test_update_that_can_leave_the_data_behind_has_a_warning(swarm):
-    newer = {"image": "store:2"}
-    assert "on another node, where volume db is empty or old. Set `pinned`" in swarm.plan({**DB, **newer}).warnings[0]
-    assert swarm.plan({**PINNED, **newer}).warnings == swarm.plan({**DB, "labels": {"a": "b"}}).warnings == ()
-    assert swarm.plan({**DB, **newer, "labels": {"meshwork.swarm.disposable": "db"}}).warnings == ()
+def test_label_that_names_no_mount(swarm):
     assert "has 'cache', which is no mount" in swarm.plan({**DB, "labels": {"meshwork.swarm.disposable": "cache"}}).warnings[0]
 
 
@@ -198,7 +195,7 @@ def test_a_stopped_service_starts_with_its_data_or_with_consent(swarm, hostname,
 
 
 def test_a_stopped_service_without_local_data_starts_on_its_old_node(swarm):
-    entry = {**PINNED, "mounts": []}
+    entry = {**PINNED, "mounts": [], "labels": {"meshwork.swarm.abandon": "db"}}
     swarm.deploy(entry)
     roll_back_to_stopped(swarm, "node2")
     swarm.deploy({**entry, "replicas": 1})
@@ -207,7 +204,9 @@ def test_a_stopped_service_without_local_data_starts_on_its_old_node(swarm):
 
 def test_stack_pins_the_services_that_it_names():
     services = [{"name": "shop_db"}, {"name": "shop_web"}]
-    assert [each["pinned"] for each in with_stack_options(services, {"name": "shop", "pinned": ["db"]})] == [True, False]
+    entry = {"name": "shop", "pinned": ["db"], "service_labels": {"web": {"a": "b"}}}
+    assert with_stack_options(services, entry) == [{"name": "shop_db", "pinned": True}, {"name": "shop_web", "labels": {"a": "b"}}]
+    assert with_stack_options(services, {"name": "shop", "unpinned": ["db"]})[0]["pinned"] is False
     assert with_stack_options(services, {"name": "shop", "pinned": None}) == services
     with pytest.raises(InvalidOption, match="db, web"):
         with_stack_options(services, {"name": "shop", "pinned": ["bd"]})

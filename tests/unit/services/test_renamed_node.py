@@ -62,7 +62,7 @@ def test_the_pin_follows_a_new_hostname(swarm, has_tasks):
     swarm.rename("node2", "wrk-1")
     if not has_tasks:
         swarm.engine.managed().tasks.clear()
-    assert "its node node2 now has the hostname wrk-1" in swarm.deploy(PINNED)
+    assert swarm.deploy(PINNED) == "silent"
     assert swarm.homes() == {"db": "wrk-1"}
     assert swarm.deploy(PINNED) == "silent"
 
@@ -72,7 +72,7 @@ def test_the_pin_of_a_stack_follows_a_new_hostname(run_module, tmp_path):
     stack = swarm.stack("vote", {"db": {"image": "postgres:17", "volumes": ["db:/var/lib/postgresql/data"]}})
     swarm.apply(stack)
     swarm.rename("node2", "wrk-1")
-    assert swarm.apply(stack | {"pinned": []}).startswith("refused")
+    assert swarm.apply(stack | {"pinned": [], "unpinned": ["db"]}).startswith("refused")
     swarm.apply(stack)
     assert swarm.homes() == {"vote_db": "wrk-1"}
 
@@ -88,7 +88,7 @@ def test_the_run_asks_if_the_service_has_started_on_the_node_that_took_the_name(
     swarm.rename("node2", "wrk-1")
     swarm.rename("node3", "node2")
     swarm.moved_by_docker("node2")
-    assert "refused: services[0] (db): it was on wrk-1, which has its data, but runs on node2" in swarm.deploy(PINNED)
+    assert "refused: services[0] (db): it runs on node2 without the data that it had on wrk-1" in swarm.deploy(PINNED)
     swarm.deploy(PINNED | {"labels": {ABANDON: "node2"}})
     assert swarm.homes() == {"db": "wrk-1"}
 
@@ -107,28 +107,28 @@ def test_a_service_without_a_running_task_keeps_its_pin(swarm, has_tasks):
     if not has_tasks:
         swarm.engine.managed().tasks.clear()
     assert "refused: service db: its volume db is on wrk-1, and no task runs" in swarm.deploy(UNPINNED)
-    assert swarm.deploy(UNPINNED | {"labels": {ABANDON: "wrk-1"}}).startswith("warned")
+    assert swarm.deploy(UNPINNED | {"labels": {ABANDON: "wrk-1"}}) == "silent"
 
 
 def test_a_constraint_of_the_user_counts_like_a_pin(run_module, tmp_path):
     swarm = Renaming(run_module, tmp_path)
     swarm.create(FREE_DB | on("node2"))
     swarm.rename("node2", "wrk-1")
-    assert swarm.deploy(FREE_DB | {"placement": {"constraints": []}}).startswith("refused")
+    assert swarm.deploy(FREE_DB | {"placement": {"constraints": []}, "pinned": False}).startswith("refused")
     assert swarm.deploy(FREE_DB | on("wrk-1")) == "silent"
 
 
-def test_a_stopped_service_loses_its_pin_with_a_warning_unless_it_starts(swarm):
+def test_a_stopped_service_keeps_its_pin(swarm):
     swarm.deploy(PINNED | {"replicas": 0})
     assert swarm.deploy(UNPINNED | {"replicas": 1}).startswith("refused")
-    assert "warned: service db: its volume db is on node2, and no task runs" in swarm.deploy(UNPINNED)
+    assert "refused: service db: its volume db is on node2, and no task runs" in swarm.deploy(UNPINNED)
 
 
 @pytest.mark.parametrize(("abandoned", "home"), [("node1", "node2"), ("node2", "node1")])
 def test_a_new_pin_asks_which_of_two_copies_counts(swarm, abandoned, home):
     swarm.deploy(UNPINNED)
     swarm.moved_by_docker("node1")
-    assert "it was on node2, which has its data, but runs on node1" in swarm.deploy(PINNED)
+    assert "it runs on node1 without the data that it had on node2" in swarm.deploy(PINNED)
     swarm.deploy(PINNED | {"labels": {ABANDON: abandoned}})
     assert swarm.constraints() == [f"node.hostname == {home}"]
 

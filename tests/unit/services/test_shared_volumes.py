@@ -42,6 +42,8 @@ class Stacks(Swarm):
         plan = plans["stack_services"]
         if plan["problems"]:
             return f"refused: {' '.join(plan['problems'])}"
+        if plan.get("faults"):
+            return f"failed: {' '.join(plan['faults'])}"
         result = apply_stacks(request, plans, True, lambda name, options: self.run_module(name, self.engine, options))
         assert not result.get("failed"), result["msg"]
         created = {step["description"] for step in plan["steps"] if step["action"] == "create"}
@@ -83,15 +85,18 @@ def test_later_reader_joins_the_writer(swarm: Stacks) -> None:
 
 def test_two_servers_stay_apart(swarm: Stacks) -> None:
     stack = swarm.stack("shop", {"primary": POSTGRES, "replica": POSTGRES})
-    assert "each node has its own files" in swarm.apply(stack)
+    assert swarm.apply(stack) == "silent"
     assert len(set(swarm.homes().values())) == 2
     assert swarm.apply(stack) == "silent"
 
 
 def test_pins_that_are_apart_stay_until_one_copy_is_abandoned(swarm: Stacks) -> None:
-    swarm.apply(swarm.stack("shop", {"app": APP | {"deploy": on("node2")}, "worker": APP | {"deploy": on("node3")}}))
+    app, worker = APP | {"deploy": on("node2")}, APP | {"image": "worker:1", "deploy": on("node3")}
+    apart = swarm.stack("shop", {"app": app, "worker": worker})
+    assert swarm.apply(apart).startswith("refused: services shop_app on node2, shop_worker on node3")
+    assert swarm.apply(apart | {"service_labels": {"worker": {"meshwork.swarm.disposable": "files"}}}) == "silent"
     outcome = swarm.apply(swarm.stack("shop", {"app": APP, "worker": APP}))
-    assert outcome.startswith("warned: services shop_app on node2, shop_worker on node3: they mount shop_files")
+    assert outcome.startswith("failed: services shop_app on node2, shop_worker on node3: they mount shop_files"), outcome
     assert swarm.homes() == {"shop_app": "node2", "shop_worker": "node3"}
     assert swarm.apply(swarm.stack("shop", {"app": APP, "worker": APP | {"deploy": {"labels": {ABANDON: "node3"}}}})) == "silent"
     assert set(swarm.homes().values()) == {"node2"}
@@ -103,7 +108,7 @@ def test_renamed_stack_does_not_leave_its_database(swarm: Stacks) -> None:
     assert outcome.startswith("refused: service store_db: it takes the place of service shop_db") and "`name: shop_db`" in outcome
     assert "shop_db still writes" in swarm.apply(NO_SHOP, swarm.stack("store", SHOP, "shop"))
     outcome = swarm.apply(NO_SHOP, swarm.stack("store", SHOP | {"db": POSTGRES | {"deploy": {"labels": {ABANDON: "shop_db"}}}}))
-    assert outcome.startswith("warned: service store_web") and "without its files in volume shop_files" in outcome
+    assert outcome.startswith("refused: service store_web") and "without its files in volume shop_files" in outcome
 
 
 @pytest.mark.parametrize("first", ["removed", "stopped"])
@@ -116,4 +121,4 @@ def test_renamed_stack_returns_to_the_nodes_of_its_volumes(swarm: Stacks, first:
 
 def test_other_application_is_no_renamed_stack(swarm: Stacks) -> None:
     swarm.apply(swarm.stack("shop", SHOP))
-    assert swarm.apply(NO_SHOP, swarm.stack("wiki", {"db": POSTGRES, "web": {"image": "wiki:1"}})).startswith("warned")
+    assert swarm.apply(NO_SHOP, swarm.stack("wiki", {"db": POSTGRES, "web": {"image": "wiki:1"}})) == "silent"

@@ -13,7 +13,7 @@ from ..._base.core.item import Item
 from ..._cluster.nodes.model import takes_tasks
 from ..._operations.maintenance.move import replicas
 from ..._operations.maintenance.workload import Service
-from ..._services.local_data.pinning import node_label
+from ..._services.local_data.homes import node_label
 from ..._services.spec.local_data import STOPPED_LABEL
 from ..restic.job import DRILL, RESTORE
 from ..restic.model import DAY

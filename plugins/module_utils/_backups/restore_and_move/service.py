@@ -23,7 +23,7 @@ from ..._base.core.table import Document, Json
 from ..._cluster.nodes.model import node_name
 from ..._operations.maintenance.move import constraints, replicas, with_placement
 from ..._operations.maintenance.workload import Service
-from ..._services.local_data.pinning import Pins, labeled_nodes
+from ..._services.local_data.homes import Homes, labeled_nodes
 from ..._services.spec.local_data import PINNED_LABEL, STOPPED_LABEL, is_pinned
 from ..._services.spec.writes import write_service
 from ..restic.records import read_record
@@ -89,7 +89,7 @@ def placed_spec(service: Service, nodes: Sequence[Item], node: Item | None, coun
     """Build the spec with these replicas. With a node, it can run only there."""
     spec = without_label(service.document["Spec"], STOPPED_LABEL)
     if node and service.suitable(nodes) != [node.id]:
-        pin = Pins(nodes, {}).constraint(node)
+        pin = Homes(nodes, {}).constraint(node)
         spec = with_placement(spec, Constraints=sorted([*user_constraints(spec), pin]))
         spec["Labels"][PINNED_LABEL] = "true"
     return {**spec, "Mode": {"Replicated": {"Replicas": count}}}
@@ -157,6 +157,6 @@ def global_steps(service: Service, constraint: str, cause: Cause = NO_CAUSE) -> 
 
 def label_steps(name: str, nodes: Sequence[Item], node: Item | None) -> list[Step]:
     """Plan the labels with which `pinned` finds the data, also for a service that is created later."""
-    pins = Pins(nodes, {})
+    pins = Homes(nodes, {})
     pins.remember(name, node)
     return pins.steps()

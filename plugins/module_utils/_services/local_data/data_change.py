@@ -49,6 +49,8 @@ class Change:
     """The Config of the image of a running container. Its tag can have moved since."""
     reverts: bool = False
     """Whether the step returns to the image from before a failed update."""
+    was_updated: bool = True
+    """False if the service still has the spec of its creation."""
     pins_database: bool = False
     """Whether the module pins a database with one task before this step."""
 

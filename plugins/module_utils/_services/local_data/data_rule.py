@@ -4,8 +4,8 @@
 
 """The rule for each step that starts or replaces tasks.
 
-It asks which data the service sees afterwards, and whether two tasks can write it at once. A certain
-loss is a problem, and one that can be intended is a warning. A label of the service accepts either.
+It asks which data the service sees afterwards, and whether two tasks can write it at once. The plan
+refuses what the step would cause, and a label of the service accepts it.
 """
 
 from __future__ import annotations
@@ -14,9 +14,8 @@ from collections.abc import Iterator
 
 from ..._base.core.table import Document
 from ..spec.model import is_job
-from ..spec.schedule import schedule_of
 from .data_change import Change
-from .lost_data import data_of_scheduled_job, lost_data
+from .lost_data import lost_data
 from .risks import DataReport, Risk, report
 from .writers import second_writers
 
@@ -25,7 +24,8 @@ __all__ = ["DataReport", "judge", "must_stop_first", "risks_of", "with_order"]
 
 def judge(*changes: Change) -> DataReport:
     """Return what these changes do to the data of their services."""
-    return report((change.name, risk) for change in changes for risk in risks_of(change))
+    risks = [(change.name, risk) for change in changes for risk in risks_of(change)]
+    return report(risks, urgent=any(change.changes_nodes for change in changes))
 
 
 def with_order(spec: Document, order: str) -> Document:
@@ -44,5 +44,3 @@ def risks_of(change: Change) -> Iterator[Risk]:
     if not is_job({"Spec": change.after}):
         yield from lost_data(change)
         yield from second_writers(change)
-    elif schedule_of({"Spec": change.after}):
-        yield from data_of_scheduled_job(change)

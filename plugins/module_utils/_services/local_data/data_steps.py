@@ -23,9 +23,9 @@ from ..spec.model import is_job
 from .data_change import Change, requested_tasks
 from .data_rule import must_stop_first, risks_of, with_order
 from .database_mounts import database_mounts
+from .homes import labeled_nodes
 from .layouts import name_and_tag
-from .lost_data import lost_data
-from .pinning import labeled_nodes
+from .lost_data import lost_data, misplaced_volume
 from .risks import DataReport, Risk, report
 from .writers import second_writers
 
@@ -59,12 +59,23 @@ class DataFacts:
     """The Config of the images that this manager has, by their reference."""
     running_images: Mapping[str, Document] = field(default_factory=dict)
     """The same for the containers that run on this manager, by service ID."""
+    settles: bool = False
+    """Whether the run has changed services, and waits for them."""
 
 
 def judge_steps(
-    entries: Sequence[Item], steps: Sequence[Step], current: Mapping[str, Item], nodes: Sequence[Item], facts: DataFacts, logins: Logins
+    entries: Sequence[Item],
+    steps: Sequence[Step],
+    current: Mapping[str, Item],
+    nodes: Sequence[Item],
+    facts: DataFacts,
+    logins: Logins,
+    urgent: bool = False,
 ) -> DataReport:
-    """Judge the requested services. `steps` update, create or remove services, and `current` has all services by name."""
+    """Judge the requested services. `steps` update, create or remove services, and `current` has all services by name.
+
+    A rollback is `urgent`.
+    """
     before = {name: service.document["Spec"] for name, service in current.items()}
     planned = {step.name: step.call.body for step in steps if step.action != "remove"}
     created = {step.name for step in steps if step.action == "create"}
@@ -72,6 +83,7 @@ def judge_steps(
     removed = [before[step.name] for step in steps if step.action == "remove" and step.name not in created]
     first_starts = {name: spec for name, spec in planned.items() if name not in before or _awaits_restore(before[name])}
     risks: list[tuple[str, Risk]] = []
+    flaws: list[tuple[str, Risk]] = []
     warnings: list[str] = []
     for entry in entries:
         after = planned.get(entry.name) or before[entry.name]
@@ -95,25 +107,25 @@ def judge_steps(
             images=facts.images,
             running_image=running_image,
             reverts=bool(service and _reverts(service.document, after)),
+            was_updated=bool(service and service.document.get("PreviousSpec")),
         )
+        if "mounts" in entry.values and not change.replaces_tasks and not is_job({"Spec": after}):
+            flaws += [(entry.name, risk) for risk in misplaced_volume(change)]
         old = predecessor(after, removed, [*first_starts.values()]) if entry.name in first_starts else None
-        if old and not is_job({"Spec": after}):
-            certain = is_renamed(old, after, removed, [*first_starts.values()])
-            risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts, certain)]
+        if old and not is_job({"Spec": after}) and is_renamed(old, after, removed, [*first_starts.values()]):
+            risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts)]
         else:
             risks += [(entry.name, risk) for risk in risks_of(change)]
-    found = report(risks)
-    return DataReport(found.problems, (*found.warnings, *warnings))
+    return DataReport(report(risks, urgent).problems, tuple(warnings), report(flaws).problems)
 
 
-def _risks_of_new_name(creation: Change, old: Item, facts: DataFacts, certain: bool) -> Iterator[Risk]:
+def _risks_of_new_name(creation: Change, old: Item, facts: DataFacts) -> Iterator[Risk]:
     """Yield the risks of a renamed service.
 
     For the data, a new name is an update of the old service, whose tasks still run when the new ones start.
     """
     update = replace(creation, before=old.document["Spec"], tasks=facts.tasks.get(old.id, ()), replaces_all=True)
-    for risk in lost_data(update):
-        yield replace(risk, certain=risk.certain and certain)
+    yield from lost_data(update)
     yield from second_writers(creation)
 
 

@@ -17,7 +17,9 @@ from ..spec.image_names import image_of
 from ..spec.local_data import (
     ABANDON_LABEL,
     AWAITS_LABEL,
+    CONCURRENT_LABEL,
     DISPOSABLE_LABEL,
+    KEEP_LABEL,
     SHARED_LABEL,
     STOPPED_LABEL,
     LocalData,
@@ -27,35 +29,30 @@ from ..spec.local_data import (
     label_entries,
     local_data,
     mounts_of,
+    state_of,
     written_data,
 )
-from ..spec.model import is_job
 from ..spec.placement import matching_nodes
-from .data_change import Change, is_global, one_task_per_node, suitable_nodes
+from .data_change import Change, is_global, one_task_per_node, started_tasks, suitable_nodes
+from .database_mounts import Files
+from .homes import labeled_nodes
 from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
-from .pinning import labeled_nodes
 from .risks import DATA, SOURCE, Risk, rescue
-
-PIN_OR_DECLARE = f"Set `pinned` to keep all tasks on one node, or name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}"
 
 
 def lost_data(change: Change) -> Iterator[Risk]:
     """Find the data that the tasks do not see after a change, or after the next one."""
-    if change.before:
+    if change.before and not _never_started(change):
         yield from _other_mounts(change, change.before)
         yield from _covered_folders(change.before, change.after)
     yield from anonymous_volume(change)
-    yield from _other_nodes(change)
+    yield from other_nodes(change)
+    yield from _spread(change)
 
 
-def data_of_scheduled_job(change: Change) -> Iterator[Risk]:
-    """Find the volumes in which a job keeps data between its runs. With those of a service, it follows the pin of that service."""
-    services = [spec for spec in change.others if not is_job({"Spec": spec})]
-    of_services = {mount.get("Source") for spec in services for mount in mounts_of(spec)}
-    volumes = [data for data in local_data(change.after, change.storage) if data.kind == "volume"]
-    own = [data for data in volumes if data.source not in of_services]
-    if own and change.after != change.before and _has_choice_of_nodes(change):
-        yield Risk(f"Docker can start each run of this job on another node, where {DATA} is empty or old", PIN_OR_DECLARE, own)
+def _never_started(change: Change) -> bool:
+    """Return whether a new service has had no container yet. Docker keeps only a few ended tasks, so its spec must be the first."""
+    return bool(change.tasks) and not change.was_updated and not started_tasks(change.tasks)
 
 
 def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
@@ -63,6 +60,8 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
     old, new = change.old, change.new
     databases = change.databases(old)
     for data in written_data(before):
+        if not data.has_state and data not in databases:
+            continue
         # the label alone does not make a new version start: it also needs another place
         cannot_start = _new_major(change) and data in new.databases and (new.lacks_volume or new.opens_files_of(old, data))
         if (declares(new.spec, ABANDON_LABEL, data) and not cannot_start) or declares(new.spec, DISPOSABLE_LABEL, data):
@@ -74,12 +73,18 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
             yield _renamed(before, data, data in databases)
         elif data in databases:
             yield from _other_database(change, data)
-        elif moved and not change.belongs_to_server(data):
+        elif moved and not change.belongs_to_server(data) and not _has_new_target(change, data):
             yield Risk(
                 f"the new tasks do not see the files that it has in {DATA} at {data.target}",
                 f"The files stay where they are. If that is intended, add the service label {ABANDON_LABEL}={SOURCE}",
                 [data],
             )
+
+
+def _has_new_target(change: Change, data: LocalData) -> bool:
+    """Return whether the same files only get another path, as for a new version of the image."""
+    is_mounted = any(mount.get("Source") == data.source for mount in mounts_of(change.after))
+    return is_mounted and not change.new.place_of(data.target)
 
 
 def _renamed(before: Document, data: LocalData, database: bool) -> Risk:
@@ -91,7 +96,6 @@ def _renamed(before: Document, data: LocalData, database: bool) -> Risk:
         f"{keep}. To leave the data behind, add the service label {ABANDON_LABEL}={SOURCE}",
         [data],
         certain=database,
-        database=database,
     )
 
 
@@ -101,7 +105,8 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
     has_served = _runs(change) or _ran_until_update(change, data)
     in_use = (has_served and not change.reverts) or STOPPED_LABEL in (old.spec.get("Labels") or {})
     major = _new_major(change)
-    if major and change.reverts:
+    is_repair = not in_use and change.tasks_before and any(mount.source == data.source for mount in written_data(new.spec))
+    if is_repair or (major and change.reverts):
         return
     if major:
         yield Risk(
@@ -110,7 +115,6 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
             f"With the new volume, add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,
-            database=True,
         )
     elif not new.opens_files_of(old, data):
         cause = "With the new mounts or data folder,"
@@ -123,7 +127,6 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
             f"{keep}. If you have copied the data, or do not need it, add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,
-            database=True,
         )
 
 
@@ -163,10 +166,10 @@ def _ran_until_update(change: Change, data: LocalData) -> bool:
 def _covered_folders(before: Document, after: Document) -> Iterator[Risk]:
     """Yield the risks of covered folders. A new mount inside of another one hides what is there. A read-only one usually adds a setting."""
     old_targets = {mount.get("Target") for mount in mounts_of(before)}
-    kept = [data for data in written_data(before) if data in written_data(after)]
-    for mount in mounts_of(after):
-        target = str(mount.get("Target"))
-        if target in old_targets or mount.get("ReadOnly") or target in label_entries(after, ABANDON_LABEL):
+    kept = [data for data in written_data(before) if data.has_state and data in written_data(after)]
+    for mount in written_data(after):
+        target = mount.target
+        if target in old_targets or not mount.has_state or target in label_entries(after, ABANDON_LABEL):
             continue
         for data in kept:
             if is_within(target, data.target):
@@ -177,71 +180,81 @@ def _covered_folders(before: Document, after: Document) -> Iterator[Risk]:
 
 
 def anonymous_volume(change: Change) -> Iterator[Risk]:
-    """Yield the risk of a database without a named volume.
-
-    A database without any volume is often one for tests, so its loss can be intended. A misplaced mount shows that it is not.
-    """
+    """Yield the risk of a database without a named volume, if the step creates it so, or replaces its task."""
     loses = change.old.lacks_volume and change.replaces_tasks and not change.reverts
     files = change.old if loses else change.new
-    misplaced = [data for data in files.misplaced if not declares(change.after, DISPOSABLE_LABEL, data)]
-    if files.folder in label_entries(change.after, ABANDON_LABEL):
-        return
-    accept = f"add the service label {ABANDON_LABEL}={files.folder}"
-    if misplaced and (files.folder_is_certain or change.starts_tasks):
-        data = misplaced[0]
-        doubt = "" if files.folder_is_certain else ", unless its configuration names another folder"
-        fix = f"Mount it at {files.right_target}"
-        if change.old.lacks_volume:
-            fix = rescue(files.folder, files.right_target)
-        yield Risk(
-            f"{DATA} is mounted at {data.target}, but the database is in {files.folder}, on no named volume{doubt}. "
-            "Each new task starts with an empty database",
-            fix,
-            [data],
-            # steps that do not read the tasks only update services that should run
-            certain=loses and files.folder_is_certain and (_runs(change) or not change.tasks),
-            database=True,
-        )
-    elif loses:
-        yield Risk(
-            f"the database in {files.folder} is on no named volume, so the new task starts without it",
-            f"Save a dump first, and mount a volume at {files.right_target}. If the loss is intended, {accept}",
-            database=True,
-        )
+    is_new = change.new.lacks_volume and not change.old.lacks_volume and not change.old.databases
+    # a configuration file can send the database to another mount
+    is_lost = (loses or is_new) if files.folder_is_certain else loses and not files.misplaced
+    if is_lost and not _may_lose(change.after, files):
+        yield _without_volume(change, files, loses)
 
 
-def _other_nodes(change: Change) -> Iterator[Risk]:
+def misplaced_volume(change: Change) -> Iterator[Risk]:
+    """Yield the risk of a database that already runs beside its volume."""
+    files = change.new
+    is_running_so = change.old.lacks_volume and change.tasks_after
+    if is_running_so and files.misplaced and files.folder_is_certain and not _may_lose(change.after, files):
+        yield _without_volume(change, files, loses=False)
+
+
+def _may_lose(spec: Document, files: Files) -> bool:
+    accepted = (*label_entries(spec, ABANDON_LABEL), *label_entries(spec, DISPOSABLE_LABEL))
+    is_disposable = files.misplaced and all(declares(spec, DISPOSABLE_LABEL, data) for data in files.misplaced)
+    return bool(is_disposable) or files.folder in accepted
+
+
+def _without_volume(change: Change, files: Files, loses: bool) -> Risk:
+    fix = rescue(files.folder, files.right_target) if change.old.lacks_volume else f"Mount a volume at {files.right_target}"
+    fix += f". If its data may be lost, add the service label {DISPOSABLE_LABEL}={files.folder}"
+    reason = f"the database is in {files.folder}, on no named volume. Each new task starts with an empty database"
+    if not files.misplaced:
+        return Risk(reason, fix)
+    data = files.misplaced[0]
+    # steps that do not read the tasks only update services that should run
+    certain = loses and (_runs(change) or not change.tasks)
+    return Risk(f"{DATA} is mounted at {data.target}, but {reason}", fix, [data], certain)
+
+
+def other_nodes(change: Change) -> Iterator[Risk]:
     """Find local data that stays behind, because new tasks must or can start on other nodes."""
     sources = {data.source for data in written_data(change.old.spec)}
-    local = local_data(change.after, change.storage)
-    kept = [data for data in local if data.source in sources]
-    left = _nodes_left(change, change.old.spec) if kept else []
-    if left:
-        yield _leaves_nodes(change, change.old.spec, kept, left)
+    kept = [data for data in state_of(change.after, change.storage) if data.source in sources]
+    if not kept or _is_chosen(change):
         return
-    released = _released_nodes(change) if kept else []
-    if released:
+    if left := _nodes_left(change, change.old.spec):
+        # a global service that only leaves some nodes starts nowhere without its data
+        if change.starts_tasks or not is_global(change.after):
+            yield _leaves_nodes(change, change.old.spec, kept, left)
+    elif released := _released_nodes(change):
         yield _starts_anywhere(change, kept, released)
-        return
-    if not local or not change.tasks_after or not _has_choice_of_nodes(change):
-        return
-    databases = [data for data in change.databases(change.new) if data in local]
-    # a new folder of the host often has settings, which are on each node
-    others = [data for data in local if data in kept or data.kind == "volume"]
-    if databases and change.pins_database and change.tasks_after == 1:
-        return
-    if databases:
+
+
+def _is_chosen(change: Change) -> bool:
+    """Return whether a new pin names the copy that the user keeps. The label does not move an existing pin: it can be old."""
+    kept = label_entries(change.after, KEEP_LABEL)
+    labeled = labeled_nodes(change.name, change.nodes)
+    is_open = not pin_of(change.old.spec) or any(node not in change.homes for node in labeled)
+    return is_open and is_pinned(change.after) and any(hostname(node) in kept for node in change.suitable)
+
+
+def _spread(change: Change) -> Iterator[Risk]:
+    """Find the volumes and databases of several tasks that Docker can start on any node."""
+    had = local_data(change.old.spec, change.storage)
+    was_single = change.tasks_before == 1 or is_pinned(change.old.spec)
+    databases = change.databases(change.new)
+    spread = []
+    for data in local_data(change.after, change.storage):
+        # the members of a cluster get the data from each other
+        matters = not declares(change.after, CONCURRENT_LABEL, data) if data in databases else data.kind == "volume"
+        if matters and (was_single or change.replaces_tasks or data not in had):
+            spread.append(data)
+    if spread and change.tasks_after > 1 and _has_choice_of_nodes(change):
         yield Risk(
-            f"the database is not pinned to the node that has {DATA}. After an update or a crash, it can start empty on another node",
-            "Set `pinned`" if change.tasks_after == 1 else "Use one pinned service for each replica",
-            databases,
-            database=True,
-        )
-    elif others and change.starts_tasks:
-        yield Risk(
-            f"Docker can start a new task on another node, where {DATA} is empty or old",
-            PIN_OR_DECLARE,
-            others,
+            f"Docker can start each of its {change.tasks_after} tasks on another node, where {DATA} is empty or old",
+            f"Run one replica, or set `pinned` to keep all tasks on one node. If the data may be lost, add the service label "
+            f"{DISPOSABLE_LABEL}={SOURCE}. If all nodes have the same files, use {SHARED_LABEL}",
+            spread,
         )
 
 
@@ -289,19 +302,18 @@ def _starts_anywhere(change: Change, local: Sequence[LocalData], homes: Sequence
         "Keep `pinned` or the constraint until a task runs. `pinned` also follows a new hostname. "
         f"To leave the data behind, add the service label {ABANDON_LABEL}={','.join(hostnames)}",
         certain=bool(only_there and change.tasks_after and is_unintended),
-        database=bool(databases),
     )
 
 
 def _leaves_nodes(change: Change, before: Document, local: Sequence[LocalData], left: Sequence[Item]) -> Risk:
     databases = change.databases(change.old)
-    # a folder of the host often has settings or logs, and exists on each node
-    only_there = any(data in databases or data.kind == "volume" for data in local)
+    # a folder of the host can exist on each node
+    only_there = change.changes_nodes or any(data in databases or data.kind == "volume" for data in local)
     names = sorted(map(name_and_hostname, left))
     fix = "Keep the service on these nodes"
     if change.tasks_before <= 1 and not is_global(before):
         move = f"meshwork.swarm.move_volume -e move_volume_service={change.name} -e move_volume_node=NODE"
-        fix = f"To move the data, use `pinned` in place of a constraint, and run the playbook `{move}`"
+        fix = f"To move the data, leave out the constraint, and run the playbook `{move}`"
     accept = f"add the service label {ABANDON_LABEL}={','.join(sorted(map(hostname, left)))}"
     if change.changes_nodes:
         # the nodes change before the service would get a label
@@ -311,19 +323,17 @@ def _leaves_nodes(change: Change, before: Document, local: Sequence[LocalData], 
             f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. It is pinned there, so it stops",
             f"First remove its other constraints. The playbook move_volume moves it with its data. To let it stop, {accept}",
             certain=only_there,
-            database=bool(databases),
         )
     return Risk(
         f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. On another node, the data is empty or old",
         f"{fix}. To leave the data behind, {accept}. If all nodes have the data, name the mount in {SHARED_LABEL}",
         certain=only_there and change.starts_tasks and len(left) == len(change.homes),
-        database=bool(databases),
     )
 
 
 def _has_choice_of_nodes(change: Change) -> bool:
     active = sum(map(takes_tasks, change.suitable))
-    fills_all = one_task_per_node(change.after) and change.tasks_before >= active
+    fills_all = one_task_per_node(change.after) and change.tasks_after >= active
     return active > 1 and not fills_all and not is_global(change.after)
 
 

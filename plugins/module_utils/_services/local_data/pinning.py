@@ -2,12 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The option `pinned`: a constraint keeps a service on the node that has its data.
+"""The pin: a constraint keeps a service on the node that has its data. One replica with local data gets it by default.
 
 The constraint of the service decides which node that is, so a client that moves the data only replaces the constraint. It names the
-hostname, because a host that joins again keeps its data and gets a new ID. A label of the node outlives the service, as its data does,
-and it leads the pin to a new hostname. Its value is "true". After the removal of the service, it lists the volumes and folders, for a
-service that takes them over.
+hostname, because a host that joins again keeps its data and gets a new ID.
 """
 
 from __future__ import annotations
@@ -16,46 +14,34 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ..._base.core.constraint import HOSTNAME, Constraint, canonical, named_node
+from ..._base.core.constraint import named_node
 from ..._base.core.errors import about
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Problem, Step
-from ..._base.core.table import Document, dig, write
-from ..._cluster.nodes.model import DATA_LABELS, current_nodes, has_rejoined, hostname, name_and_hostname, node_name
-from ..spec.auto_pin import AUTO
-from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
-from ..spec.model import JOBS, SERVICE
-from ..spec.node_size import fits
-from ..spec.placement import matching_nodes, meets
+from ..._base.core.plan import Problem
+from ..._base.core.table import Document, differences, dig, write
+from ..._cluster.nodes.model import hostname, name_and_hostname, node_name, takes_tasks
+from ..registries.logins import Logins, registry_for
+from ..secrets.use import CAN_ROLL_BACK
+from ..spec.auto_pin import AUTO, NEVER
+from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, label_entries, local_data, state_of, unknown_declarations
+from ..spec.model import JOBS, SERVICE, forced_updates
+from ..spec.placement import meets
+from ..spec.schedule import schedule_of
 from ..spec.scheduling import Candidates
-from ..spec.spec import service_spec
-from ..spec.tasks import is_running, last_created
-from .data_change import data_nodes, is_global, started_tasks
-from .database_mounts import database_mounts
-from .sharing import User, group_of, names_one_node, split_warnings, user_of
+from ..spec.spec import all_options, service_spec
+from .data_change import data_nodes, is_global, one_task_per_node, requested_tasks, suitable_nodes
+from .database_mounts import Files, database_mounts
+from .homes import Homes, Subject, labeled_nodes, node_label
+from .sharing import group_of, names_one_node, splits, user_of
 
 CONSTRAINTS = "placement.constraints"
+KEEPS_TASKS = frozenset({"replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
+"""Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
 
 
-def node_label(service: str) -> str:
-    """Return the label of the node that has the data of a service."""
-    return DATA_LABELS + service
-
-
-def labeled_nodes(service: str, nodes: Sequence[Item]) -> list[Item]:
-    """List the nodes whose label says that they have the data of a service."""
-    return current_nodes({node.id for node in nodes if node_label(service) in node.values["labels"]}, nodes)
-
-
-def _task_pins(task: Document) -> list[str]:
-    """List the constraints of a task that name one node."""
-    constraints = dig(task, ("Spec", "Placement", "Constraints")) or ()
-    return [canonical(constraint) for constraint in constraints if named_node(constraint)]
-
-
 def new_pins(before: Sequence[Item], after: Sequence[Item]) -> dict[str, str]:
-    """Return the pin of each new service, and the automatic one of each job. A run in several waves follows these."""
+    """Return the pin of each new service, and the default one of each job. A run in several waves follows these."""
     existing = {service.name for service in before}
     pins = {}
     for service in after:
@@ -71,126 +57,260 @@ def _pin(values: Mapping[str, Any]) -> str:
 
 
 @dataclass
-class Pins:
-    """Plans the pins of one list of services. `tasks` are by service ID. `labels` has the labels of each node as they will be, by ID."""
+class Pins(Homes):
+    """Plans the pins. The run also replaces the tasks of the `stale` services (IDs), and those with a `force` count."""
 
-    nodes: Sequence[Item]
-    tasks: Mapping[str, Sequence[Document]]
-    storage: Storage = field(default_factory=Storage)
-    planned: Mapping[str, str] = field(default_factory=dict)
-    """The `new_pins` of the plan that the user has seen."""
-    volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    """The IDs of the nodes that have each volume, as far as the run has read them."""
-    problems: list[Problem] = field(default_factory=list)
+    force: Mapping[str, int] = field(default_factory=dict)
+    stale: Collection[str] = ()
+    logins: Logins = field(default_factory=Logins)
+    settles: bool = False
+    """Whether the run has applied its steps. A pin that becomes possible during its wait is left to the next run."""
     warnings: list[str] = field(default_factory=list)
-
-    def __post_init__(self) -> None:
-        self.labels = {node.id: dict(node.values["labels"]) for node in self.nodes}
-        self._users: dict[str, User] = {}
-        self._jobs: set[str] = set()
+    moves: dict[str, str] = field(default_factory=dict)
+    """The impact of each pin that takes a running task to another node, by service."""
 
     def entries(
         self, items: Sequence[Item], known: Mapping[str, Item], exact: Collection[str], removed: Sequence[Item]
     ) -> tuple[Item, ...]:
         """Return all entries with their pins. `known` has the current services, of which the plan has `removed` some."""
         present = {item.name: item for item in items if item.state == "present"}
-        services = (*known.values(), *present.values())
-        modes = {item.name: item.values["mode"] for item in services if "mode" in item.values}
-        self._jobs = {name for name, mode in modes.items() if mode in JOBS}
-        if self._jobs or self.volume_nodes or any(item.values.get("pinned") for item in services):
-            for name in {**known, **present}:
-                self._add_user(name, present.get(name), known.get(name), name in exact)
+        for name in {**known, **present}:
+            self._add_user(name, present.get(name), known.get(name), name in exact)
         for service in removed:
-            self.note_removal(service)
-        # a job follows the pins of the services
-        for name in sorted(present, key=lambda name: name in self._jobs):
-            present[name] = self.entry(present[name], known.get(name), name in exact)
-        entries = tuple(present.get(item.name, item) for item in items)
+            self._note_removal(service)
+        for name in sorted(present, key=self._follows_others):
+            present[name] = self._entry(present[name], known.get(name), name in exact)
         for service in removed:
             self._users.pop(service.name, None)
-        self.warnings += split_warnings([item.name for item in entries if item.values.get("pinned")], known, self._users)
-        return entries
+        pinned = [name for name, item in present.items() if item.values.get("pinned")]
+        for names, problem in splits(pinned, self._users):
+            (self.faults if set(names) <= set(known) else self.problems).append(problem)
+        return tuple(present.get(item.name, item) for item in items)
+
+    def home_of(self, item: Item, current: Item) -> str:
+        """Return the constraint for the node on which a service without a pin has its data, if the entry keeps it there."""
+        spec = current.document["Spec"]
+        homes = data_nodes(self.tasks.get(current.id, ()), self.nodes)
+        if current.values["pinned"] or item.values.get("pinned") == NEVER or not state_of(spec, self.storage) or len(homes) != 1:
+            return ""
+        has_choice = len(suitable_nodes(spec, self.nodes)) > 1 and requested_tasks(spec, self.nodes) <= 1
+        return self.constraint(homes[0]) if has_choice else ""
 
     def _add_user(self, name: str, item: Item | None, current: Item | None, exact: bool) -> None:
         if not any(source and source.values.get("mounts") for source in (item, current)):
             return
-        spec = old = current.document["Spec"] if current else {}
-        if item:
-            spec = write(SERVICE, item.values, current.document)["Spec"] if current and not exact else service_spec(item, False)
+        old = current.document["Spec"] if current else {}
+        spec = _spec_after(item, current, exact) if item else old
         if not is_global(spec):
             self._users[name] = user_of(spec, old, self.tasks.get(current.id, ()) if current else (), self.nodes, self.storage)
 
-    def note_removal(self, service: Item) -> None:
-        """Let the label of a pinned service say what it leaves on its node."""
+    def _note_removal(self, service: Item) -> None:
+        """Let the label of its node say what a service leaves there."""
         user = self._users.get(service.name)
         if not user:
             return
         user.serves = False
-        for labels in self.labels.values():
-            if user.written and node_label(service.name) in labels:
-                labels[node_label(service.name)] = ",".join(sorted(user.written))
+        note = ",".join(sorted(user.written))
+        homes = [labels for labels in self.labels.values() if node_label(service.name) in labels]
+        if not homes and user.home and len(user.suitable) > 1 and service.values["pinned"] != NEVER:
+            homes = [self.labels[user.home.id]]
+        for labels in homes if note else ():
+            labels[node_label(service.name)] = note
 
-    def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
-        """Return the entry with the constraints that its option `pinned` needs. Without the option, a pinned service stays pinned."""
+    def _follows_others(self, name: str) -> bool:
+        """Return whether a service belongs on the node of those whose data it mounts: it is a job, or only reads."""
+        user = self._users.get(name)
+        return bool(user and (user.is_job or not user.written))
+
+    def _entry(self, item: Item, current: Item | None, exact: bool) -> Item:
+        """Return the entry with the label and the constraints of its pin. `pinned: true` stays until an entry has `pinned: false`."""
         before = current.values if current else {}
-        managed = exact or CONSTRAINTS in item.values
-        if current and STOPPED_LABEL in (current.document["Spec"].get("Labels") or {}) and not before.get("replicas"):
-            self.warnings.append(about(item.where, "move_volume or restore_volume has stopped it. If that run was interrupted, repeat it."))
+        labels = dig(current.document, ("Spec", "Labels")) or {} if current else {}
+        if current and STOPPED_LABEL in labels and not before.get("replicas"):
             self._check_stopped(item, current)
-        if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
+        if current and HOLD_LABEL in labels:
             return self._held(item, current, exact)
-        pinned = item.values.get("pinned", managed and before.get("pinned"))
-        bound = _pin(before)
-        if managed:
-            own = item.values.get(CONSTRAINTS, ())
-        else:
-            own = tuple(constraint for constraint in before.get(CONSTRAINTS, ()) if constraint != bound)
-        if not pinned:
-            if item.name in self._users and bound and "pinned" in item.values:
-                self._users[item.name].is_bound = names_one_node(own, self.nodes)
-            if "pinned" in item.values:
-                self.remember(item.name, None)
-            return _with(item, {CONSTRAINTS: own}) if "pinned" in item.values and bound else item
-        kept = {} if exact else before
-        values = {**kept, **item.values, CONSTRAINTS: own}
-        if str(values.get("mode")).startswith("global"):
-            self.problems.append(Problem(item.where, "a global service cannot be pinned, and its tasks never move", "remove `pinned`"))
+        managed = exact or CONSTRAINTS in item.values
+        option = _option(item, before, exact)
+        if option is True and not managed and "pinned" not in item.values:
             return item
-        node = self._node_of(item, current, bound, values)
-        if current and node:
-            node = self._next_copy(item, current, node, own) or node
-        if node and not meets(bound, node):
-            bound = ""
-        if node:
-            if item.name in self._users:
-                self._users[item.name].bind(node)
-            self._check(item, node, own)
-            self.remember(item.name, node)
-        constraint = bound or (self.constraint(node) if node else "")
-        return _with(item, {"pinned": True, CONSTRAINTS: tuple(sorted({*own, constraint} - {""}))})
+        if option is not True and item.name not in self._users and not before.get("pinned"):
+            return item
+        bound = _pin(before)
+        own = item.values.get(CONSTRAINTS, ()) if managed else before.get(CONSTRAINTS, ())
+        if not managed or item.values.get("pinned") == AUTO:
+            own = tuple(constraint for constraint in own if constraint != bound)
+        service = self._subject(item, current, exact, {"pinned": option, CONSTRAINTS: own})
+        pinned, pin = self._requested_pin(service, bound) if option is True else self._default_pin(service, bound)
+        if item.name in self._users and not pin:
+            self._users[item.name].is_bound = names_one_node(own, self.nodes)
+        if not pin and not bound:
+            return item if pinned == item.values.get("pinned", False) == before.get("pinned", False) else _with(item, {"pinned": pinned})
+        return _with(item, {"pinned": pinned, CONSTRAINTS: tuple(sorted({*own, pin} - {""}))})
 
-    def _node_of(self, item: Item, current: Item | None, bound: str, values: Mapping[str, Any]) -> Item | None:
-        if current and bound:
-            return self._bound_node(item, current, bound)
-        # the tasks of a job say nothing about its data: they can have run on empty volumes
-        return self._node_of_job(item.name, values) or self._choose(item, current, values)
+    def _subject(self, item: Item, current: Item | None, exact: bool, placement: Mapping[str, Any]) -> Subject:
+        spec = _spec_after(item, current, exact)
+        values = {**(current.values if current and not exact else {}), **item.values, **placement}
+        if current is None:
+            return Subject(item, None, spec, values, (), bool(requested_tasks(spec, self.nodes)))
+        if "replicas" not in item.values and current.values["replicas"] is not None and "Replicated" in spec["Mode"]:
+            spec = {**spec, "Mode": current.document["Spec"]["Mode"]}
+        count = requested_tasks(spec, self.nodes)
+        changes = differences(SERVICE, all_options(item) if exact else item.values, current.values)
+        starts = any(change.option.partition(".")[0] not in KEEPS_TASKS for change in changes)
+        starts |= self.force.get(item.name, 0) > forced_updates(current.document) or current.id in self.stale
+        starts |= count > requested_tasks(current.document["Spec"], self.nodes)
+        return Subject(item, current, spec, values, self.tasks.get(current.id, ()), starts and count > 0)
 
-    def _node_of_job(self, name: str, values: Mapping[str, Any]) -> Item | None:
-        """Find the node of the pinned services whose data a job mounts, if the job can run there."""
-        job = self._users.get(name)
-        if name not in self._jobs or job is None:
+    def _requested_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
+        """Return the option and the constraint for `pinned: true`. A pin that is not possible is a problem."""
+        where = service.item.where
+        running = self.running_on(service)
+        if str(service.values.get("mode")).startswith("global"):
+            self.problems.append(Problem(where, "a global service cannot be pinned, and its tasks never move", "remove `pinned`"))
+            return True, bound
+        if not bound and len(running) > 1:
+            reason = f"its tasks run on {', '.join(sorted(map(node_name, running)))}, and `pinned` keeps all tasks on one node"
+            self.problems.append(Problem(where, reason, "use one service for each node, or `mode: global`"))
+            return True, ""
+        copies = self._copies(service, bound)
+        node = self._choose(service, copies, bound)
+        if copies and not node:
+            return _unchanged(service, bound)
+        if not node and not bound:
+            node = self.emptiest(service)
+            if self.nodes and not node:
+                self.problems.append(Problem(where, "it cannot be pinned, because no active node can run it", "check its `placement`"))
+            elif self._has_unknown_data(service) and len(Candidates(self.nodes).suitable(service.values)) > 1:
+                fix = "add the constraint `node.hostname == HOSTNAME` for one run"
+                self.problems.append(Problem(where, "it has no task that shows which node has its data", fix))
+        for constraint in service.values[CONSTRAINTS]:
+            if node and not meets(constraint, node):
+                reason = f"it is pinned to {name_and_hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
+                self.problems.append(Problem(where, reason, "change the constraint, or first run the playbook move_volume"))
+        return True, self._bind(service, node, bound)
+
+    def _default_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
+        """Return the option and the constraint without `pinned: true`. The rule for data judges a pin that ends or moves."""
+        if not self._needs_pin(service, bound):
+            self.remember(service.name, None)
+            return False, ""
+        if service.values["pinned"] is False:
+            self.remember(service.name, None)
+            copies = self.copies(service) if not bound and database_mounts(service.spec) else []
+            if len(copies) > 1:
+                self.one_copy(service, copies)
+            return NEVER, ""
+        copies = self._copies(service, bound)
+        node = self._choose(service, copies, bound)
+        if (copies and not node) or (self.settles and service.current and not bound and not service.starts):
+            return _unchanged(service, bound)
+        if bound and not node and not {named_node(bound), bound} & set(label_entries(service.spec, ABANDON_LABEL)):
+            fix = f"Run restore_volume. To start it without its data, add the service label {ABANDON_LABEL}={named_node(bound)}"
+            if requested_tasks(service.spec, self.nodes):
+                self.faults.append(Problem(service.item.where, "it waits for the node with its data, which has left the swarm", fix))
+            return AUTO, bound
+        if not node and not bound and self._has_unknown_data(service):
+            return False, ""
+        if not node or self._must_leave(service, node):
+            node = self.emptiest(service)
+        if not node or (not bound and self._must_wait(service, node)):
+            return _unchanged(service, bound)
+        return AUTO, self._bind(service, node, bound)
+
+    def _needs_pin(self, service: Subject, bound: str) -> bool:
+        """Return whether Docker can start a task where the data of a service is not."""
+        own = service.values[CONSTRAINTS]
+        if service.name not in self._users or not self.nodes or any(map(named_node, own)) or names_one_node(own, self.nodes):
+            return False
+        state = state_of(service.spec, self.storage)
+        if self._users[service.name].is_job:
+            # a job without a schedule has no next run that could miss its files
+            has_own = schedule_of({"Spec": service.spec}) and any(data.kind == "volume" for data in state)
+            return bool(has_own or self._node_of_owners(service))
+        if requested_tasks(service.spec, self.nodes) > 1:
+            # more tasks of a pinned service need the same files, unless each has its own
+            return bool(bound and state) and not one_task_per_node(service.spec) and not any("{{" in data.source for data in state)
+        return bool(state or self._node_of_owners(service))
+
+    def _copies(self, service: Subject, bound: str) -> list[Item]:
+        followed = self._node_of_owners(service) if not (bound and service.values["pinned"] is True) else None
+        if followed:
+            return [followed]
+        if bound:
+            return self.bound_copies(service, bound)
+        copies = self.copies(service)
+        # each run of a job can have had another node, and the last one counts
+        return copies[: 1 if service.values.get("mode") in JOBS else None] or self.copies_for_first_start(service)
+
+    def _node_of_owners(self, service: Subject) -> Item | None:
+        """Find the node of the pinned services whose data a job or a reader mounts, if it can run there."""
+        if not self._follows_others(service.name):
             return None
-        servers = [user for user in self._users.values() if user.name not in self._jobs]
-        owners = [user for user in servers if user.is_bound and user.shared_with(job)]
-        owners.sort(key=lambda user: (not user.written & job.mounted, user.name))
-        homes = self.named_by(self.planned.get(name, ""))
+        follower = self._users[service.name]
+        owners = [user for user in self._users.values() if user.is_bound and not user.is_job and user.shared_with(follower)]
+        if not follower.is_job:
+            # a folder of the host often exists on each node
+            owners = [user for user in owners if user.shared_volumes(follower)]
+        owners.sort(key=lambda user: (not user.written & follower.mounted, user.name))
+        homes = self.named_by(self.planned.get(service.name, ""))
         homes += [user.home for user in owners if user.home]
-        suitable = Candidates(self.nodes).suitable(values)
+        suitable = Candidates(self.nodes).suitable(service.values)
         return next((node for node in homes if node in suitable), None)
 
-    def steps(self) -> list[Step]:
-        """Return the updates of the nodes whose labels change."""
-        return [_label_step(node, self.labels[node.id]) for node in self.nodes if self.labels[node.id] != node.values["labels"]]
+    def _choose(self, service: Subject, copies: Sequence[Item], bound: str) -> Item | None:
+        """Choose the copy. If the user gives it up, find the one that a constraint names, or that of the services with the same data."""
+        node = self.one_copy(service, copies) if copies else None
+        if not node:
+            # Docker forgets old tasks, and the next run must still know the copies
+            for copy in copies if self.running_on(service) and not bound and not self.settles else ():
+                self.labels[copy.id].setdefault(node_label(service.name), "true")
+            return None
+        if not service.abandons(node):
+            return node
+        homes = self.named_by(*filter(named_node, service.values[CONSTRAINTS]))
+        homes += [user.home for user in group_of(service.name, self._users) if user.home]
+        return next((home for home in homes if not service.abandons(home)), node)
+
+    def _has_unknown_data(self, service: Subject) -> bool:
+        """Return whether a service of which no task is left can have data on some node."""
+        is_job = service.values.get("mode") in JOBS
+        return bool(service.current and not is_job and (service.values["pinned"] is True or state_of(service.before, self.storage)))
+
+    def _must_leave(self, service: Subject, node: Item) -> bool:
+        """Return whether a pin needs another node. The label alone moves nothing: it can be left from an earlier change."""
+        is_given_up = service.abandons(node) and not takes_tasks(node)
+        return is_given_up or not all(meets(constraint, node) for constraint in service.values[CONSTRAINTS])
+
+    def _must_wait(self, service: Subject, node: Item) -> bool:
+        """Return whether the first pin of a running service would cost its task."""
+        if not service.current or node not in self.running_on(service):
+            return False
+        if not takes_tasks(node):
+            return True
+        if service.starts:
+            return False
+        if dig(service.current.document, ("UpdateStatus", "State")) in CAN_ROLL_BACK:
+            return True
+        registry = registry_for(service.item, service.current)
+        if self.logins.may_differ(registry, service.current):
+            reason = f"it gets its pin with its next deploy, because a pin with new credentials of {registry} replaces its task"
+            self.warnings.append(about(service.item.where, f"{reason}. To pin it now, run the playbook restart."))
+            return True
+        return False
+
+    def _bind(self, service: Subject, node: Item | None, bound: str) -> str:
+        """Note the node of a service, and return its constraint."""
+        if node is None:
+            return bound
+        if service.name in self._users:
+            self._users[service.name].bind(node)
+        if service.values["pinned"] is True or not self._follows_others(service.name):
+            self.remember(service.name, node)
+        running = self.running_on(service)
+        if running and node not in running:
+            self.moves[service.name] = f"moves its task to {node_name(node)}"
+        return bound if bound and meets(bound, node) else self.constraint(node)
 
     def _check_stopped(self, item: Item, current: Item) -> None:
         """Refuse a stopped service that is pinned to a node without its data.
@@ -199,7 +319,8 @@ class Pins:
 
         An update that keeps it stopped is refused, too, since it would move the only label that says where the data is.
         """
-        spec = _with_labels(item, current)
+        self.warnings.append(about(item.where, "move_volume or restore_volume has stopped it. If that run was interrupted, repeat it."))
+        spec = _spec_after(item, current, False)
         if not local_data(spec, self.storage):
             return
         pins = [constraint for constraint in current.values.get(CONSTRAINTS, ()) if named_node(constraint)]
@@ -222,190 +343,32 @@ class Pins:
         self.warnings.append(about(item.where, f"{reason}. Run the interrupted playbook again."))
         return _with(item, {option: current.values[option] for option in ("pinned", *_HELD)})
 
-    def _bound_node(self, item: Item, current: Item, pin: str) -> Item | None:
-        """Find the node that a pin means. After a new hostname, that is the one with the label."""
-        labeled = next(iter(labeled_nodes(item.name, self.nodes)), None)
-        named = min(self.named_by(pin), key=lambda node: node != labeled, default=None)
-        if labeled is None or meets(pin, labeled) or not Constraint.parse(pin).requires(HOSTNAME):
-            return named
-        started = started_tasks(self.tasks.get(current.id, ()))
-        on_labeled = [task for task in started if task.get("NodeID") == labeled.id]
-        pins_there = _task_pins(last_created(on_labeled))
-        had_this_name = pin in pins_there
-        if not had_this_name and (named or pins_there):
-            # another client has pinned the service to another node
-            return named
-        last_node = last_created(started).get("NodeID", labeled.id)
-        if last_node == labeled.id:
-            old_name = named_node(pin)
-            self.warnings.append(about(item.where, f"its node {old_name} now has the hostname {hostname(labeled)}. The pin follows it."))
-            return labeled
-        if named and last_node == named.id:
-            return self._one_copy(item, current, named, [labeled], "The hostname of its pin now belongs to the other node")
-        return named
 
-    def _choose(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
-        """Choose the node of the running tasks, else the one that had the service before, else one for a new pin."""
-        tasks = self.tasks.get(current.id, ()) if current else ()
-        running = data_nodes(list(filter(is_running, tasks)), self.nodes)
-        known = labeled_nodes(item.name, self.nodes)
-        if len(running) > 1:
-            reason = f"its tasks run on {', '.join(sorted(map(node_name, running)))}, and `pinned` keeps all tasks on one node"
-            self.problems.append(Problem(item.where, reason, "use one service for each node, or `mode: global`"))
-            return None
-        if current and running and known and running[0] not in known:
-            return self._one_copy(
-                item, current, running[0], known[:1], "Another client, such as `docker stack deploy`, has removed the pin"
-            )
-        homes = running or known or data_nodes(tasks, self.nodes)
-        if not homes:
-            return self._first_node(item, current, values)
-        if current and not known:
-            # a constraint of the user has already chosen between the copies
-            others = [node for node in Candidates(self.nodes).suitable(values) if node != homes[0]]
-            earlier = [node for node in self._nodes_with_copies(current) if node in others]
-            return self._one_copy(item, current, homes[0], earlier, "Docker has moved it while it had no pin")
-        return homes[0]
+def _option(item: Item, before: Mapping[str, Any], exact: bool) -> bool | str:
+    """Return what the user wants: True, False, or AUTO for the default."""
+    option: bool | str | None = item.values.get("pinned")
+    if isinstance(option, bool):
+        return option
+    if before.get("pinned") is True:
+        return True
+    return False if before.get("pinned") == NEVER and not exact else AUTO
 
-    def _nodes_with_copies(self, current: Item) -> list[Item]:
-        """List the nodes on which tasks have used a volume or the database of a service. Other folders often have logs or settings."""
-        spec = current.document["Spec"]
-        databases = database_mounts(spec)
-        sources = {data.source for data in local_data(spec, self.storage) if data.kind == "volume" or data in databases}
-        ids = set()
-        for task in started_tasks(self.tasks.get(current.id, ())):
-            mounts = dig(task, ("Spec", "ContainerSpec", "Mounts")) or ()
-            if any(mount.get("Source") in sources for mount in mounts):
-                ids.add(task.get("NodeID"))
-        return current_nodes(ids, self.nodes)
 
-    def _next_copy(self, item: Item, current: Item, node: Item, constraints: Sequence[str]) -> Item | None:
-        """If the user gives up the copy on this node, find the one that a constraint names, or that of the services with the same data."""
-        abandoned = label_entries(_with_labels(item, current), ABANDON_LABEL)
-        if hostname(node) not in abandoned:
-            return None
-        named = [constraint for constraint in constraints if named_node(constraint)]
-        homes = self.named_by(*named)
-        homes += [user.home for user in group_of(item.name, self._users) if user.home]
-        return next((home for home in homes if hostname(home) not in abandoned), None)
+def _unchanged(service: Subject, bound: str) -> tuple[bool | str, str]:
+    return service.current.values["pinned"] if service.current else False, bound
 
-    def _first_node(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
-        """Choose the node that has the volumes of a new service, else the one with the fewest pinned services."""
-        group = group_of(item.name, self._users)
-        homes = self.named_by(self.planned.get(item.name, ""))
-        # a service that only reads can run on a node with an empty copy
-        homes += [user.home for user in sorted(group, key=lambda user: not user.written) if user.home]
-        suitable = Candidates(self.nodes).suitable(values)
-        homes = [node for node in homes or self._left_behind(item, group) or self.node_with_volumes(item.name) if node in suitable]
-        return homes[0] if homes and not current else self._emptiest(item, current, values, group)
 
-    def node_with_volumes(self, name: str) -> list[Item]:
-        """Return the only node that has the volumes of a service. They can be those of another server, such as its primary."""
-        user = self._users.get(name)
-        if user is None:
-            return []
-        others = [other for other in self._users.values() if other is not user and other.name not in self._jobs]
-        if any(other.written & user.written and (other.serves or not user.serves) for other in others):
-            return []
-        ids = {node for source in user.written for node in self.volume_nodes.get(source, ())}
-        return [node for node in self.nodes if ids == {node.id}]
-
-    def _left_behind(self, item: Item, group: Sequence[User]) -> list[Item]:
-        """Return the nodes on which removed services have left the data of a group."""
-        sources = {source for user in group for source in user.mounted}
-        own_labels = {node_label(user.name) for user in group}
-        rivals = [user for user in self._users.values() if user.serves and user not in group and user.written & sources]
-        ids = set()
-        for node in self.nodes:
-            notes = {name: value for name, value in self.labels[node.id].items() if name.startswith(DATA_LABELS)}
-            if own_labels.intersection(notes) or sources.intersection(",".join(notes.values()).split(",")):
-                ids.add(node.id)
-        nodes = [node for node in current_nodes(ids, self.nodes) if not any(rival.home == node for rival in rivals)]
-        if len(nodes) > 1:
-            reason = f"removed services have left its data on {', '.join(map(name_and_hostname, nodes))}"
-            fix = "To choose the copy, add the constraint `node.hostname == HOSTNAME` for one run"
-            self.warnings.append(about(item.where, f"{reason}. {fix}."))
-        return nodes
-
-    def _one_copy(self, item: Item, current: Item, latest: Item, earlier: Sequence[Item], cause: str) -> Item:
-        """Choose the node for a service that has moved without its data. Only the user knows which copy counts."""
-        spec = _with_labels(item, current)
-        abandoned = label_entries(spec, ABANDON_LABEL)
-        remaining = [node for node in (latest, *earlier) if hostname(node) not in abandoned]
-        if len(remaining) == 1:
-            return remaining[0]
-        if earlier and local_data(spec, self.storage):
-            names = [hostname(node) for node in earlier]
-            places = ", ".join(map(name_and_hostname, earlier))
-            reason = f"it was on {places}, which has its data, but runs on {name_and_hostname(latest)}. {cause}"
-            all_but_first = ",".join([hostname(latest), *names[1:]])
-            fix = (
-                f"To return to {node_name(earlier[0])}, set the service label {ABANDON_LABEL}={all_but_first}. "
-                f"To stay on {node_name(latest)} without the earlier data, set it to {','.join(names)}"
-            )
-            self.problems.append(Problem(item.where, reason, fix))
-        return latest
-
-    def _emptiest(self, item: Item, current: Item | None, values: Mapping[str, Any], group: Sequence[User]) -> Item | None:
-        def load(node: Item) -> tuple[bool, int, int, bool, str]:
-            excluded = sum(node not in user.suitable for user in group)
-            pins = sum(name.startswith(DATA_LABELS) for name in self.labels[node.id])
-            return not fits(values, node), excluded, pins, node.values["role"] == "manager", hostname(node)
-
-        candidates = Candidates(self.nodes)
-        if self.nodes and not candidates.active(values):
-            self.problems.append(Problem(item.where, "it cannot be pinned, because no active node can run it", "check its `placement`"))
-        elif current and len(candidates.suitable(values)) > 1:
-            fix = "add the constraint `node.hostname == HOSTNAME` for one run"
-            self.problems.append(Problem(item.where, "it has no task that shows which node has its data", fix))
-        return min(candidates.active(values), key=load, default=None)
-
-    def _check(self, item: Item, node: Item, constraints: Sequence[str]) -> None:
-        for constraint in constraints:
-            if not meets(constraint, node):
-                reason = f"it is pinned to {name_and_hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
-                self.problems.append(Problem(item.where, reason, "change the constraint, or first run the playbook move_volume"))
-
-    def named_by(self, *pins: str) -> list[Item]:
-        """List the nodes that these pins mean."""
-        return [node for pin in pins for node in matching_nodes([pin], self.nodes)]
-
-    def constraint(self, node: Item) -> str:
-        """Return the constraint that only this node meets, also if a machine with its hostname is switched on again."""
-        by_name = f"node.hostname == {hostname(node)}"
-        matching = [other.id for other in self.nodes if meets(by_name, other) and not has_rejoined(other)]
-        return by_name if matching == [node.id] else f"node.id == {node.id}"
-
-    def remember(self, service: str, node: Item | None, value: str = "true") -> None:
-        """Plan the label of a service on this node, and on no other."""
-        for labels in self.labels.values():
-            labels.pop(node_label(service), None)
-        if node:
-            self.labels[node.id][node_label(service)] = value
+def _spec_after(item: Item, current: Item | None, exact: bool) -> Document:
+    return write(SERVICE, item.values, current.document)["Spec"] if current and not exact else service_spec(item, False)
 
 
 def _with(item: Item, values: Mapping[str, Any]) -> Item:
     return replace(item, values={**item.values, **values})
 
 
-def _with_labels(item: Item, current: Item) -> Document:
-    """Return the current spec with the labels of the entry."""
-    labels = {option: item.values[option] for option in ("labels", "container_labels") if option in item.values}
-    spec: Document = write(SERVICE, labels, current.document)["Spec"]
-    return spec
-
-
-def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
-    before = node.values["labels"]
-    names = sorted(name for name in {*labels, *before} if labels.get(name) != before.get(name))
-    changed = {name.removeprefix(DATA_LABELS): name in labels for name in names}
-    notes = [f"{'note' if has else 'forget'} that it has the data of service {name}" for name, has in changed.items()]
-    call = Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, {**node.document["Spec"], "Labels": dict(labels)})
-    return Step("update", f"node {node_name(node)}", f"update the labels of node {node_name(node)}: {', '.join(notes)}", call)
-
-
 def declaration_warnings(item: Item, spec: Document) -> list[str]:
     """Warn about entries of a label that name no mount. A misspelled entry would leave the mount local data without a word."""
     fix = "Use the name of a volume, a folder of the host or a path in the container, separated by commas."
-    unknown = unknown_declarations(spec)
+    # the folder of a database without a volume is no mount
+    unknown = [(label, name) for label, name in unknown_declarations(spec) if name != Files(spec).folder]
     return [about(item.where, f"the label {label} has {name!r}, which is no mount of it. {fix}") for label, name in unknown]

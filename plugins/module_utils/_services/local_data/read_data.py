@@ -31,7 +31,7 @@ class DataReader:
         self._backups = [Backup(**entry) for entry in backups]
         self._configs: dict[str, Document] = {}
 
-    def read(self, services: Sequence[Document], read_tasks: ReadTasks, entries: Sequence[Item]) -> DataFacts:
+    def read(self, services: Sequence[Document], read_tasks: ReadTasks, entries: Sequence[Item], settles: bool = False) -> DataFacts:
         """Return the facts for the services of these entries."""
         names = {entry.name for entry in entries}
         mounting = [entry for entry in entries if any(mount.get("source") for mount in entry.values.get("mounts") or ())]
@@ -48,7 +48,7 @@ class DataReader:
         references.update(map(image_of, requested.values()))
         images = {reference: self._config(reference) for reference in sorted(references) if self._config(reference)}
         running = {identity: self._running_config(spec, tasks[identity]) for identity, spec in requested.items()}
-        return DataFacts(tasks, self._storage, self._backups, images, running)
+        return DataFacts(tasks, self._storage, self._backups, images, running, settles)
 
     def _running_config(self, spec: Document, tasks: Sequence[Document]) -> Document:
         """Return the Config of the image with which a current task runs on this node."""

@@ -2,11 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the rule for data finds, and how a plan reports it: one warning for each cause, with databases first."""
+"""What the rule for data finds, and how a plan reports it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from ..._base.core.plan import Problem
@@ -22,17 +22,17 @@ SOURCE = "<source>"
 class DataReport:
     problems: tuple[Problem, ...] = ()
     warnings: tuple[str, ...] = ()
+    faults: tuple[Problem, ...] = ()
 
 
 @dataclass(frozen=True)
 class Risk:
-    """Risks with the same texts have the same cause. A `certain` one stops the plan."""
+    """A reason to refuse a step. In an incident, only a `certain` loss stops a rollback, a drain or a reboot."""
 
     reason: str
     fix: str
     data: Sequence[LocalData] = ()
     certain: bool = False
-    database: bool = False
 
 
 @dataclass(frozen=True)
@@ -55,27 +55,14 @@ def rescue(folder: str, target: str) -> str:
     return f"Save a dump first. Then mount a new volume at {target}, add the service label {ABANDON_LABEL}={folder}, and load the dump"
 
 
-def report(risks: Iterable[tuple[str, Risk]]) -> DataReport:
-    """Turn these risks, each with the name of its service, into problems and warnings."""
+def report(risks: Iterable[tuple[str, Risk]], urgent: bool = False) -> DataReport:
+    """Turn these risks, each with the name of its service, into problems."""
     problems = []
-    causes: dict[tuple[str, str], dict[str, list[LocalData]]] = {}
-    for service, risk in sorted(risks, key=lambda pair: not pair[1].database):
-        if risk.certain:
-            problems.append(_message(risk.reason, risk.fix, {service: risk.data}))
-        else:
-            causes.setdefault((risk.reason, risk.fix), {}).setdefault(service, []).extend(risk.data)
-    warnings = [str(_message(reason, fix, services)) for (reason, fix), services in causes.items()]
-    return DataReport(tuple(problems), tuple(warnings))
-
-
-def _message(reason: str, fix: str, services: Mapping[str, Sequence[LocalData]]) -> Problem:
-    if len(services) == 1:
-        ((name, mounts),) = services.items()
-        where, data, source = f"service {name}", ", ".join(dict.fromkeys(map(str, mounts))), _sources(mounts)
-    else:
-        names = [f"{name} ({_sources(mounts)})" if mounts else name for name, mounts in services.items()]
-        where, data, source = f"services {', '.join(names)}", "this storage", "NAME"
-    return Problem(where, reason.replace(DATA, data), fix.replace(SOURCE, source))
+    for service, risk in risks:
+        if risk.certain or not urgent:
+            reason = risk.reason.replace(DATA, ", ".join(dict.fromkeys(map(str, risk.data))))
+            problems.append(Problem(f"service {service}", reason, risk.fix.replace(SOURCE, _sources(risk.data))))
+    return DataReport(tuple(dict.fromkeys(problems)))
 
 
 def _sources(mounts: Sequence[LocalData]) -> str:

@@ -8,15 +8,20 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import combinations
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import name_and_hostname
-from ..spec.local_data import ABANDON_LABEL, Storage, is_within, local_data, mounts_of
+from ..spec.auto_pin import without_pin
+from ..spec.image_names import image_of
+from ..spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, Storage, is_within, state_of, undeclared_mounts
+from ..spec.model import is_job
 from ..spec.placement import matching_nodes
 from .data_change import data_nodes, requested_tasks, suitable_nodes
 from .database_mounts import Files
+from .layouts import name_and_tag
 
 _ON_EACH_NODE = ("/etc", "/tmp", "/var/log", "/var/lib/docker")
 
@@ -35,6 +40,8 @@ class User:
     """The one node that has its data, if that is known."""
     is_bound: bool
     """Whether a pin or a constraint keeps it there."""
+    program: str
+    is_job: bool
 
     def bind(self, node: Item) -> None:
         self.home = node
@@ -43,11 +50,19 @@ class User:
     def shared_with(self, other: User) -> frozenset[str]:
         return (self.written & other.mounted) | (other.written & self.mounted)
 
+    def shared_volumes(self, other: User) -> list[str]:
+        return sorted(source for source in self.shared_with(other) if not source.startswith("/"))
+
+    def is_replica_of(self, other: User) -> bool:
+        """Return whether two services are members of a cluster, which use one name for their own volumes."""
+        is_kept_apart = not any(node in other.suitable for node in self.suitable)
+        return (self.serves and other.serves) or (self.program == other.program and is_kept_apart)
+
 
 def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes: Sequence[Item], storage: Storage) -> User:
     """Describe a service from the spec that it will have. `current` is empty for a new one."""
     written = set()
-    for data in local_data(spec, storage):
+    for data in state_of(spec, storage):
         if "{{" not in data.source and not any(is_within(data.source, folder) for folder in _ON_EACH_NODE):
             written.add(data.source)
     homes = suitable_nodes(current or spec, nodes)
@@ -56,11 +71,13 @@ def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes:
     return User(
         spec["Name"],
         frozenset(written),
-        frozenset(str(mount.get("Source")) for mount in mounts_of(spec)),
+        frozenset(data.source for data in undeclared_mounts(spec)),
         serves=Files(spec).runs_server and bool(requested_tasks(spec, nodes)),
-        suitable=suitable_nodes(spec, nodes),
+        suitable=suitable_nodes(without_pin(spec), nodes),
         home=homes[0] if len(homes) == 1 else None,
         is_bound=names_one_node(dig(spec, ("TaskTemplate", "Placement", "Constraints")) or (), nodes),
+        program=name_and_tag(image_of(spec))[0],
+        is_job=is_job({"Spec": spec}),
     )
 
 
@@ -87,19 +104,16 @@ def group_of(name: str, users: Mapping[str, User]) -> list[User]:
     return group
 
 
-def split_warnings(pinned: Sequence[str], existing: Collection[str], users: Mapping[str, User]) -> Iterator[str]:
-    """Warn about the data that a `pinned` service shares with one on another node."""
-    splits: dict[str, list[str]] = {}
-    for source in sorted({source for user in users.values() for source in user.written}):
-        homes = {user.name: name_and_hostname(user.home) for user in users.values() if user.home and source in user.mounted}
-        # servers can replicate their data, so only the first plan asks
-        replicas = all(users[name].serves and name in existing for name in homes)
-        if len(set(homes.values())) > 1 and set(homes) & set(pinned) and not replicas:
-            splits.setdefault(", ".join(f"{name} on {homes[name]}" for name in sorted(homes)), []).append(source)
-    for services, sources in splits.items():
-        reason = f"they mount {', '.join(sources)}, but each node has its own files under this name"
-        fix = (
-            "If they must share the files, copy these to a node that suits all these services, and pin them all. "
-            f"Give those on another node the service label {ABANDON_LABEL}=HOSTNAME_OF_THAT_NODE, so that their pin follows"
-        )
-        yield str(Problem(f"services {services}", reason, fix))
+def splits(pinned: Collection[str], users: Mapping[str, User]) -> Iterator[tuple[tuple[str, str], Problem]]:
+    """Yield the pairs of services that mount one volume on two nodes, if one of them is `pinned`."""
+    for one, other in combinations(sorted(users.values(), key=lambda user: user.name), 2):
+        volumes = ",".join(one.shared_volumes(other))
+        if not (volumes and one.home and other.home) or one.home == other.home or one.is_replica_of(other):
+            continue
+        if (one.name in pinned or other.name in pinned) and all(user.is_bound or not user.is_job for user in (one, other)):
+            where = f"services {one.name} on {name_and_hostname(one.home)}, {other.name} on {name_and_hostname(other.home)}"
+            fix = (
+                f"Let the constraints of both allow one node, copy the files there, and give the service on the other node the label "
+                f"{ABANDON_LABEL}=HOSTNAME_OF_THAT_NODE. If they need not share the files, give one the label {DISPOSABLE_LABEL}={volumes}"
+            )
+            yield (one.name, other.name), Problem(where, f"they mount {volumes}, but each node has its own files under this name", fix)

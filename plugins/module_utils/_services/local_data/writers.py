@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from ..._base.core.table import dig
 from ..spec.local_data import (
@@ -34,38 +33,40 @@ def second_writers(change: Change) -> Iterator[Risk]:
         if data in change.new.databases:
             yield from _database_of_two_services(change, data)
         if data in databases:
-            for risk in (*_database_starts_first(change, data), *_more_databases(change, data)):
-                yield replace(risk, database=True)
-        elif not declares(change.after, SHARED_LABEL, data):
+            yield from _database_starts_first(change, data)
+            yield from _more_databases(change, data)
+        elif data.has_state and not declares(change.after, SHARED_LABEL, data):
             yield from _two_writers(change, data)
 
 
 def _database_starts_first(change: Change, data: LocalData) -> Iterator[Risk]:
     """Yield the risk of a database with start-first.
 
-    The order is also reported if no task is replaced now, since the docker CLI does not ask.
+    A new order is also refused if no task is replaced now, since the docker CLI does not ask.
     """
     if _kept_apart(change, data):
         return
     for option, section, event in (("update_config", "UpdateConfig", "an update"), ("rollback_config", "RollbackConfig", "a rollback")):
-        if dig(change.after, (section, "Order")) == "start-first":
+        is_used = change.replaces_tasks and section == "UpdateConfig"
+        is_new = dig(change.old.spec, (section, "Order")) != "start-first"
+        if dig(change.after, (section, "Order")) == "start-first" and (is_used or is_new):
             yield Risk(
                 f"with the order start-first, {event} starts a second database server while the first one writes to {DATA}. "
                 "That can destroy the data",
                 f"Set `{option}.order: stop-first`, which alone replaces no task. {_ALLOW_WRITERS}",
                 [data],
-                certain=change.replaces_tasks and section == "UpdateConfig",
+                certain=is_used,
             )
 
 
 def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
-    if _crowds(change, data):
+    # if they already run, the storage is not what it seems, such as a plugin for local disks
+    if _crowds(change, data) and change.tasks_after > change.tasks_before:
         yield Risk(
             f"with {change.tasks_after} tasks, several database servers write to {DATA} at once. That can destroy the data",
             f"Run one task, or give each its own volume. {_ALLOW_WRITERS}",
             [data],
-            # if they already run, the storage is not what it seems, such as a plugin for local disks
-            certain=change.tasks_after > change.tasks_before,
+            certain=True,
         )
     elif change.tasks_before == 1 < change.tasks_after and not _for_each_slot(data):
         # the members of a cluster are kept on different nodes
@@ -93,41 +94,37 @@ def _database_of_two_services(change: Change, data: LocalData) -> Iterator[Risk]
         shared = not _on_each_node(change, data)
         if not shared and not any(node in other_nodes for node in change.destinations):
             continue
+        # the unknown one is usually a sidecar
         if files.runs_server != new.runs_server:
-            # the unknown one is usually a sidecar, so this is worth one warning when the two first meet
-            if not change.before:
-                server, sidecar = (change.name, other["Name"]) if new.runs_server else (other["Name"], change.name)
-                yield Risk(
-                    f"{sidecar} can write to the database of {server} in {data}",
-                    f"Make sure that {sidecar} runs no second server. If it only reads, mount the data read-only",
-                )
             continue
         same_files = shared or len(other_nodes) == len(change.destinations) == 1
+        # two servers that already run beside each other have their own nodes
+        if change.before and not same_files and change.name != other["Name"]:
+            continue
         yield Risk(
             f"a new task can start on the database in {DATA} while a task of service {other['Name']} still writes to it",
             f"Use another volume, or first scale {other['Name']} to 0 or remove it, in a run of its own. {_ALLOW_WRITERS}",
             [data],
             certain=same_files and new.runs_server,
-            database=True,
         )
 
 
 def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:
     """Yield the risk of two tasks that write to one mount.
 
-    Two writers do no harm to a folder of uploads, but the rule does not know each database.
+    Two writers do no harm to a folder of uploads, but they destroy files such as those of SQLite. Only the user knows which it is.
     """
     starts_first = dig(change.after, ("UpdateConfig", "Order")) == "start-first"
     if starts_first and change.replaces_tasks and not _kept_apart(change, data):
         yield Risk(
             f"with the order start-first, an old and a new task can write to {DATA} at once",
-            f"For a database, set `update_config.order: stop-first`. {_ALLOW_WRITERS}",
+            f"Set `update_config.order: stop-first`. {_ALLOW_WRITERS}",
             [data],
         )
     elif change.tasks_before == 1 and _crowds(change, data):
         yield Risk(
             f"with {change.tasks_after} tasks, several write to {DATA} at once",
-            f"For a database, run one task. {_ALLOW_WRITERS}",
+            f"Run one task. {_ALLOW_WRITERS}",
             [data],
         )
 

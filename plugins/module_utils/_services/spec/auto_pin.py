@@ -13,7 +13,7 @@ from collections.abc import Iterable
 
 from ..._base.core.constraint import canonical, named_node
 from ..._base.core.table import Document, Json, dig, nested
-from .local_data import PINNED_LABEL, is_pinned, mounts_of, refuses_pin, written_data
+from .local_data import PINNED_LABEL, RELEASED, is_pinned, mounts_of, refuses_pin, written_data
 
 AUTO = "auto"
 """The value of PINNED_LABEL, and of the option, for the default pin."""
@@ -50,7 +50,17 @@ def pin_of(spec: Document) -> str:
 
 def without_auto_pin(spec: Document) -> Document:
     """Return the spec as the user has defined it."""
-    if not has_auto_pin(spec):
+    return without_pin(spec) if has_auto_pin(spec) else spec
+
+
+def released(spec: Document) -> Document:
+    """Return the spec without its pin, and with the note that its data is given up."""
+    spec = without_pin(spec)
+    return {**spec, "Labels": {**spec["Labels"], PINNED_LABEL: RELEASED}}
+
+
+def without_pin(spec: Document) -> Document:
+    if not is_pinned(spec):
         return spec
     own = [text for text in _constraints(spec) if canonical(text) != pin_of(spec)]
     labels = {name: value for name, value in spec["Labels"].items() if name != PINNED_LABEL}
@@ -58,7 +68,7 @@ def without_auto_pin(spec: Document) -> Document:
 
 
 def with_auto_pin(spec: Document, pin: str) -> Json:
-    """Return the spec with this automatic pin, in place of an earlier one."""
+    """Return the spec with this default pin, in place of an earlier one."""
     spec = without_auto_pin(spec)
     labels = {**(spec.get("Labels") or {}), PINNED_LABEL: AUTO}
     spellings = {pin: pin, **{canonical(text): text for text in _constraints(spec)}}

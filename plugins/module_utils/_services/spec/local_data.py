@@ -30,6 +30,8 @@ KEEP_LABEL = "meshwork.swarm.keep"
 """The hostname of the node whose copy of the data counts, if several nodes have one."""
 PINNED_LABEL = OUR_LABELS + "pinned"
 """It is "true" or "false" as the option `pinned` is, and "auto" for the pin that a service gets without this option."""
+RELEASED = "released"
+"""Its value after the user has given up the data on a node that is drained or removed. The next run pins the service where it runs."""
 HOLD_LABEL = OUR_LABELS + "hold"
 """While its node is away, an operation keeps a service there with a placement of its own, and sets this label."""
 STOPPED_LABEL = OUR_LABELS + "stopped"
@@ -93,6 +95,16 @@ def local_data(spec: Document, storage: Storage | None = None) -> tuple[LocalDat
     return _undeclared(spec, local, (DISPOSABLE_LABEL, SHARED_LABEL))
 
 
+def state_of(spec: Document, storage: Storage | None = None) -> tuple[LocalData, ...]:
+    """Return the `local_data` that a service would miss on another node."""
+    return tuple(data for data in local_data(spec, storage) if data.has_state)
+
+
+def undeclared_mounts(spec: Document) -> tuple[LocalData, ...]:
+    """Return all mounts that no label declares disposable or shared, also those that a service only reads."""
+    return _undeclared(spec, mounts_of(spec), (DISPOSABLE_LABEL, SHARED_LABEL))
+
+
 def written_data(spec: Document) -> tuple[LocalData, ...]:
     """Return the `local_data`, and the mounts on shared storage. Two tasks that run at the same time would both write to these."""
     own = _own_mounts(spec, Storage())
@@ -147,12 +159,16 @@ def unknown_declarations(spec: Document) -> list[tuple[str, str]]:
 
 def is_pinned(spec: Document) -> bool:
     """Return whether a pin keeps the service on one node, with a constraint on its hostname or its ID."""
-    return dig(spec, ("Labels", PINNED_LABEL)) not in (None, "false")
+    return dig(spec, ("Labels", PINNED_LABEL)) not in (None, "false", RELEASED)
 
 
 def refuses_pin(spec: Document) -> bool:
     """Return whether the service has `pinned: false`. Runs without its entry, such as `scale`, must know that too."""
     return bool(dig(spec, ("Labels", PINNED_LABEL)) == "false")
+
+
+def is_released(spec: Document) -> bool:
+    return bool(dig(spec, ("Labels", PINNED_LABEL)) == RELEASED)
 
 
 def mounts_of(spec: Document) -> list[Document]:

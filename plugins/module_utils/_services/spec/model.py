@@ -16,9 +16,9 @@ from ..._base.core.table import Json, Kind, Row, Table, dig, get, nested, read
 from ..._base.core.values import BOOLEAN, COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
 from ..._networks.definitions.access import team_row
 from . import container
-from .auto_pin import AUTO, has_auto_pin
+from .auto_pin import AUTO, read_pinned, write_pinned
 from .hidden_options import with_hidden_options
-from .local_data import PINNED_LABEL, is_pinned
+from .local_data import PINNED_LABEL
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
 
@@ -143,21 +143,8 @@ def _put_generic(document: Json, value: Mapping[str, int]) -> None:
     reservations[name] = named + [{"DiscreteResourceSpec": {"Kind": kind, "Value": count}} for kind, count in value.items()]
 
 
-def _get_pinned(document: Mapping[str, Any]) -> bool | str:
-    spec = document.get("Spec") or {}
-    return AUTO if has_auto_pin(spec) else is_pinned(spec)
-
-
 def _same_pin(requested: Any, found: Any) -> bool:
     return requested == found or (requested, found) == (True, AUTO)
-
-
-def _put_pinned(document: Json, value: bool | str) -> None:
-    """Set only the label. pinning.py adds the constraint to the entry."""
-    labels = nested(document, ("Spec", "Labels"))
-    labels.pop(PINNED_LABEL, None)
-    if value:
-        labels[PINNED_LABEL] = AUTO if value == AUTO else "true"
 
 
 PINNED = Kind("bool", BOOLEAN.parse, show=bool, same=_same_pin)
@@ -171,7 +158,7 @@ _ROWS: Table = (
     *container.ROWS,
     labels_row("labels", "Spec/Labels"),
     team_row("Spec/Labels"),
-    Row("pinned", f"Spec/Labels/{PINNED_LABEL}", PINNED, absent=False, quiet=True, get=_get_pinned, put=_put_pinned),
+    Row("pinned", f"Spec/Labels/{PINNED_LABEL}", PINNED, absent=False, quiet=True, get=read_pinned, put=write_pinned),
     ATTACHMENTS.row("networks", TASK + "Networks"),
     Row("endpoint_mode", "Spec/EndpointSpec/Mode", choice("vip", "dnsrr"), absent="vip"),
     Row("publish", "Spec/EndpointSpec/Ports", PUBLISH, absent=(), put=put_ports),
@@ -212,7 +199,7 @@ def read_service(document: Mapping[str, Any]) -> Item:
 
 
 def own_options(values: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the options without an automatic pin, which no entry can request."""
+    """Return the options without the default pin, which no entry can request."""
     if values.get("pinned") != AUTO:
         return values
     constraints = tuple(text for text in values.get("placement.constraints") or () if not named_node(text))

@@ -62,7 +62,7 @@ def write_service(
 
 
 def _kept_at(home: str, spec: Document) -> Document:
-    """Return the spec with an automatic pin, if it needs one to start on the node with its data."""
+    """Return the spec with the default pin, if it needs one to start on the node with its data."""
     if not home or is_pinned(spec) or "Replicated" not in spec["Mode"]:
         return spec
     return with_auto_pin(spec, home)

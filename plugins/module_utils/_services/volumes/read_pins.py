@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps databases on their nodes when a module other than `services` replaces their tasks."""
+"""Keeps services with their data when a module other than `services` replaces their tasks."""
 
 from __future__ import annotations
 
@@ -12,16 +12,18 @@ from typing import TypeVar
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step
-from ..._base.core.table import Document
+from ..._base.core.table import Document, write
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import list_nodes
-from ..local_data.auto_pins import AutoPins
-from ..local_data.lost_data import lost_data
+from ..local_data.data_change import Change
+from ..local_data.lost_data import other_nodes
+from ..local_data.pinning import Pins
 from ..local_data.read_data import DataReader
 from ..local_data.risks import report
 from ..rollout.read import ServiceList
-from ..spec.auto_pin import with_auto_pin
-from ..spec.local_data import is_pinned, local_data
+from ..spec.auto_pin import pin_of, with_auto_pin
+from ..spec.local_data import is_pinned, state_of
+from ..spec.model import SERVICE, forced_updates, read_service
 from ..spec.writes import write_service
 
 State = TypeVar("State")
@@ -30,24 +32,25 @@ PINNED = "pinned"
 
 
 def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Document]) -> Plan[State]:
-    """Return the plan after one step for each of the `updated` services that is a database without a pin."""
-    loose = [service for service in updated if local_data(service["Spec"]) and not is_pinned(service["Spec"])]
+    """Return the plan after one step for each of the `updated` services that has local data and no pin."""
+    loose = [read_service(service) for service in updated if state_of(service["Spec"]) and not is_pinned(service["Spec"])]
     if not loose or plan.problems:
         return plan
     listed = ServiceList(engine)
-    facts = DataReader(engine, ()).read(listed.documents, listed.tasks, [Item(service["Spec"]["Name"]) for service in loose])
-    pins = AutoPins(list_nodes(engine), facts.tasks, facts.storage, facts=facts)
+    entries = [Item(service.name, where=f"service {service.name}") for service in loose]
+    facts = DataReader(engine, ()).read(listed.documents, listed.tasks, entries)
+    force = {service.name: forced_updates(service.document) + 1 for service in loose}
+    pins = Pins(list_nodes(engine), facts.tasks, facts.storage, force=force)
     steps = []
     risks = []
-    for service in loose:
-        spec = service["Spec"]
-        change = pins.change_of(service["ID"], spec, spec)
-        pin = pins.new_pin(change)
+    for service, entry in zip(loose, pins.entries(entries, {service.name: service for service in loose}, (), ())):
+        spec = service.document["Spec"]
+        pin = pin_of(write(SERVICE, entry.values, service.document)["Spec"])
         if pin:
-            item = f"service {spec['Name']}"
-            call = write_service(service, with_auto_pin(spec, pin))
-            steps.append(Step("update", item, f"keep {item} with its database: {pin}", call, awaits=PINNED))
+            call = write_service(service.document, with_auto_pin(spec, pin))
+            steps.append(Step("update", entry.where, f"keep {entry.where} with its data: {pin}", call, awaits=PINNED))
         else:
             # a pin cannot help on a paused node, which gets no new task
-            risks += [(change.name, risk) for risk in lost_data(change) if risk.database]
-    return replace(plan, steps=(*steps, *plan.steps), problems=report(risks).problems, warnings=(*pins.warnings, *plan.warnings))
+            change = Change(spec, spec, pins.nodes, facts.tasks.get(service.id, ()), facts.storage)
+            risks += [(change.name, risk) for risk in other_nodes(change)]
+    return replace(plan, steps=(*steps, *plan.steps), problems=(*pins.problems, *report(risks).problems))

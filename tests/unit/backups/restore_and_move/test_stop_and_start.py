@@ -18,7 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_an
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import read_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.workload import Service
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.pinning import node_label
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.homes import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import AWAITS_LABEL, PINNED_LABEL
 
 
