@@ -38,6 +38,7 @@ from ..secrets.model import (
     object_name,
     read_content,
     sops_problems,
+    vault_problems,
     without_content,
 )
 from ..secrets.use import (
@@ -287,7 +288,7 @@ def ciphertext_problems(item: Item, content: bytes) -> list[Problem]:
     """Return a problem if a new object would get a ciphertext in place of its content. A container cannot decrypt these."""
     if content.startswith(GIT_CRYPT_HEADER):
         return [Problem(item.where, f"{STILL_ENCRYPTED} git-crypt", "run `git-crypt unlock` in the checkout that has its file")]
-    return sops_problems(item.where, content)
+    return sops_problems(item.where, content) + vault_problems(item, content)
 
 
 def vault_warnings(family: Family, name: str, current: Item | None, requested: RequestedContents) -> list[str]:
@@ -297,8 +298,7 @@ def vault_warnings(family: Family, name: str, current: Item | None, requested: R
         return []
     subject = f"{family.noun} {name}"
     if content.startswith(VAULT_HEADER):
-        fix = "Ansible decrypts only files on the controller: use the lookup `file`, or the `file` of a Compose file."
-        return [f"{subject}: {STILL_ENCRYPTED} Ansible Vault, and containers get it that way. {fix}"]
+        return []
     if SOPS_VALUE.search(content) and not ciphertext_problems(Item(name), content):
         fix = "Unless they decrypt it, use the lookup or the vars plugin community.sops.sops."
         return [f"{subject}: the content has values that SOPS encrypted, and containers get it that way. {fix}"]
