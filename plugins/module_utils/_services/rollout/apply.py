@@ -151,15 +151,11 @@ class ServicesWork(ManagerWork[Services]):
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
         removed, _unlisted = find_removed(self.requested, services)
-<<<<<<< ours
-        services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed]))
+        settles = bool(self.updated or self.created or self.waiting.removed)
+        services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed], settles))
         if self._tests_images and self._following:
             items = self._pulls.with_moved_tags(self.requested.items, self._following, services.items, services.data.storage)
             self.requested = replace(self.requested, items=tuple(items))
-=======
-        settles = bool(self.updated or self.created or self.waiting.removed)
-        services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed], settles))
->>>>>>> theirs
         self._verification.read(self._records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
