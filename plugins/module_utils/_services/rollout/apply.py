@@ -174,9 +174,11 @@ class ServicesWork(ManagerWork[Services]):
         plan = self._history.explained(plan, found, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *overdue)
+        # the plan of the whole stack has the faults, which a later wave can mend
+        plan = plan if self._context.continued is None else replace(plan, faults=())
         plan = replace(plan, warnings=() if self._context.warned else warnings, faults=(*plan.faults, *self._failing_checks.values()))
         plan = replace(plan, steps=tuple(map(self._verification.with_way_back, plan.steps)))
-        plan = with_taken_ports(plan, self.requested.items, self._listeners, deploys=not self._context.validates)
+        plan = with_taken_ports(plan, self.requested.items, self._listeners)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)
         changed = {step.name for step in plan.steps}

@@ -17,7 +17,7 @@ from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
 from ..endpoints.apply import await_release, cut_over, forget_stop
 from ..endpoints.conflicts import PORT_IN_USE, Update, blocking_tasks, can_conflict, miscounting_nodes
-from ..endpoints.mesh_limits import mesh_warnings
+from ..endpoints.mesh_limits import with_mesh_impacts
 from ..endpoints.plan import as_cutover, failure_action, with_cutovers
 from ..endpoints.port_order import PortRelease
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
@@ -46,19 +46,18 @@ class Cutovers:
         self._old_tasks: dict[str, list[Document]] = {}
 
     def planned(self, plan: Plan[Services], listed: ServiceList) -> Plan[Services]:
-        """Return the plan with its cutovers, and with the warnings about its new ports."""
+        """Return the plan with its cutovers, and with the impact of its new ports."""
         if not plan.steps:
             return plan
         checks = collect_checks(self._checks, check_labels(item.document for item in plan.after.items))
-        warnings = mesh_warnings(plan.before.items, plan.after.items, plan.before.nodes, checks.by_name.values())
-        plan = replace(plan, warnings=(*plan.warnings, *warnings))
         releases = [step.call for step in plan.steps if isinstance(step.call, PortRelease)]
         self._old_tasks = listed.tasks([service for release in releases for service in release.services])
         updates = _updates(plan.steps, "update", listed)
         # the correction of a failed release that answers on no port interrupts no client
         failed = [] if self._allowed else sorted(plan.before.unverified.intersection(updates))
         dead = {name: updates.pop(name) for name in failed if has_only_dead_ports(self._engine, listed.by_name[name])}
-        return with_cutovers(with_cutovers(plan, dead, allowed=True), updates, self._allowed)
+        plan = with_cutovers(with_cutovers(plan, dead, allowed=True), updates, self._allowed)
+        return with_mesh_impacts(plan, checks.by_name.values())
 
     def rollbacks(self, steps: Sequence[Step], listed: ServiceList, updated: Sequence[str] = ()) -> list[Step]:
         """Return the rollbacks with their cutovers, and complete those that Docker has begun for `updated` services."""
