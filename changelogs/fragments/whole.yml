@@ -17,7 +17,16 @@ breaking_changes:
   - >-
     containers - the module refuses to create a container whose published ports can never answer, as on only internal networks.
     Remove ``publish``, or add a network that is not internal.
+  - >-
+    services - an entry of the inventory or of a role with the name of another team's service is refused. Use another name, or set
+    ``exact: true`` for one run to take the service over.
+  - >-
+    services, stacks - a job with a schedule is refused if the run cannot install its timer (set ``become: true``), if its new schedule has no
+    time in the future (correct it), or if it has ``total_completions: 0`` (to pause it, set ``replicas: 0``). An entry of
+    ``swarm_job_notifications`` that names no such job fails the run. Correct or remove this entry.
 minor_changes:
+  - >-
+    services, stacks - the step for a new service shows its mounts, secrets, configs, constraints and endpoint mode.
   - >-
     containers - the new option ``exact`` lets the task of a module define the whole container.
   - >-

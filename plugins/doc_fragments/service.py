@@ -155,8 +155,8 @@ options:
           - The module chooses the node on which the tasks run. Without tasks, it prefers the node to which a service of this name was
             pinned, and then the node of the services with the same volume or folder. Otherwise, it takes the node with the fewest pinned
             services.
-          - A change restarts no task. A pinned service stays pinned until this option is V(false), also with O(services[].exact).
-          - The automatic pin of a database stays even with V(false).
+          - Without this option, a service with one replica and writable local data is pinned for as long as it has this data.
+          - A change restarts no task. V(true) stays until this option is V(false), also with O(services[].exact).
         type: bool
         version_added: 1.3.0
       container_labels:

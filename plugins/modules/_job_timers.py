@@ -81,11 +81,6 @@ steps:
   returned: always
   type: list
   elements: dict
-_jobs:
-  description: The jobs with a schedule in the swarm, each with C(name), C(stack) and C(is_owned).
-  returned: success
-  type: list
-  elements: dict
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule

@@ -133,11 +133,22 @@ options:
         version_added: 1.4.0
       pinned:
         description:
-          - The services of the Compose file that stay on the node with their data. See M(meshwork.swarm.services).
-          - Other services of the stack are unpinned. Without this option, each service stays as it is.
+          - The services of the Compose file that get C(pinned=true). See M(meshwork.swarm.services).
+          - A service with one replica and local data is pinned without this option.
         type: list
         elements: str
         version_added: 1.3.0
+      unpinned:
+        description: The services of the Compose file that get C(pinned=false), so that Docker can start them on any node.
+        type: list
+        elements: str
+        version_added: 2.0.0
+      service_labels:
+        description:
+          - Labels for the services of the Compose file, by the name of the service. They are added to its C(deploy.labels).
+          - Use this option to set a label such as C(meshwork.swarm.disposable) without a change of the file.
+        type: dict
+        version_added: 2.0.0
       replace:
         description: Whether the module can recreate a network that differs from the file. See M(meshwork.swarm.networks).
         type: str

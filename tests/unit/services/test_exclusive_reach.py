@@ -48,10 +48,10 @@ def test_a_list_without_the_team_removes_nothing(run_module: Runner, engine: Sch
     assert removed(engine) == set()
 
 
-def test_an_entry_without_the_team_is_a_warning(run_module: Runner, engine: SchedulingEngine) -> None:
+def test_an_entry_without_the_team_is_created(run_module: Runner, engine: SchedulingEngine) -> None:
     services = [{"name": "blog"}, {"name": "feed", "image": "web:1"}]
-    run_module("services", engine, {"services": services, "exclusive": True, "exclusive_team": "blog"})
-    assert run_module.warnings[0].startswith("feed: exclusive is limited to the team 'blog'")
+    result = run_module("services", engine, {"services": services, "exclusive": True, "exclusive_team": "blog"})
+    assert [(step["action"], step["item"]) for step in result["steps"]] == [("create", "service feed")] and not run_module.warnings
 
 
 @pytest.mark.parametrize("entry", [{"team": "shop", "image": "web:2"}, {"image": "web:2"}, {"state": "absent"}])
@@ -63,11 +63,9 @@ def test_a_team_leaves_the_service_of_another_alone(run_module: Runner, engine: 
     assert engine.done == []
 
 
-def test_another_team_is_a_warning_without_the_limit(run_module: Runner, engine: SchedulingEngine) -> None:
+def test_a_task_changes_the_team_without_the_limit(run_module: Runner, engine: SchedulingEngine) -> None:
     result = run_module("services", engine, {"services": [{"name": name, "team": "shop"} for name in ("blog", "proxy")]})
-    (warning,) = run_module.warnings
-    assert result["changed"]
-    assert "belongs to the team blog, and this entry takes it over" in warning
+    assert "team from 'blog' to 'shop'" in result["steps"][0]["description"] and not run_module.warnings
 
 
 def test_the_networks_of_other_roles_stay(run_module: Runner, engine: SchedulingEngine) -> None:

@@ -51,7 +51,7 @@ def test_the_health_check_of_the_image_is_off_from_the_next_run_on(swarm, kind):
     assert (swarm.deploy(JOB | kind), swarm.engine.done) == ("silent", [])
     swarm.create(JOB | kind | NEW_ENV)
     assert template(swarm)["ContainerSpec"]["Healthcheck"]["Test"] == ["NONE"]
-    assert "Docker stops this job" in swarm.deploy(JOB | kind | {"healthcheck": {"test": ["CMD", "true"]}})
+    swarm.create(JOB | kind | {"healthcheck": {"test": ["CMD", "true"]}})
     assert template(swarm)["ContainerSpec"]["Healthcheck"]["Test"] == ["CMD", "true"]
 
 
@@ -74,6 +74,7 @@ def test_no_replicas_pause_a_schedule(swarm, pause):
     assert is_paused(service(swarm, "job"))
     # as the playbook adopt of 1.6.0 wrote it
     assert "To pause the job" in swarm.deploy(SCHEDULED | {"total_completions": 0})
+    swarm.create(SCHEDULED)
     assert not is_paused(service(swarm, "job"))
     assert swarm.engine.get("/tasks") == []
 

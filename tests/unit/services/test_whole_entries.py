@@ -195,3 +195,19 @@ def test_a_container_keeps_the_networks_of_its_attachments(swarm):
     swarm.converge(WEB, swarm_attachments=attachments)
     assert swarm.run("attachments", swarm.engine, {"attachments": attachments})["changed"]
     assert not swarm.site(WEB, swarm_attachments=attachments)["changed"]
+
+
+def test_an_entry_takes_the_service_of_another_team_only_with_consent(swarm):
+    swarm.converge({**WEB, "team": "blog"})
+    assert "belongs to the team blog" in swarm.site({**WEB, "team": "shop"})["msg"]
+    swarm.converge({**WEB, "team": "shop", "exact": True})
+
+
+def test_the_step_for_a_new_service_shows_what_it_can_reach(swarm):
+    swarm.run("secrets", swarm.engine, {"secrets": [{"name": "token", "content": "hunter2"}]})
+    placement = {"constraints": ["node.role == manager"]}
+    entry = {**WEB, "endpoint_mode": "dnsrr", "mounts": ["/etc:/hostetc:ro"], "secrets": ["token"], "placement": placement}
+    assert [step["description"] for step in swarm.converge(entry)["steps"]] == [
+        "create service web: shop:1, 1 replica, endpoint mode dnsrr, mounts /etc:/hostetc:ro, "
+        "secrets token, constraints node.role == manager"
+    ]

@@ -17,9 +17,7 @@ from typing import Any
 
 from ..._base.core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from ..._base.core.errors import SwarmError
-from ..._base.core.item import owned
-from ..._base.core.plan import Plan, Step
-from ..._base.core.stack import stack_of
+from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
@@ -44,6 +42,7 @@ from .model import (
     Timer,
     manual_unit,
     scheduled_unit,
+    timer_text,
     timer_unit,
     unit_files,
     watcher_files,
@@ -115,11 +114,18 @@ class TimersWork(Reconciliation[Timers]):
 
     def plan(self, found: Timers) -> Plan[Timers]:
         plan = plan_timers(self.requested, found)
-        if plan.steps and not _can_install():
-            items = ", ".join(step.item for step in plan.steps)
-            warning = f"{items}: only root can read and install timers, and a job without one never runs. Set `become: true`."
-            return Plan(found, found, problems=plan.problems, warnings=(warning,))
-        return plan
+        if not plan.steps or _can_install():
+            return plan
+        # only root can read the settings, but each user can read the units
+        timers = [step.call.timer for step in plan.steps if step.call.timer.name in self.requested.schedules]
+        active = active_timers(self._host, [timer.name for timer in timers])
+        missing = [timer for timer in timers if timer.name not in active or not self._has_schedule(timer)]
+        reason = "it has no timer with its schedule on this host, and only root can install one"
+        problems = [Problem(f"service {timer.name}", reason, "Set `become: true`") for timer in missing]
+        return Plan(found, found, problems=(*plan.problems, *problems), faults=plan.faults)
+
+    def _has_schedule(self, timer: Timer) -> bool:
+        return self._host.read(f"{UNITS}/{timer_unit(timer.name)}") == timer_text(timer)
 
     def apply(self, step: Step) -> None:
         try:
@@ -160,13 +166,6 @@ class TimersWork(Reconciliation[Timers]):
                 values["env"] = urls
             shown[name] = values
         return shown
-
-    def results(self, state: Timers) -> Document:
-        jobs = []
-        for job in state.jobs or ():
-            spec = job["Spec"]
-            jobs.append({"name": spec["Name"], "stack": stack_of(job), "is_owned": owned(spec["Labels"])})
-        return {"_jobs": jobs}
 
 
 def _can_install() -> bool:

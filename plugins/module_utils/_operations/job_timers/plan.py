@@ -93,33 +93,27 @@ def _stays(job: Service, requested: RequestedTimers) -> bool:
 
 
 def plan_timers(requested: RequestedTimers, current: Timers) -> Plan[Timers]:
-    """Plan the timers. A bad schedule is a problem in the inventory, and a warning if another client has set it."""
+    """Plan the timers. A job of another client with a bad schedule gets none, which the doctor reports."""
     wanted = wanted_timers(requested, current)
     after = dict(current.installed)
     steps = []
     problems = []
-    warnings = list(_unused_urls(requested, current, wanted))
     for name, timer in wanted.items():
         if name in current.complete and current.installed[name] == timer:
             continue
-        if timer.schedule in current.past_schedules:
-            warnings.append(
-                f"service {name}: its schedule {timer.schedule!r} has no time in the future, so no timer starts it. {SCHEDULE_FIX}."
-            )
         mistake = _mistake(timer, current)
         if not mistake:
             steps.append(_install_step(timer, "update" if name in current.installed else "create"))
             after[name] = timer
         elif name in requested.schedules:
             problems.append(mistake)
-        else:
-            warnings.append(str(mistake))
     for name, timer in current.installed.items():
         if name not in wanted and (not requested.only_listed or name in requested.unscheduled):
             steps.append(Step("remove", f"timer {name}", f"remove the timer of job {name}", SetTimer(timer, is_present=False)))
             del after[name]
     complete = (current.complete | {step.call.timer.name for step in steps}) & set(after)
-    return Plan(current, replace(current, installed=after, complete=complete), tuple(steps), tuple(problems), tuple(warnings))
+    faults = tuple(_unused_urls(requested, current, wanted))
+    return Plan(current, replace(current, installed=after, complete=complete), tuple(steps), tuple(problems), faults=faults)
 
 
 def _install_step(timer: Timer, action: str) -> Step:
@@ -128,14 +122,21 @@ def _install_step(timer: Timer, action: str) -> Step:
 
 
 def _mistake(timer: Timer, current: Timers) -> Problem | None:
+    # the only time of an existing job can have passed
+    is_new = current.jobs is not None and (timer.name, timer.schedule) not in [
+        (job["Spec"]["Name"], schedule_of(job)) for job in current.jobs
+    ]
+    if is_new and timer.schedule in current.past_schedules:
+        return Problem(f"service {timer.name}", f"its schedule {timer.schedule!r} has no time in the future", SCHEDULE_FIX)
     if re.fullmatch(CALENDAR_EVENT, timer.schedule) and timer.schedule not in current.bad_schedules:
         return None
     reason = current.bad_schedules.get(timer.schedule, "it has other characters")
     return Problem(f"service {timer.name}", f"systemd refuses the label {SCHEDULE_LABEL}, {timer.schedule!r}: {reason}", SCHEDULE_FIX)
 
 
-def _unused_urls(requested: RequestedTimers, current: Timers, wanted: Collection[str]) -> Iterator[str]:
+def _unused_urls(requested: RequestedTimers, current: Timers, wanted: Collection[str]) -> Iterator[Problem]:
     if requested.only_listed or not requested.is_manager or (current.jobs is None and current.installed):
         return
     for name in sorted(set(requested.urls).difference(wanted)):
-        yield f"swarm_job_notifications: {name} is no job with the label {SCHEDULE_LABEL}. Use the full name of its service, as STACK_NAME."
+        fix = "Use the full name of its service, as STACK_NAME, or remove the entry"
+        yield Problem("swarm_job_notifications", f"{name} is no job with the label {SCHEDULE_LABEL}", fix)

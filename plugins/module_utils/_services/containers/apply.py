@@ -42,7 +42,7 @@ class ContainersWork(Reconciliation[Containers]):
         logins = credentials(module.params["registries"])
         self._context = ContainersContext.of(module.params)
         defined_by = {entry["name"]: entry["_defined_by"] for entry in entries if entry["_defined_by"]}
-        whole = Whole({entry["name"] for entry in entries if entry["exact"]}, defined_by)
+        whole = Whole({entry["name"] for entry in entries if entry["exact"]}, defined_by, self._context.attached)
         self.requested = RequestedContainers(parse_containers(entries), recreate, logins, self._context.availability, whole)
         self.engine = client.connect(module.params)
         for item in self.requested.items:

@@ -14,7 +14,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Values, differences, dig
@@ -38,7 +37,7 @@ class JobEntries:
     nodes: Sequence[Item]
     exact: Collection[str]
     forced: Collection[str]
-    warnings: list[str] = field(default_factory=list)
+    costs: list[tuple[str, str]] = field(default_factory=list)
 
     def entries(self, items: Sequence[Item], existing: Mapping[str, Item]) -> tuple[Item, ...]:
         """Return all entries. They must have their schedules and pins."""
@@ -51,7 +50,8 @@ class JobEntries:
         if item.state != "present" or values.get("mode") not in JOBS:
             return item
         added = {**_health_check(written, values), **self._without_reservations(item, values)}
-        self._warn(item, written, values)
+        if written.get("healthcheck.test"):
+            self.costs.append((item.name, "if its health check fails, Docker stops it, and exit code 0 then counts as a success"))
         item = replace(item, values={**item.values, **added})
         if current is None or schedule_of(current.document) or item.name in self.forced:
             return item
@@ -78,24 +78,13 @@ class JobEntries:
         reserved = [option for option in RESERVATIONS if item.values.get(option)]
         if not reserved or not counts_completed_tasks(self.nodes):
             return {}
-        reason = "Before Engine 29.6, completed tasks keep their reservations, until Docker stops other services."
+        reason = "before Engine 29.6, completed tasks keep their reservations"
         # without them, Docker could start all tasks on one node
         if (values.get("max_concurrent") or 1) > 1:
-            self.warnings.append(about(item.where, f"remove this job when it has completed. {reason}"))
+            self.costs.append((item.name, f"{reason}, so remove this job when it has completed"))
             return {}
-        self.warnings.append(about(item.where, f"new tasks of this job reserve nothing. {reason} Use `limits`, or upgrade the managers."))
+        self.costs.append((item.name, f"{reason}, so its tasks reserve nothing"))
         return dict.fromkeys(reserved, 0)
-
-    def _warn(self, item: Item, written: Values, values: Values) -> None:
-        if written.get("healthcheck.test"):
-            reason = "Docker stops this job if its health check fails, and reports a success if it then exits with 0"
-            fix = "If the check is meant for a server, set `healthcheck: {disable: true}`"
-            self.warnings.append(str(Problem(item.where, reason, fix)))
-        has_schedule = SCHEDULE_LABEL in (values.get("labels") or {})
-        if has_schedule and written.get("total_completions") == 0 and "max_concurrent" not in written:
-            self.warnings.append(
-                about(item.where, "total_completions has no effect on a schedule. Remove it. To pause the job, set `replicas: 0`.")
-            )
 
 
 def without_additions(values: Values) -> dict[str, Any]:
@@ -182,6 +171,8 @@ def _mistakes(item: Item, mode: str, labels: Mapping[str, str]) -> Iterator[Prob
         yield Problem(
             item.where, f"it has the label {SCHEDULE_LABEL}, and only a replicated job can have one", "Set `mode: replicated-job`"
         )
+    if item.values.get("total_completions") == 0 and "max_concurrent" not in item.values:
+        yield Problem(item.where, "total_completions has no effect on a schedule", "Remove it. To pause the job, set `replicas: 0`")
     if any((item.values.get(option) or 0) > 1 for option in COUNTS):
         yield Problem(item.where, "a job with a schedule runs one task", "Remove replicas, total_completions and max_concurrent")
     # YAML reads 3:00 as the number 180, and five fields are those of cron

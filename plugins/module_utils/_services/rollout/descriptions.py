@@ -11,10 +11,10 @@ from copy import deepcopy
 
 from ..._base.core.constraint import named_node
 from ..._base.core.item import STACK_LABEL, Item
-from ..._base.core.table import Difference, dig
+from ..._base.core.table import Difference, Document, dig
 from ..._base.core.wording import describe_change
 from ..._cluster.nodes.model import node_name
-from ..local_data.auto_pins import KEEPS_TASKS
+from ..local_data.pinning import KEEPS_TASKS
 from ..registries.logins import Logins
 from ..secrets.model import Named
 from ..spec.model import JOBS
@@ -46,11 +46,25 @@ def describe(item: Item, nodes: Sequence[Item]) -> str:
     ports: tuple[Port, ...] = values.get("publish") or ()
     if ports:
         parts.append(f"ports {ports_text(ports)}")
+    if values.get("endpoint_mode", "vip") != "vip":
+        parts.append(f"endpoint mode {values['endpoint_mode']}")
+    constraints = values.get("placement.constraints", ())
+    pins = [constraint for constraint in constraints if values.get("pinned") and named_node(constraint)]
+    lists = {
+        "mounts": " ".join(map(_mount_text, values.get("mounts", ()))),
+        **{kind: " ".join(entry["source"] for entry in values.get(kind, ())) for kind in ("secrets", "configs")},
+        "constraints": " and ".join(constraint for constraint in constraints if constraint not in pins),
+    }
+    parts += [f"{name} {text}" for name, text in lists.items() if text]
     if values.get("pinned"):
-        pins = [constraint for constraint in values.get("placement.constraints", ()) if named_node(constraint)]
         names = [node_name(node) for pin in pins for node in matching_nodes([pin], nodes)]
         parts.append(f"pinned to {names[0] if names else 'one node'}")
     return f"service {item.name}: {', '.join(parts)}"
+
+
+def _mount_text(mount: Document) -> str:
+    source = "tmpfs" if mount.get("type") == "tmpfs" else mount.get("source")
+    return ":".join(filter(None, (source, mount["target"], "ro" if mount.get("read_only") else "")))
 
 
 def describe_changes(changes: Sequence[Difference], secrets: Mapping[str, Named], configs: Mapping[str, Named]) -> str:

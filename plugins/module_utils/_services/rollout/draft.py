@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem, Step
-from ..local_data.auto_pins import AutoPins
+from ..local_data.pinning import Pins
 
 
 @dataclass
@@ -19,7 +19,7 @@ class Draft:
     """The parts of the plan, while it is built. New registry credentials alone do not make a service `changed`."""
 
     after: dict[str, Item]
-    pins: AutoPins
+    pins: Pins
     problems: list[Problem] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     waits: list[Step] = field(default_factory=list)
@@ -28,6 +28,13 @@ class Draft:
     creations: list[Step] = field(default_factory=list)
     changed: set[str] = field(default_factory=set)
     immutable: set[str] = field(default_factory=set)
+    costs: list[tuple[str, str]] = field(default_factory=list)
+    """What the user must know if the plan creates or updates a service, each with its name."""
+
+    def with_costs(self, step: Step) -> Step:
+        """Return a step that names its costs. An update has an `impact` only if it starts tasks, so they are in the description."""
+        texts = [text for name, text in self.costs if name == step.name]
+        return replace(step, description="; ".join([step.description, *texts])) if texts else step
 
     def note(self, problems: Iterable[Problem], warnings: Iterable[str]) -> None:
         self.problems += problems

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from ..._base.core.errors import about
 from ..._base.core.item import Item, owned
 from ..._base.core.plan import Problem, empty_exclusive_list
 from ..._base.core.table import dig
@@ -33,7 +32,6 @@ class Unlisted:
 
     services: Sequence[Item] = ()
     problems: Sequence[Problem] = ()
-    warnings: Sequence[str] = ()
 
 
 def find_unlisted(entries: Sequence[Item], current: Sequence[Item], reach: Reach) -> Unlisted:
@@ -49,34 +47,28 @@ def find_unlisted(entries: Sequence[Item], current: Sequence[Item], reach: Reach
 
     teams = {service.name: service.values["team"] for service in current}
     teams.update({entry.name: entry.values["team"] for entry in present if "team" in entry.values})
-    others = [entry.name for entry in present if teams.get(entry.name, "") != reach.team]
-    if not others:
-        return Unlisted(removed)
-    limit = f"exclusive is limited to the team {reach.team!r}"
-    fix = "correct the team, or set it as `team` in each entry"
-    if removed and len(others) == len(present):
-        reason = f"{limit}, which no entry has. So it would remove {', '.join(names)}"
-        return Unlisted(removed, [Problem("services", reason, fix)])
-    reason = f"{limit}, so it will not remove these services when they leave the list"
-    return Unlisted(removed, warnings=[str(Problem(", ".join(others), reason, fix))])
+    if removed and all(teams.get(entry.name, "") != reach.team for entry in present):
+        reason = f"exclusive is limited to the team {reach.team!r}, which no entry has. So it would remove {', '.join(names)}"
+        return Unlisted(removed, [Problem("services", reason, "correct the team, or set it as `team` in each entry")])
+    return Unlisted(removed)
 
 
-def check_teams(entries: Sequence[Item], current: Sequence[Item], reach: Reach) -> tuple[list[Problem], list[str]]:
-    """Return the problems and warnings for entries with the name of another team's service."""
+def check_teams(entries: Sequence[Item], current: Sequence[Item], reach: Reach, asking: Collection[str]) -> list[Problem]:
+    """Refuse entries with the name of another team's service. Those in `asking` define a whole service, which can be meant as a new one."""
     teams = {service.name: service.values.get("team") for service in current}
-    problems, warnings = [], []
+    problems = []
     for entry in entries:
         owner = teams.get(entry.name)
-        requested = entry.values.get("team", reach.team)
-        if not owner or requested in (None, owner):
+        if not owner or entry.values.get("team", reach.team) in (None, owner):
             continue
         reason = f"the service with this name belongs to the team {owner}"
-        if reach.team in (None, owner):
-            warnings.append(about(entry.where, f"{reason}, and this entry takes it over. For a separate service, use another name."))
-        else:
-            fix = "use another name. To take it over, run once without limiting exclusive to a team"
-            problems.append(Problem(entry.where, reason, fix))
-    return problems, warnings
+        if reach.team not in (None, owner):
+            problems.append(
+                Problem(entry.where, reason, "use another name. To take it over, run once without limiting exclusive to a team")
+            )
+        elif entry.name in asking:
+            problems.append(Problem(entry.where, reason, "use another name. To take it over, set `exact: true` for one run"))
+    return problems
 
 
 def _is_owned(service: Item) -> bool:

@@ -100,6 +100,8 @@ class RequestedServices:
     """The absent services that a stack without `prune` no longer has, each with the cause."""
     follows_unknown_tasks: bool = False
     """Whether this is the check mode of a user's play, in which an earlier task can have created an ingress network."""
+    rolls_back: bool = False
+    """Whether the entries return to an earlier release, which only a certain loss of data stops."""
     needs_contents: bool = False
     """Whether the secrets and configs are needed although no service names one."""
 

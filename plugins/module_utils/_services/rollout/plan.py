@@ -9,9 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ..._base.core.errors import about
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Problem, Step, Wait
+from ..._base.core.plan import Call, Plan, Step, Wait
 from ..._base.core.stack import stack_problems
 from ..._base.core.table import Difference, Json, differences, merged
 from ..._networks.definitions.parallel import without_moving_options
@@ -19,7 +18,7 @@ from ..endpoints.port_change import as_port_change
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries, with_schedules
-from ..local_data.auto_pins import KEEPS_TASKS, AutoPins
+from ..local_data.pinning import KEEPS_TASKS, Pins
 from ..registries.logins import Logins, NewCredentials, registry_for
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.references import fill_in_ids, with_names
@@ -46,7 +45,7 @@ from .problems import (
     missing_objects,
     suspended_ports,
 )
-from .rules import check_ingress, check_services
+from .rules import check_ingress, check_services, service_faults
 from .whole import after_takeover, check_takeover, check_unasked, takeover_steps, with_definer, with_kept_options
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
@@ -68,13 +67,14 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     items, mistakes = with_schedules(items, by_name)
     removed, unlisted = find_removed(requested, found)
     tasks = {**found.data.tasks, **found.tasks}
-    pins = AutoPins(
+    pins = Pins(
         found.nodes,
         tasks,
         found.data.storage,
         requested.pins,
         requested.volume_nodes,
-        facts=found.data,
+        logins=requested.logins,
+        settles=found.data.settles,
         force=requested.force,
         stale=found.stale,
     )
@@ -83,10 +83,9 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     requested = replace(requested, items=items, exact=exact)
     present = [item for item in requested.items if item.state == "present"]
     remaining = {item.name: item for item in found.items if item not in removed}
-    draft = Draft(remaining, pins, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
-    draft.problems += mistakes
-    draft.note(unlisted.problems, unlisted.warnings)
-    draft.note(*check_teams(requested.items, found.items, requested.reach))
+    draft = Draft(remaining, pins, pins.problems, [*interrupted, *pins.warnings], costs=jobs.costs)
+    asking = set(requested.defined_by) - requested.consents
+    draft.problems += [*mistakes, *unlisted.problems, *check_teams(requested.items, found.items, requested.reach, asking)]
     draft.removals = [_remove(item, found) for item in removed]
     draft.problems += [problem for item in removed for problem in check_unasked(item, requested, found)]
     for item in requested.items:
@@ -104,12 +103,13 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     if not assumed:
         check_ingress(draft, requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
-    changes = (*draft.removals, *updates, *draft.creations)
+    changes = (*draft.removals, *map(draft.with_costs, (*updates, *draft.creations)))
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
     takeover = takeover_steps(requested, found, draft.changed | moving)
     after = after_takeover(replace(found, items=tuple(draft.after.values())), requested)
     steps = (*takeover, *draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after, found.nodes), *cleanup)
-    return Plan(found, after, steps, (*draft.problems, *problems), tuple(draft.warnings))
+    faults = (*pins.faults, *service_faults(draft.after, requested))
+    return Plan(found, after, steps, (*draft.problems, *problems), tuple(draft.warnings), faults)
 
 
 def find_removed(requested: RequestedServices, found: Services) -> tuple[list[Item], Unlisted]:
@@ -167,10 +167,9 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     draft.after[item.name] = after
     if current.name in found.broken:
         # its rollback never ends, so the update does not wait for it
-        fix = "Do not roll back this update: that would stop it again"
-        draft.warnings.append(str(Problem(item.where, "it uses a removed secret or config", fix)))
+        draft.costs.append((item.name, "it uses a removed secret or config, so a rollback would stop it again"))
     elif current.name in found.stuck:
-        draft.warnings.append(about(item.where, "its current update makes no progress, so this update replaces it."))
+        draft.costs.append((item.name, "this replaces its current update, which makes no progress"))
     elif updating(current) and not requested.supersede:
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)
@@ -179,7 +178,9 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
     spec = with_definer(spec, current, requested, found)
     home = draft.pins.home_of(item, current) if _binds_new_tasks(changes, is_forced) else ""
-    draft.updates.append(_update(item, current, changes, spec, found, requested.logins, is_forced, home))
+    step = _update(item, current, changes, spec, found, requested.logins, is_forced, home)
+    move = draft.pins.moves.get(item.name)
+    draft.updates.append(replace(step, impact=move, replaces_tasks=True) if move and not step.impact else step)
 
 
 def _binds_new_tasks(changes: Sequence[Difference], is_forced: bool) -> bool:

@@ -97,6 +97,8 @@ def _options_for(run: Run, entries: list[Json], context: Json, late: bool) -> Js
     manager = run.site[run.hosts.manager or run.host]
     registries = own.containers_registries or manager.containers_registries
     entries = with_definer(run, "containers_list", entries)
+    if own.attachments_list:
+        context = {**context, "_attached": [attachment["container"] for attachment in own.attachments_list]}
     options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host), **context}
     if own.value("swarm_require_answer"):
         options["_requires_answer"] = True

@@ -11,7 +11,8 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import Timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import Timer, timer_text
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.plan import RequestedTimers, Timers, plan_timers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import (
     SCHEDULE_LABEL,
@@ -140,7 +141,24 @@ def test_a_bad_schedule_is_a_problem_only_in_the_inventory():
     plan = plan_timers(RequestedTimers(schedules={"cleanup": "25:00"}, urls={"typo": {}}), current)
     assert plan.steps == ()
     assert [str(problem).split(":")[0] for problem in plan.problems] == ["service cleanup"]
-    assert [warning.split(":")[0] for warning in plan.warnings] == ["swarm_job_notifications", "service ci_report"]
+    assert ([fault.item for fault in plan.faults], plan.warnings) == (["swarm_job_notifications"], ())
+
+
+@pytest.mark.parametrize(("jobs", "is_refused"), [([], True), ([listed("once", "2020-01-01")], False)])
+def test_a_time_in_the_past_is_refused_only_for_a_new_schedule(jobs, is_refused):
+    plan = plan_timers(RequestedTimers(schedules={"once": "2020-01-01"}), Timers(jobs=jobs, past_schedules=["2020-01-01"]))
+    assert bool(plan.problems) == is_refused
+
+
+@pytest.mark.parametrize(("installed", "is_refused"), [(None, True), ("04:00", True), ("03:00", False)])
+def test_a_user_without_root_deploys_only_a_job_that_has_its_timer(monkeypatch, installed, is_refused):
+    monkeypatch.setattr(apply, "_can_install", lambda: False)
+    monkeypatch.setattr(apply, "active_timers", lambda _host, names: set(names if installed else ()))
+    monkeypatch.setattr(apply.Host, "read", lambda _host, _path: timer_text(Timer("cleanup", installed)))
+    params = {name: option.get("default") for name, option in apply.options().items()}
+    work = apply.TimersWork(SimpleNamespace(params={**params, "schedules": {"cleanup": "03:00"}}))
+    plan = work.plan(Timers(jobs=[listed("ci_report")]))
+    assert (plan.steps, [problem.fix for problem in plan.problems]) == ((), ["Set `become: true`"] * is_refused)
 
 
 @pytest.mark.parametrize(

@@ -137,12 +137,13 @@ def test_the_module_does_not_end_while_a_container_waits_for_its_successor(host:
         (["/cache"], [], "/cache"),
     ],
 )
-def test_the_plan_names_an_anonymous_volume_that_stays_behind(before: Any, after: Any, path: str, host: Host, warnings: list[str]) -> None:
+def test_an_anonymous_volume_stays_behind_only_with_a_label(before: Any, after: Any, path: str, host: Host) -> None:
     host.apply({**WEB, "mounts": before})
     (volume,) = host.engine.volumes
-    (step,) = host.attempt({**WEB, "mounts": after}, check=True)["steps"]
-    (warning,) = warnings
-    assert f"the data in {path} is in the anonymous volume {volume}" in warning and f"{path} stays behind" in step["impact"]
+    refused = host.attempt({**WEB, "mounts": after})
+    assert not refused["changed"] and f"the data in {path} is in the anonymous volume {volume}" in refused["msg"]
+    (step,) = host.attempt({**WEB, "mounts": after, "labels": {"meshwork.swarm.abandon": path}})["steps"]
+    assert f"{path} stays behind" in step["impact"]
 
 
 def test_an_anonymous_volume_that_stays_needs_no_warning(host: Host, warnings: list[str]) -> None:
@@ -161,8 +162,9 @@ def test_options_without_a_form_stay_when_mounts_change(host: Host, warnings: li
     settings = host["web"]["HostConfig"]
     assert settings["Binds"][:2] == ["/srv/db:/db:ro,Z", "logs:/logs:nocopy,z"] and not warnings
     assert settings["Tmpfs"] == {"/run": "uid=33,size=10%", "/tmp": "size=2097152,mode=1777,gid=5"}
-    host.apply({**WEB, "mounts": [{"type": "bind", "source": "/srv/db", "target": "/db", "bind_options": {"non_recursive": True}}]})
-    assert "the mount at /db loses the options Z" in warnings[0]
+    mount = {"type": "bind", "source": "/srv/db", "target": "/db", "bind_options": {"non_recursive": True}}
+    (step,) = host.attempt({**WEB, "mounts": [mount]})["steps"]
+    assert "the mount at /db loses the options Z" in step["impact"] and not warnings
 
 
 def test_fixed_mac_addresses_stay(host: Host) -> None:
