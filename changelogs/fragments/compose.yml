@@ -28,6 +28,11 @@ breaking_changes:
   - >-
     An env file or a template that is not in UTF-8, also only in a comment, fails with "is not text in UTF-8". So does a Compose file in UTF-32, in
     UTF-16 without a byte order mark, or with Ctrl-Z at its end. Save the file as UTF-8.
+bugfixes:
+  - The time for a range of published ports grows only with its length. ``validate`` checks 10,000 ports in a few seconds.
+  - Aliases that multiply and very deep nesting in a variable get a quick refusal with the limit and the file.
+  - A message about a variable from ``-e`` does not name the file of the inventory that also defines this variable.
+  - A message of ``validate`` has the right index of its entry after an entry that is not valid.
 minor_changes:
   - >-
     Compose files give no warnings. ``build``, ``container_name``, ``links``, an unused secret without a file, and a value of ``keep_env`` that

@@ -20,11 +20,11 @@ from typing import Any, Callable
 from ...module_utils._base.core.docker_names import VNI_OPTION
 from ...module_utils._base.core.item import STACK_LABEL
 from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGED_OPTIONS, MTU_OPTION, container_mtu
-from ...module_utils._services.secrets.model import CONFIG, SECRET, Family
+from ...module_utils._services.secrets.model import CONFIG, KEEPS_VAULT, SECRET, Family
 from .._runtime.known_secrets import learn_contents
 from .convert_service import service_options
 from .doubts import not_accepted
-from .model import SUFFIX, TEMPLATE, Content, InvalidFile, Json, Message, OverLimit, Place, Project, Tally, object_name, used_names
+from .model import DECRYPT, SUFFIX, TEMPLATE, Content, InvalidFile, Json, Message, OverLimit, Place, Project, Tally, object_name, used_names
 from .schema import BRIDGE_OPTION
 from .unsupported import find_unsupported
 
@@ -179,7 +179,8 @@ def _contents(project: Project, family: Family, read: ReadContent, tally: Tally)
         if options.get("external"):
             continue
         path = f"{section}.{name}"
-        found = {"name": object_name(project, section, name), "labels": {**options.get("labels", {}), STACK_LABEL: project.name}}
+        labels = {**options.get("labels", {}), **({} if options.get(DECRYPT, True) else KEEPS_VAULT), STACK_LABEL: project.name}
+        found = {"name": object_name(project, section, name), "labels": labels}
         if "template_driver" in options:
             found["template_driver"] = options["template_driver"]
         if options.get("file", "").endswith(SUFFIX) and TEMPLATE not in options:

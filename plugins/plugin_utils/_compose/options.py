@@ -33,6 +33,8 @@ def stack_options() -> dict[str, Any]:
         "check_image": {"type": "bool"},
         "keep_previous": {"type": "bool", "default": True},
         "pinned": {"type": "list", "elements": "str"},
+        "unpinned": {"type": "list", "elements": "str"},
+        "service_labels": {"type": "dict"},
         "replace": {"type": "str", "choices": ["never", "unused", "rolling"], "default": "never"},
         "force": {"type": "bool", "default": False},
     }
@@ -41,16 +43,21 @@ def stack_options() -> dict[str, Any]:
 def with_stack_options(services: Sequence[Mapping[str, Any]], entry: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the services with the options that their stack sets for them. Raises InvalidOption for an unknown service."""
     prefix = f"{entry['name']}_"
-    pinned = entry.get("pinned")
     names = [service["name"].removeprefix(prefix) for service in services]
-    for name in pinned or ():
-        if name not in names:
-            raise InvalidOption(f"stack {entry['name']}: pinned", f"services of its active profiles: {', '.join(names)}", name)
+    for option in ("pinned", "unpinned", "service_labels"):
+        for name in entry.get(option) or ():
+            if name not in names:
+                raise InvalidOption(f"stack {entry['name']}: {option}", f"services of its active profiles: {', '.join(names)}", name)
+    pins = {**dict.fromkeys(entry.get("unpinned") or (), False), **dict.fromkeys(entry.get("pinned") or (), True)}
     shared = {option: entry[option] for option in DEPLOY_OPTIONS if entry.get(option) is not None}
     completed = []
     for name, service in zip(names, services):
         options = {**service, **shared}
-        if pinned is not None:
-            options["pinned"] = name in pinned
+        if name in pins:
+            options["pinned"] = pins[name]
+        if added := (entry.get("service_labels") or {}).get(name):
+            if not isinstance(added, Mapping):
+                raise InvalidOption(f"stack {entry['name']}: service_labels.{name}", "a dictionary of labels", added)
+            options["labels"] = {**(service.get("labels") or {}), **added}
         completed.append(options)
     return completed

@@ -21,6 +21,7 @@ from .._runtime.loaded_inventory import LoadedInventory
 from .file_kinds import COPY, OUR_GROUPS, YAML_SUFFIXES, pairs, yaml_groups, yaml_root
 from .gaps import ALL_PORTS, Gap, is_ignored
 from .names import one_typo
+from .reader import MAX_DEPTH
 from .source import where
 
 GROUP_VARS, HOST_VARS = "group_vars", "host_vars"
@@ -80,6 +81,8 @@ def _syntax_error(file: str, error: AnsibleParserError) -> str:
     text, line, cause = _text(Path(file)), 0, sentence(error.message)
     try:
         yaml.compose(text, yaml.BaseLoader)
+    except RecursionError:
+        cause = f"a variable is nested more than {MAX_DEPTH} levels deep. Use fewer levels."
     except yaml.YAMLError as found:
         mark = getattr(found, "problem_mark", None)
         line = mark.line + 1 if mark else 0

@@ -94,6 +94,7 @@ class Reader:
         """Return the value of a variable. None if nothing is valid."""
         found = None
         try:
+            _check_limits(_size(raw, 0, {}), 0)
             for at in self._evaluated(At(raw, name)):
                 found = self._read(at, spec, name)
                 if at.value is None and name.startswith("swarm_") and spec.get("type") in ("list", "dict"):
@@ -112,10 +113,7 @@ class Reader:
     def _evaluated(self, at: At) -> list[At]:
         """Return the value after its template, or nothing for `omit`."""
         self._count += 1
-        if self._count > MAX_VALUES:
-            raise TooLarge(f"this variable has more than {MAX_VALUES} values, with aliases expanded. Remove nested aliases.")
-        if at.depth > MAX_DEPTH:
-            raise TooLarge(f"this variable is nested more than {MAX_DEPTH} levels deep. Check its indentation and its aliases.")
+        _check_limits(self._count, at.depth)
         if at.final:
             if isinstance(at.value, str) and origin(at.value):
                 return [at._replace(value=self._restored(at, at.value, ""))]
@@ -343,6 +341,23 @@ class Reader:
             if found.get(name) is None and name not in reported:
                 self._problem(at, f"the option {name} is missing.")
         return INVALID if missing else {name: value for name, value in found.items() if value not in (None, INVALID)}
+
+
+def _check_limits(values: int, depth: int) -> None:
+    if values > MAX_VALUES:
+        raise TooLarge(f"this variable has more than {MAX_VALUES} values, with aliases expanded. Remove nested aliases.")
+    if depth > MAX_DEPTH:
+        raise TooLarge(f"this variable is nested more than {MAX_DEPTH} levels deep. Check its indentation and its aliases.")
+
+
+def _size(value: Any, depth: int, known: dict[int, int]) -> int:
+    """Return the number of values, and visit each alias once. A wrong type would hide them from the reader, but not from other code."""
+    if not isinstance(value, NESTED):
+        return 1
+    if id(value) not in known:
+        _check_limits(0, depth)
+        known[id(value)] = 1 + sum(_size(inner, depth + 1, known) for inner in (value.values() if isinstance(value, dict) else value))
+    return known[id(value)]
 
 
 def _is_parsed(option: str, at: At) -> bool:

@@ -24,7 +24,7 @@ import yaml
 from ansible import context
 from ansible.errors import AnsibleError
 
-from .._runtime.ansible_internals import decrypted, origin
+from .._runtime.ansible_internals import decrypted, extra_variables, origin
 
 BOOLEANS = yaml.SafeLoader.bool_values
 WORDS = ("yes", "no", "on", "off")
@@ -36,6 +36,9 @@ _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 
 def where(raw: Any, *path: str | int) -> str:
     """Return the file and line of a value, or of the nearest value around it: "group_vars/all.yml:7". Empty if it is unknown."""
+    # a variable keeps the name of its first definition, with that origin
+    if path and isinstance(raw, Mapping) and "inventory_hostname" in raw and path[0] in extra_variables():
+        raw = extra_variables()
     found = origin(raw)
     for part in path:
         try:

@@ -27,6 +27,7 @@ class Entry:
     """The `options` of an object. `place` returns the file and the line for the path of an option.
 
     The parser has `dropped` some options, and a module has `removed` others. An object from a Compose file has its `stack`.
+    `index` is the position in the user's list, of which the parser can have dropped entries.
     """
 
     options: Json
@@ -34,6 +35,7 @@ class Entry:
     removed: set[str] = field(default_factory=set)
     dropped: frozenset[str] = frozenset()
     stack: str = ""
+    index: int | None = None
 
     @property
     def lost(self) -> frozenset[str]:
@@ -72,6 +74,7 @@ def entries_of(own: Variables, variables: Sequence[str], requested: Sequence[Jso
     """Return the entries that a module gets, with their places in these variables."""
     values = [typed_value(own, name) for name in variables]
     typed = [entry for value in values if isinstance(value, list) for entry in value]
+    positions = {id(entry): index for value in values if isinstance(value, list) for index, entry in enumerate(value)}
     by_name: dict[str, list[Any]] = {}
     for entry in typed:
         by_name.setdefault(_identity(entry), []).append(entry)
@@ -83,7 +86,7 @@ def entries_of(own: Variables, variables: Sequence[str], requested: Sequence[Jso
         elif len(typed) == len(requested):
             # its name is a template
             source = typed[index]
-        entries.append(Entry(dict(options), partial(where, source), dropped=_dropped(source, options)))
+        entries.append(Entry(dict(options), partial(where, source), dropped=_dropped(source, options), index=positions.get(id(source))))
     return entries
 
 
@@ -105,7 +108,7 @@ def find_problems(
 
     `name` is the option with the list, and `spec` has the options of an entry. Each round but the last removes an option or an entry.
     """
-    positions = {entry: index for index, entry in enumerate(entries)}
+    positions = {entry: index if entry.index is None else entry.index for index, entry in enumerate(entries)}
     has_changed = True
     while has_changed:
         refused: list[tuple[Entry, str]] = []

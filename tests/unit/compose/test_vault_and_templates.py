@@ -118,6 +118,7 @@ def test_a_secret_stays_encrypted_on_request(tmp_path: Path, passwords: list[Any
     passwords.clear()
     request = load_folder(tmp_path, {"compose.yml": APP + "secrets:\n  a: {file: a, x-decrypt: false}\n", "a": stored})
     assert secret(request) == stored
+    assert request.stacks[0].secrets[0]["labels"]["meshwork.swarm.accept"] == "vault"
 
 
 def deployed(family: Family, content: bytes, current: Contents, **options: Any) -> Any:
@@ -133,7 +134,7 @@ def test_the_plan_says_that_an_encrypted_text_in_the_swarm_changes(tmp_path: Pat
     earlier = deployed(family, stored, Contents())
     upgrade = deployed(family, b"plain", earlier.after, vault_texts=vault_texts)
     later = deployed(family, b"new", upgrade.after, vault_texts=vault_texts)
-    assert "the content is still encrypted with Ansible Vault" in earlier.warnings[0]
+    assert "the content is still encrypted with Ansible Vault" in earlier.problems[0].reason
     assert upgrade.warnings[0].startswith(f"{family.noun} db changes now: it has the encrypted text of its vault file")
     assert later.warnings == ()
 

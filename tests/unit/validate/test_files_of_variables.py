@@ -38,6 +38,7 @@ def test_each_yaml_error_has_its_file_and_line(tmp_path: Path) -> None:
             "hosts.yml": HOSTS + "others: {hosts: {db1: }}",
             "group_vars/swarm.yml": "swarm_networks:\n  - name: backend\n\tencrypted: true\n",
             "host_vars/w1/main.yml": "a: 1\nb:\xa02\nc: 3\n",
+            "host_vars/w2.yml": f"swarm_services: {'[' * 5000}",
             "host_vars/db1.yml": "unread: [",
         }
     )
@@ -51,6 +52,7 @@ def test_each_yaml_error_has_its_file_and_line(tmp_path: Path) -> None:
     assert done.returncode == 2, text
     assert "group_vars/swarm.yml:3: YAML parsing failed: Tabs" in text
     assert "host_vars/w1/main.yml:2: this line has a no-break space" in text
+    assert "host_vars/w2.yml: a variable is nested more than 50 levels deep" in text
     assert "db1" not in text
 
 

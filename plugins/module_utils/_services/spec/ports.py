@@ -104,25 +104,23 @@ def ranges(numbers: Iterable[int]) -> str:
     return " ".join(str(first) if first == last else f"{first}-{last}" for first, last in runs)
 
 
-def _meets(requested: Port, found: Port) -> bool:
-    """Return whether a current port matches a requested one. If the requested port has no published port or name, any matches."""
-    return (
-        (requested.target, requested.protocol, requested.mode) == (found.target, found.protocol, found.mode)
-        and requested.published in (0, found.published)
-        and requested.name in ("", found.name)
-    )
-
-
 def _matched(requested: Sequence[Port], found: Sequence[Port]) -> list[Port | None]:
-    """Return the matching current port, or None, for each requested port. Ports with a fixed published port choose first."""
-    left = list(found)
-    matches: dict[int, Port | None] = {}
+    """Return the matching current port, or None, for each requested port.
+
+    If a requested port has no published port or name, any matches. So the others choose first.
+    """
+    # a range can have thousands of ports, with one target or with many. Each list is reversed, and loses its ports at the end
+    candidates: dict[Port, list[int]] = {}
+    for position, port in reversed(list(enumerate(found))):
+        for pattern in {port._replace(published=number, name=name) for number in (0, port.published) for name in ("", port.name)}:
+            candidates.setdefault(pattern, []).append(position)
+    left = dict(enumerate(found))
+    matches: list[Port | None] = [None] * len(requested)
     for index in sorted(range(len(requested)), key=lambda position: (requested[position].published == 0, requested[position].name == "")):
-        match = next((port for port in left if _meets(requested[index], port)), None)
-        matches[index] = match
-        if match is not None:
-            left.remove(match)
-    return [matches[index] for index in range(len(requested))]
+        positions = candidates.get(requested[index], [])
+        while positions and matches[index] is None:
+            matches[index] = left.pop(positions.pop(), None)
+    return matches
 
 
 def same_ports(requested: Sequence[Port], found: Sequence[Port]) -> bool:
