@@ -38,10 +38,6 @@ def with_mesh_impacts(plan: Plan[Any], checks: Collection[Check]) -> Plan[Any]:
     return replace(plan, steps=tuple(steps))
 
 
-def mesh_warnings(*_arguments: Any) -> tuple[str, ...]:
-    return ()
-
-
 def _limits(new: Sequence[Port], others: Sequence[str], after: Any, checks: Iterable[Check]) -> Iterator[str]:
     if others and nodes_with(CLOSES_OTHER_PORTS, after.nodes):
         yield f"a few new connections to {list_names(others)} can time out while the port opens"

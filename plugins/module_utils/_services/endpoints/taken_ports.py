@@ -32,7 +32,7 @@ OTHER_TARGET = "Use two different ports, `mode: host`, or firewall-backend: ipta
 IF_MENDED = "If your Engine lacks this fault, set engine_allow_equal_ports: true"
 
 
-def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]], deploys: bool = True) -> Plan[Any]:
+def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]]) -> Plan[Any]:
     """Return the plan of the services with the problems and warnings about the ports of its `entries`."""
     existing = {port for service in plan.before.items for port in published_ports(service)}
     before = {_name(port): port.mode for port in existing}

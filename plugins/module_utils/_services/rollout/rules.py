@@ -54,6 +54,7 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins)
     of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
     draft.note(of_changes.problems, of_changes.warnings)
+    draft.pins.faults += of_changes.faults
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
     for item in changed:
