@@ -241,9 +241,10 @@ def test_migration_gets_one_attempt_and_a_completed_one_does_not_run_for_that(sh
 def test_renamed_service_is_pointed_to_prune(shop: Shop) -> None:
     shop.deploy()
     shop.compose["services"] = {"front": WEB}
+    shop.entry = {"prune": False}
     (problem,) = shop.plan().problems
     assert "shop_web is no longer in the files of stack shop. Set `prune: true`" in problem
-    shop.entry = {"prune": True}
+    shop.entry = {}
     shop.deploy()
     assert list(shop.tags()) == ["shop_front"]
 
