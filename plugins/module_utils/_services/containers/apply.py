@@ -25,12 +25,18 @@ from ..http_checks.silent_ports import ANSWER_SECONDS, silent_lines
 from ..registries.registry import credentials
 from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.mounts import without_defaults
+from .apply_answers import is_unverified, note_release, owed_ports
 from .apply_change import Changes
 from .model import CONTAINER, check_sysctls, parse_containers
 from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, plan_port_tests, unready
 from .read import ContainerReader
 from .read_silent_ports import find_silent_ports
 from .whole import Whole
+
+
+def _test_step(name: str) -> Step:
+    description = f"test the ports of container {name}: an earlier run did not verify them"
+    return Step("wait", f"container {name}", description, Wait("they answer"), name=name)
 
 
 class ContainersWork(Reconciliation[Containers]):
@@ -52,6 +58,7 @@ class ContainersWork(Reconciliation[Containers]):
         self._changes = Changes(self.engine, self._containers, self.deadline, self._context.compares, self._context.served)
         self._networks = NetworkReader(self.engine, module.params, module.check_mode)
         self._changed: set[str] = set()
+        self._requires_answer = self._context.requires_answer and self.engine.on_this_host
 
     def read(self) -> Containers:
         found = self._containers.all(self.requested.items)
@@ -67,7 +74,10 @@ class ContainersWork(Reconciliation[Containers]):
             # a container of an older Engine keeps its sysctls until it is recreated
             if step.action in ("create", "replace"):
                 check_sysctls(step.call.entry, self.engine.api)
-        return plan
+        planned = {step.name for step in plan.steps} | self._changed
+        running = [name for name, item in plan.after.items.items() if name not in planned and is_running(item)]
+        tests = [_test_step(name) for name in running if self._requires_answer and is_unverified(name)]
+        return replace(plan, steps=(*plan.steps, *tests))
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""
@@ -77,6 +87,8 @@ class ContainersWork(Reconciliation[Containers]):
             if isinstance(step.call, Commands):
                 Host().do(step.call)
             elif isinstance(step.call, Change):
+                if self._requires_answer:
+                    note_release(self.engine, step)
                 self._changes.apply(step)
             elif not isinstance(step.call, Wait):
                 self.engine.transfer(step.call, self.deadline)
@@ -98,16 +110,18 @@ class ContainersWork(Reconciliation[Containers]):
 
     def final_results(self, found: Containers) -> Mapping[str, Any]:
         changed = [item for name, item in found.items.items() if name in self._changed and is_running(item)]
-        is_required, is_deferred = self._context.requires_answer, self._context.defers_ports
+        is_deferred = self._context.defers_ports
         if not is_deferred:
             self._changes.judge_ports()
         accepted = [item for item in changed if item.name not in self._changes.waiting and self.engine.on_this_host]
-        seconds = FAILURE_TIMEOUT if is_required and not is_deferred else ANSWER_SECONDS
-        lines = silent_lines(find_silent_ports(self.engine, accepted, seconds))
-        if is_deferred and (lines or self._changes.waiting):
+        new = [item for item in accepted if self._requires_answer and is_unverified(item.name)]
+        limit = min(FAILURE_TIMEOUT, self.deadline)
+        dead = owed_ports(self.engine, new, *((ANSWER_SECONDS, 0) if is_deferred else (limit, self.deadline - limit)))
+        lines = silent_lines(find_silent_ports(self.engine, [item for item in accepted if item not in new], ANSWER_SECONDS))
+        if is_deferred and (dead or lines or self._changes.waiting):
             later = {"_unjudged": [item.name for item in changed], "_served": sorted(self._changes.served)}
             return {**self.results(found), "_later": later}
-        if lines and is_required:
-            advice = "swarm_require_answer fails the run for this. The container keeps running. If it is still starting, only wait."
-            raise SwarmError("\n".join([*lines, advice]))
+        if dead:
+            advice = "The container keeps running. If it is still starting, wait, and run again without a change."
+            raise SwarmError("\n".join([*silent_lines(dead), *lines, advice]))
         return {**self.results(found), "_silent_ports": lines} if lines else self.results(found)

@@ -20,10 +20,22 @@ UNBOUND = "Docker has not bound it"
 UNBOUND_FIX = "Give the container a bridge or an overlay network that is not internal as its gateway, or remove the port"
 
 
-def find_silent_ports(engine: Engine, containers: Sequence[Item], seconds: float) -> list[SilentPort]:
-    """Return the ports that are dead after `seconds`. The sockets decide, since docker-proxy accepts each connection of this host."""
-    tested = [port for container in containers for port in _tested_ports(engine, container)]
+def port_key(port: SilentPort) -> str:
+    """Return a text that stays the same as long as a container publishes a port with the same target."""
+    return f"{port.name}, target {port.target_port}"
+
+
+def find_silent_ports(
+    engine: Engine, containers: Sequence[Item], seconds: float, start_seconds: float = 0, unused: Collection[str] = ()
+) -> list[SilentPort]:
+    """Return the ports that are dead after `seconds`. The sockets decide, since docker-proxy accepts each connection of this host.
+
+    A program that listens nowhere gets `start_seconds` more. `unused` has the `port_key` of the ports to leave out.
+    """
+    tested = [port for container in containers for port in _tested_ports(engine, container) if port_key(port) not in unused]
     dead = _dead(engine, tested, seconds)
+    if start_seconds and any(port.listens_nowhere for port in dead):
+        dead = _dead(engine, tested, seconds, start_seconds)
     answering = {port.owner for port in tested if port.name not in {each.name for each in dead}}
     return [replace(port, other_port_answers=port.owner in answering) for port in dead]
 
@@ -39,9 +51,10 @@ def lost_ports(engine: Engine, container: Item, served: Collection[str], seconds
     return _dead(engine, [port for port in _tested_ports(engine, container) if port.name in served], seconds)
 
 
-def _dead(engine: Engine, ports: Sequence[SilentPort], seconds: float) -> list[SilentPort]:
+def _dead(engine: Engine, ports: Sequence[SilentPort], seconds: float, start_seconds: float = 0) -> list[SilentPort]:
     unbound = [port for port in ports if port.cause]
-    return [*unbound, *(port for port in read_causes(engine, [port for port in ports if not port.cause], seconds) if port.cause)]
+    found = read_causes(engine, [port for port in ports if not port.cause], seconds, start_seconds)
+    return [*unbound, *(port for port in found if port.cause)]
 
 
 def _tested_ports(engine: Engine, container: Item) -> list[SilentPort]:

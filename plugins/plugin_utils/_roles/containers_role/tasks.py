@@ -100,7 +100,7 @@ def _options_for(run: Run, entries: list[Json], context: Json, late: bool) -> Js
     if own.attachments_list:
         context = {**context, "_attached": [attachment["container"] for attachment in own.attachments_list]}
     options: Json = {"containers": entries, "registries": registries, "_availability": availability(run, run.host), **context}
-    if own.value("swarm_require_answer"):
+    if own.value("swarm_require_answer") is not False:
         options["_requires_answer"] = True
     if own.value("swarm_compare") is not False:
         options["_compares"] = True
