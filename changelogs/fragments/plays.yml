@@ -18,5 +18,14 @@ breaking_changes:
   - >-
     A playbook fails if ``--tags``, ``--skip-tags`` or ``--limit`` select none of its work, and ``site`` also for a misspelled tag. Correct the command.
     Beside other plays in one run, it only prints a warning.
+  - >-
+    In a run with plays of your own, only the new role ``prune`` removes what has no entry, also for an imported ``site``. With ``services_exclusive``,
+    ``networks_exclusive`` or ``attachments_exclusive``, such a run is refused until you end its last play with the role ``meshwork.swarm.prune``, and set
+    ``swarm_prune_follows: true``. It counts the calls that have run, so not those that ``when`` skips, and removes nothing with ``--tags`` or ``--limit``.
+  - >-
+    The entry point ``removed`` of the role ``networks`` and ``networks_services_follow`` are gone. Ansible does not find the first, and the roles refuse the second.
+    Write the role ``meshwork.swarm.prune`` and ``swarm_prune_follows: true`` in their place.
+  - The entry point ``references`` of the role ``images`` is internal, and has no argument spec. Call the role without ``tasks_from``.
 minor_changes:
+  - The variable ``swarm_exclusive`` is the default of ``services_exclusive``, ``networks_exclusive`` and ``attachments_exclusive``.
   - Each role prints the steps that it applies, with their impact.

@@ -18,6 +18,9 @@
   hosts: swarm
   become: true
   gather_facts: false
+  vars:
+    swarm_prune_follows: true
   roles:
     - shop
     - metrics
+    - meshwork.swarm.prune

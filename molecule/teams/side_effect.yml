@@ -8,6 +8,7 @@
   gather_facts: false
   vars:
     swarm_allow_interruption: true
+    swarm_prune_follows: true
   roles:
     - role: metrics
       metrics_publish_mode: ingress
@@ -16,3 +17,4 @@
       shop_publish_mode: host
       shop_endpoint_mode: dnsrr
       shop_backends: []
+    - meshwork.swarm.prune

@@ -16,8 +16,12 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.loaded_limits import loaded_limit_problems
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import call_problems, find_skipping, inventory_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import (
+    begin_call,
+    call_problems,
+    find_skipping,
+    inventory_warnings,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal, variable_warnings
@@ -47,7 +51,7 @@ class ActionModule(ActionBase):
             problems = [*run.site.problems, *problems]
         if what is compare_for_role:
             warnings += inventory_warnings(run)
-            problems += loaded_limit_problems(self._task, run, result.get("hosts", {}).get("manager") or run.host)
+            problems += begin_call(self._task, run, result.get("hosts", {}).get("manager") or run.host)
         if what in (compare_for_role, compare_reports):
             result.update(find_skipping(variables))
             problems += call_problems(self._task, run, [*run.active, *run.site.groups.hosts])

@@ -24,9 +24,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import with_comparison
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.read_dns import dns_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import isolated_manager
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.exclusive import ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.prune_role.calls import record_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.command_plays import runs_alone
@@ -60,8 +61,6 @@ class ActionModule(ActionBase):
             return self._record(current_run(self, task_vars or {}), path)
         run = planning_run(self, task_vars or {})
         plan = self._with_scope(run, reviews.reviewed_plan(run))
-        if not plan.problems and any(change.action == "create" for change in plan.changes if change.role in ("services", "stacks")):
-            plan = replace(plan, warnings=(*plan.warnings, *dns_warnings(run)))
         blocked, maybe_blocked = blocked_edges(run) if "firewall" in plan.roles else ([], [])
         plan = replace(plan, problems=(*plan.problems, *route_problems(run), *blocked), warnings=(*plan.warnings, *maybe_blocked))
         edge_lines, edge_warnings = announce(run, plan, hosts_in_limit(self._task))
@@ -86,6 +85,8 @@ class ActionModule(ActionBase):
             return refusal(self, [gate.refusal])
         if gate.note:
             Display().display(gate.note, color="green")
+        for role in ROLES:
+            record_role(run, role, run.hosts.manager or run.host)
         unlisted = unlisted_nodes(run)
         leave_out(isolated_manager(run))
         if not includes:

@@ -29,7 +29,7 @@ options:
       - V(join_tokens) and V(unlock_key) are secrets. Read them only in a task with C(no_log).
       - Every host returns V(addresses), V(interfaces), V(local_networks) and V(overlays). Only live managers return the other values.
       - V(secrets), V(configs) and V(stacks) were added in version 1.7.0.
-      - V(_endpoints), V(_data), V(_ports) and V(_releases) are internal.
+      - V(_endpoints), V(_data), V(_owners), V(_ports) and V(_releases) are internal.
     type: list
     elements: str
     choices:
@@ -50,6 +50,7 @@ options:
       - overlays
       - _endpoints
       - _data
+      - _owners
       - _ports
       - _releases
     default: []

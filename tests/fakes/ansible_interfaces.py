@@ -21,14 +21,10 @@ PROBED = {
         "playbook.role:Role._role_vars",
         "playbook.role:Role.get_role_params",
         "playbook.task:Task",
+        "playbook.task:Task._role",
         "utils.vars:load_extra_vars",
         "vars.clean:clean_facts",
         "vars.clean:namespace_facts",
-    ),
-    "find the calls of its roles in the playbooks": (
-        "utils.collection_loader._collection_finder:_get_collection_playbook_path",
-        "playbook.task:Task._role",
-        "playbook.role:Role._from_files",
     ),
     "use the vault passwords": (
         "parsing.vault:VaultSecretsContext",
@@ -65,16 +61,6 @@ PROBED = {
 }
 """Each run stops at its beginning, and says what it cannot do."""
 
-OF_EXCLUSIVE = (
-    "playbook:Playbook",
-    "playbook.block:Block",
-    "playbook.helpers:load_list_of_blocks",
-    "playbook.play:Play._included_path",
-    "playbook.play:Play.compile",
-    "playbook.role_include:IncludeRole",
-    "playbook.role_include:IncludeRole._role_name",
-    "playbook.task_include:TaskInclude",
-)
 OF_VALIDATE = (
     "template:Templar._engine",
     "_internal._templating._marker_behaviors:MarkerBehavior",
@@ -104,4 +90,4 @@ OF_OUTPUT = (
 )
 RUNNING_INVENTORY = "executor.playbook_executor:PlaybookExecutor._inventory"
 
-ALL = [*chain(*PROBED.values()), *OF_EXCLUSIVE, *OF_VALIDATE, *OF_EXEC, *OF_CACHES, *OF_OUTPUT, RUNNING_INVENTORY]
+ALL = [*chain(*PROBED.values()), *OF_VALIDATE, *OF_EXEC, *OF_CACHES, *OF_OUTPUT, RUNNING_INVENTORY]

@@ -47,9 +47,8 @@ def roles(ansible: Ansible, folder: Path, *lists: list[Any], **more: Any) -> Run
         "hosts": "swarm",
         "become": True,
         "gather_facts": False,
-        "vars": {"networks_services_follow": True},
-        "roles": ["meshwork.swarm.networks", "meshwork.swarm.services"],
-        "tasks": [{"ansible.builtin.import_role": {"name": "meshwork.swarm.networks", "tasks_from": "removed"}}],
+        "vars": {"swarm_prune_follows": True},
+        "roles": ["meshwork.swarm.networks", "meshwork.swarm.services", "meshwork.swarm.prune"],
     }
     (folder / "play.yml").write_text(json.dumps([play]))
     # the path is relative to the folder of the playbooks

@@ -16,7 +16,6 @@ pytestmark = [
     pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset"),
 ]
 both = pytest.mark.parametrize("release", [LAST, TREE])
-PLATFORM = {"networks_exclusive": True, "swarm_networks": [{"name": "front"}, {"name": "jobs", "attachable": True}]}
 
 
 def role(name: str, tasks_from: str = "main", **variables: Any) -> dict[str, Any]:
@@ -25,54 +24,6 @@ def role(name: str, tasks_from: str = "main", **variables: Any) -> dict[str, Any
 
 def play(*tasks: Any) -> list[Any]:
     return [{"hosts": "swarm", "tasks": list(tasks)}]
-
-
-def networks(stage: Stage) -> set[str]:
-    return {network["Name"] for network in stage.swarm.engines["node1"].get("/networks")}
-
-
-def remove_the_old_network_of_a_team(stage: Stage) -> tuple[Ended, set[str]]:
-    own = [{"name": "app"}, {"name": "old", "state": "absent"}]
-    with stage.hosts():
-        stage.prepare("site", PLATFORM)
-        first = role("networks", networks_list=own, networks_exclusive=False, networks_services_follow=True)
-        return stage.play(play(first, role("services"), role("networks", "removed", networks_list=own)), PLATFORM), networks(stage)
-
-
-@both
-def test_removed_removes_only_the_absent_networks(release: str) -> None:
-    ended, left = play_scenario(release, remove_the_old_network_of_a_team)
-
-    assert ended.returncode == 0, ended.output
-    assert {"app", "front", "jobs"} <= left
-
-
-def call_removed_with_an_empty_list(stage: Stage) -> set[str]:
-    with stage.hosts():
-        stage.prepare("site", PLATFORM)
-        stage.play(play(role("services"), role("networks", "removed")), {"networks_exclusive": True})
-        return networks(stage)
-
-
-@both
-def test_an_empty_list_removes_no_network(release: str) -> None:
-    assert {"front", "jobs"} <= play_scenario(release, call_removed_with_an_empty_list)
-
-
-def remove_what_an_exclusive_call_has_deferred(stage: Stage) -> tuple[Ended, set[str]]:
-    web = {"name": "web", "image": "web:1"}
-    with stage.hosts():
-        stage.prepare("site", {**PLATFORM, "swarm_services": [{**web, "networks": ["jobs"]}]})
-        first = role("networks", networks_list=[{"name": "front"}], networks_exclusive=True, networks_services_follow=True)
-        # the first `removed` is that of another team, and comes too early
-        tasks = play(first, role("networks", "removed"), role("services"), role("networks", "removed"))
-        return stage.play(tasks, {"swarm_services": [{**web, "networks": ["front"]}]}), networks(stage)
-
-
-def test_removed_removes_what_an_exclusive_call_has_deferred() -> None:
-    ended, left = play_scenario(TREE, remove_what_an_exclusive_call_has_deferred)
-
-    assert (ended.returncode, left & {"front", "jobs"}) == (0, {"front"}), ended.output
 
 
 def maintain_a_node_that_does_not_reach_its_own_port(stage: Stage) -> tuple[Ended, str]:

@@ -14,7 +14,7 @@ from typing import Any
 
 PREFIX = "swarm_"
 MAX_LISTED = 8
-COMMON = ("wait_timeout", "allow_interruption")
+COMMON = ("wait_timeout", "allow_interruption", "exclusive")
 """Each variable of a role with such an ending takes its default from swarm_ENDING."""
 OURS = {
     # Compose and the docker CLI
@@ -133,6 +133,7 @@ FORMER = {
     "firewall_guard": "firewall_block_others",
     "firewall_output_guard": "firewall_block_local_vxlan",
     "networks_allow_encrypted_apart": "networks_skip_encryption_check",
+    "networks_services_follow": "swarm_prune_follows",
     "networks_wanted": "networks_list",
     "readdress_allow_encrypted_apart": "readdress_allow_unencrypted",
     "recover_host": "recover_node",

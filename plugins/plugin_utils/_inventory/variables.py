@@ -56,7 +56,7 @@ GUESSES = {
     "swarm_backups": "volume_backups",
     "swarm_checks": "health_checks healthchecks",
     "swarm_floating_addresses": "floating_ip floating_ips virtual_ips",
-    "services_exclusive": "exclusive prune_services",
+    "swarm_exclusive": "prune_services",
     "engine_version": "docker_version",
 }
 """The guesses without their prefix, by what they mean."""
@@ -105,6 +105,8 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_require_answer": {"type": "bool"},
     "swarm_wait_timeout": {"type": "int"},
     "swarm_allow_interruption": {"type": "bool"},
+    "swarm_exclusive": {"type": "bool"},
+    "swarm_prune_follows": {"type": "bool"},
     "swarm_progress": {"type": "bool"},
     "swarm_task_logs": {"type": "bool"},
     "swarm_ignored_variables": {"type": "list", "elements": "str"},

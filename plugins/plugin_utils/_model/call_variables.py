@@ -17,7 +17,7 @@ from .run import SWARM_ROLES
 from .site import OF_MANAGER, used_variables
 from .variables import OF_INVENTORY, Variables, role_variables
 
-FOR_DEPLOY = (*OF_MANAGER, "swarm_checks", "swarm_job_notifications", "swarm_wait_timeout")
+FOR_DEPLOY = (*OF_MANAGER, "swarm_checks", "swarm_job_notifications", "swarm_wait_timeout", "swarm_exclusive", "swarm_prune_follows")
 OF_HOST = ("ansible_", LIVE_MANAGER_INFO.name, "networks_local")
 
 

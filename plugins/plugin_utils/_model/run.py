@@ -23,6 +23,10 @@ SWARM_ROLES = ("ingress", "networks", "services", "stacks")
 """These roles change the swarm through a live manager, also if their play has none."""
 
 
+PRUNE = "prune"
+"""The last role of a user's plays. It calls other roles for what they have left to it."""
+
+
 @dataclass(frozen=True)
 class Hosts:
     """What follows from all hosts. One task compares them, so that the task of a host never looks at the others.
@@ -92,19 +96,6 @@ class OwnPlay:
 
 
 @dataclass(frozen=True)
-class Declared:
-    """The services or networks of all roles of a run.
-
-    `unknown` says for a team why its names are not all known, with the fix. None stands for any team.
-    """
-
-    names: Collection[str] = ()
-    unknown: Mapping[str | None, str] = field(default_factory=dict)
-    has_gaps: bool = False
-    """Whether Ansible does not apply a file that can have more entries. The file has its own warning."""
-
-
-@dataclass(frozen=True)
 class Run:
     """One task on one host. `host` is the one on which its module runs.
 
@@ -130,8 +121,9 @@ class Run:
     """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
     selection: Mapping[str, Any] = field(default_factory=dict)
     own_play: OwnPlay | None = None
-    declared: Callable[[str], Declared] = lambda _role: Declared()
-    """Returns the entries of all calls of a role."""
+    declared: Callable[[str], Any] = lambda _role: type("Declared", (), {"names": ()})
+    has_own_plays: Callable[[], bool] = lambda: False
+    """Returns whether the command line also has plays of the user."""
 
     @property
     def own(self) -> Variables:

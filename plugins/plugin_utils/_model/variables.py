@@ -100,6 +100,7 @@ class Variables:
     """
 
     swarm_images: Json | None
+    swarm_prune_follows: bool | None
     swarm_host_local_networks: list[Json] | None
     live_manager_gather: list[str] | None
     live_manager_needs: list[str]
@@ -146,7 +147,6 @@ class Variables:
     networks_list: list[Json]
     networks_local: list[Json]
     networks_exclusive: bool
-    networks_services_follow: bool
     networks_skip_encryption_check: bool
     services_list: list[Json]
     services_secrets: list[Json]
@@ -176,6 +176,10 @@ class Variables:
             if name not in VARIABLES and name not in role_variables():
                 raise AttributeError(name)
             return self.value(name)
+
+    @property
+    def networks_services_follow(self) -> bool:
+        return bool(self.swarm_prune_follows)
 
     @property
     def problems(self) -> list[str]:

@@ -16,7 +16,8 @@ from ...module_utils._cluster.membership.apply_manager import ASSUMED
 from .._inventory.source import located, where
 from .._inventory.variables import locate
 from .._model.run import Run
-from .._roles import exclusive
+from .._roles.checks_role.unknown_services import check_problems
+from .._roles.exclusive import exclusive_problems
 from .._roles.host_role.bridges import bridge_warnings
 from .._roles.host_role.tasks import mtu_warnings
 from .._runtime.messages import with_variables
@@ -60,8 +61,7 @@ def requested_plans(run: Run) -> HostPlans:
     for phase in PHASES:
         if phase.module and selected(run, phase) and (acts or not phase.manager):
             found.problems += phase.options.problems(run)
-            if phase.name in exclusive.ROLES:
-                found.warnings += exclusive.exclusive_warnings(run, phase.name)
+            found.problems += exclusive_problems(run, phase.name)
             for entry in _entries(run, phase, found):
                 found.entries.append(entry)
                 found.phases[entry["name"]] = phase.name
@@ -69,6 +69,7 @@ def requested_plans(run: Run) -> HostPlans:
     if not run.selection:
         run.site.parse_all(run.host, is_acting=run.host == run.hosts.manager)
     if acts:
+        found.problems += check_problems(run)
         found.warnings += entry_warnings(run)
     found.problems = [with_variables(problem, run.own.source) for problem in found.problems]
     found.problems += run.site.problems

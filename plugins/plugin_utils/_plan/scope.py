@@ -18,8 +18,6 @@ from .phases import PHASES
 
 AREAS = tuple(dict.fromkeys(phase.role for phase in PHASES if phase.role != "live_manager"))
 TAGS = tuple(sorted((*AREAS, "preflight")))
-OF_MOLECULE = ("notest", "molecule-notest", "molecule-idempotence-notest")
-"""Molecule skips these tags in each playbook."""
 OF_ANSIBLE = ("all", "always", "never", "tagged", "untagged")
 NEED_MANAGER = ("ingress", "services", "stacks")
 """These areas have nothing on a host."""

@@ -13,7 +13,6 @@ from .._model.facts import stack_files
 from .._model.run import Run
 from .._model.without_effect import variables_without_effect
 from .._results.objects import STACKS_HOSTS
-from .._roles.checks_role.answers import plan_warnings
 from .._roles.firewall_role.hidden_clients import client_warnings
 from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
@@ -26,14 +25,13 @@ from .scope import kept_peers
 
 def entry_warnings(run: Run) -> Iterator[str]:
     """Yield the warnings about the objects of the swarm. The task that plans them on the manager has parsed their entries."""
-    yield from plan_warnings(run)
     yield from backup_warnings(run)
     yield from omitted_timers(run)
 
 
 def site_warnings(run: Run) -> Iterator[str]:
     """Yield the warnings that need the reports or the plans of all hosts."""
-    results, manager = host_results(run), run.hosts.manager
+    results = host_results(run)
     plans = [plan for result in results.values() for plan in result["plans"].values()]
     for result in results.values():
         yield from result["notes"]

@@ -34,6 +34,15 @@ class Networks(Registered, total=False):
 NETWORKS_RESULT = Result("networks_result", Networks)
 
 
+class Owners(Registered, total=False):
+    """Who has created the services and the networks of the swarm."""
+
+    _owners: list[Json]
+
+
+PRUNE_INFO = Result("__prune_info", Owners)
+
+
 class StoppedUsers(Registered, total=False):
     """The stopped services that did not run before."""
 

@@ -33,7 +33,7 @@ class Key(NamedTuple):
         return f"{self.description}{impact}, on {places_text(self.where, 0)}"
 
 
-def parse_plan(text: str, where: str) -> Json:
+def parse_plan(text: str | bytes, where: str) -> Json:
     """Return a plan of this or of an earlier version. Raises SwarmError."""
     try:
         document = json.loads(text)

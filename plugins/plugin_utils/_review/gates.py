@@ -73,20 +73,19 @@ def read_review(run: Run, path: str) -> Review:
     if _real(file) in map(_real, (review.path, review.markdown_path)):
         raise SwarmError(f"site_approved_plan: the new plan would overwrite {file}, and then count as approved. Write it to another file.")
     try:
-        text = _read_json_text(file)
+        content = _read_plan(file)
     except OSError as error:
         raise SwarmError(f"site_approved_plan: cannot read {file}: {error.strerror}.") from None
-    return replace(review, approved_path=file, approved=parse_plan(text, f"site_approved_plan: {file}"))
+    return replace(review, approved_path=file, approved=parse_plan(content, f"site_approved_plan: {file}"))
 
 
-def _read_json_text(path: str) -> str:
-    """Read a file of JSON. Editors add a byte order mark, and PowerShell writes UTF-16. Raises OSError or SwarmError."""
+def _read_plan(path: str) -> bytes:
+    """Return the content of a saved plan. Raises OSError or SwarmError."""
     with Path(path).expanduser().open("rb") as file:
         content = file.read(MAX_PLAN_MIB * 2**20 + 1)
     if len(content) > MAX_PLAN_MIB * 2**20:
         raise OSError(errno.EFBIG, f"The file is larger than {MAX_PLAN_MIB} MiB. Use the file that site_plan_path has written")
-    content = plain_content(content, f"site_approved_plan: {path}")
-    return content.decode(json.detect_encoding(content), "replace").removesuffix("\x1a")
+    return plain_content(content, f"site_approved_plan: {path}")
 
 
 def _misspelled(raw: Mapping[str, object]) -> Iterator[str]:
@@ -173,7 +172,7 @@ def record_applied(path: str) -> None:
         # a pipe has passed the plan on
         return
     try:
-        document = json.loads(_read_json_text(path))
+        document = json.loads(_read_plan(path))
     except (OSError, ValueError) as error:
         raise SwarmError(f"The plan was applied, but {path} cannot be read to record this: {error}.") from None
     _write_json(path, document, APPLIED)

@@ -36,6 +36,11 @@ def our_playbook(play: Mapping[str, Any]) -> str:
     return name.removeprefix(COLLECTION) if name.startswith(COLLECTION) else ""
 
 
+def has_own_plays(loader: Any) -> bool:
+    """Return whether the run has anything but our playbooks."""
+    return not all(map(our_playbook, command_plays(loader)))
+
+
 def runs_alone(loader: Any) -> bool:
     """Return whether one of our playbooks is the whole run, so that the command line is meant for it."""
     plays = command_plays(loader)

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from functools import cache, partial
 from typing import Any
 
@@ -15,14 +16,16 @@ from ansible.template import Templar
 
 from ...module_utils._base.core.table import Json
 from .._model.call_variables import hidden_entries
-from .._model.run import SWARM_ROLES, OwnPlay, Run
+from .._model.run import PRUNE, SWARM_ROLES, OwnPlay, Run
 from .._model.tasks import ModuleTask
 from .._model.without_effect import variables_without_effect
 from .._plan.phases import PHASES
 from .._results.common import LIVE_MANAGER_HOSTS
-from .._roles import exclusive
+from .._roles.exclusive import exclusive_problems
+from .._roles.prune_role.calls import record_role
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
 from .._runtime.output import in_our_playbook
+from .loaded_limits import loaded_limit_problems
 from .unknown_names import name_problems
 
 CALL_FACT = "__live_manager_entered"
@@ -62,24 +65,30 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
         return None
     limit = hosts_in_limit(task) if variables.get("ansible_limit") else None
     runs_role = cache(partial(meets_conditions, task, variables=variables))
-    return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
+    # a role behaves the same if the role prune calls it
+    role = next((role for role in reversed(roles) if role not in (PRUNE, "live_manager")), roles[-1]) if PRUNE in roles else roles[-1]
+    return OwnPlay(role, variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
 
 
 def play_warnings(run: Run, declared: ModuleTask[Any]) -> list[str]:
-    """Return a warning for each input that a role does not use."""
+    """Return a warning if `--limit` keeps a role from its work. It can be meant for other roles of the play."""
     play = run.own_play
-    if not play:
-        return []
-    warnings = []
     phase = next((phase.name for phase in PHASES if phase.options is declared), "")
-    if run.changes_swarm:
-        if phase in exclusive.ROLES:
-            warnings += exclusive.exclusive_warnings(run, phase)
-    elif phase in SWARM_ROLES and not any(map(play.allows, run.site.groups.managers)):
-        warnings.append(
-            f"No manager is in this run, so the swarm itself does not change. To change it, add {run.hosts.manager} to --limit."
-        )
-    return warnings
+    if not play or run.changes_swarm or phase not in SWARM_ROLES or any(map(play.allows, run.site.groups.managers)):
+        return []
+    return [f"No manager is in this run, so the swarm itself does not change. To change it, add {run.hosts.manager} to --limit."]
+
+
+def begin_call(task: Any, run: Run, manager: str) -> list[str]:
+    """Record the call of a role for the role prune. Return why it must not run."""
+    if not run.own_play or run.with_plan:
+        return []
+    role = run.own_play.role
+    record_role(run, role, manager)
+    problems = loaded_limit_problems(task, run, manager)
+    for host in run.active if role == "attachments" else [manager]:
+        problems += exclusive_problems(replace(run, host=host), role)
+    return problems
 
 
 def call_problems(task: Any, run: Run, hosts: Iterable[str]) -> list[str]:
@@ -109,7 +118,7 @@ def _conditions(task: Any) -> list[Any]:
     conditions: list[Any] = []
     include = task.get_first_parent_include()
     while include is not None:
-        if role_of(include)[0].startswith(COLLECTION):
+        if role_of(include).startswith(COLLECTION):
             # of our own includes, only the outermost has the user's conditions
             conditions = []
         conditions = [*include.when, *conditions]

@@ -27,9 +27,9 @@ from .._review.gates import compared_kinds
 from .._roles.checks_role.early_checks import baseline_option, keep_baseline
 from .._roles.live_manager_role.tasks import compare_reports, read_membership
 from .._runtime.ansible_internals import without_log
+from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.output import warn_once
-from .._runtime.role_calls import playbooks_of_user
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .module_runs import DEPLOY
 from .task import current_run, refusal
@@ -151,7 +151,7 @@ def plan_objects(action: Any, variables: Json) -> Json:
     The playbook site then reads and plans on one manager, as a deploy does.
     """
     # a later play of the user can need the reports of all hosts
-    if any(playbooks_of_user()):
+    if has_own_plays(action._loader):
         return {}
     # the plan of all hosts reports an error
     with suppress(SwarmError):

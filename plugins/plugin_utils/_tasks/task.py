@@ -26,20 +26,21 @@ from .._plan.scope import with_play_tags
 from .._results.common import SITE_DRAINS
 from .._review.gates import GUARDS
 from .._roles.engine_role.restarts import planned_drains
+from .._roles.prune_role.calls import record_module
 from .._roles.services_role.jobs import missing_timers
 from .._roles.stacks_role.last_deploy import with_last_deploy
 from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin
+from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, readable, remember, warn_once
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
-from .declared import find_declared, keep_unread_entries, record_entries
 from .own_entries import with_only_own_entries
 from .own_play import call_problems, our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
-from .whole_inventory import module_refusal, role_refusal
+from .whole_inventory import keep_unread_entries, module_refusal, role_refusal
 
 PHASE = "_phase"
 WITH_SERIAL = (
@@ -106,7 +107,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         return templars[host]
 
     play_tags = action._task.get_play().tags
-    run: Run = Run(
+    run = Run(
         site=Site(variables["groups"], variables_of, caller),
         host=action._task.delegate_to or caller,
         targeted=targeted,
@@ -119,7 +120,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         planning=planning,
         caller=caller,
         own_play=play,
-        declared=functools.cache(lambda role: find_declared(action, run, role)),
+        has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
     )
     return with_only_own_entries(action._task, limited(with_last_deploy(run)))
 
@@ -180,7 +181,6 @@ def with_phase(run_module: ActionRun) -> ActionRun:
     @functools.wraps(run_module)
     def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
         def execute() -> Json:
-            record_entries(action._task.action.rpartition(".")[2], action._task.args)
             return run_or_plan(action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
 
         if incomplete := role_refusal(task_vars or {}):
@@ -204,6 +204,7 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
         action._task.check_mode = True
     if not is_ours(variables):
         keep_unread_entries(action, variables)
+        record_module(action._task.action.rpartition(".")[2], action._task.args)
     result = gate.judge(execute())
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)

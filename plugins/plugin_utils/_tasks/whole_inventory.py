@@ -14,10 +14,15 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible.module_utils.parsing.convert_bool import boolean
+
 from ...module_utils._base.core.errors import SwarmError
 from .._inventory.playbooks import PLAYBOOKS
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.read_unused import syntax_errors
+from .._model.variables import Variables
+from .._model.without_effect import inventory_gaps, unread_limits
+from .._roles.exclusive import ROLES
 from .._runtime.loaded_inventory import inventory_of_play, inventory_of_task
 from .._runtime.output import in_our_playbook, is_ours, recall, remember, warn
 from .own_play import our_roles
@@ -60,6 +65,24 @@ def module_refusal(variables: dict[str, Any], module: str) -> str:
     if is_ours(variables) or module.rpartition(".")[2] in READING_MODULES:
         return ""
     return _refusal(variables, f"The module {module} has not made these changes:")
+
+
+def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
+    """Keep the module of a user's task from removing what is, or can be, in a file that Ansible does not apply."""
+    module, options = action._task.action.rpartition(".")[2], action._task.args
+    removes_limits = module == "firewall" and options.get("published") is not None
+    removes_objects = module in (*ROLES, "secrets", "configs") and boolean(options.get("exclusive"), strict=False)
+    if not (removes_limits or removes_objects):
+        return
+    own = Variables(variables, action._templar.template)
+    gaps = inventory_gaps(own)
+    for gap in gaps:
+        warn(gap.message)
+    if gaps and removes_limits:
+        options["_leaving"] = unread_limits(own)
+    elif gaps:
+        options["exclusive"] = False
+        options.pop("exclusive_team", None)
 
 
 def _refusal(variables: Mapping[str, Any], result: str) -> str:

@@ -3,6 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
-attachments_exclusive: false
+attachments_exclusive: "{{ swarm_exclusive | default(false) }}"
 attachments_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 attachments_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

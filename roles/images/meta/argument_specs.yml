@@ -51,7 +51,3 @@ argument_specs:
         description: How long the role waits for the next progress of a pull or a load, in seconds.
         type: int
         default: 300
-  references:
-    short_description: Resolve the images of services and stacks, without a change of the hosts
-    description:
-      - Sets C(images_references). It has the options of the entry point C(main).

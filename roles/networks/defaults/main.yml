@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
-networks_exclusive: false
+networks_exclusive: "{{ swarm_exclusive | default(false) }}"
 networks_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
-networks_services_follow: false
 networks_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 networks_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

@@ -25,7 +25,8 @@ argument_specs:
         default: []
       networks_exclusive:
         description:
-          - Remove networks that this collection created and that are not in the list.
+          - Remove networks that this collection created and that have no entry.
+          - In your own play, the role P(meshwork.swarm.prune#role) does this. The default is C(swarm_exclusive).
           - Local networks need C(state=absent). A network with C(config_from) is removed with its config-only network.
           - If the list is empty or misspelled, the role fails and removes nothing. To remove all networks, list each one with C(state=absent).
         type: bool
@@ -35,12 +36,6 @@ argument_specs:
         type: bool
         default: false
         version_added: 1.9.0
-      networks_services_follow:
-        description:
-          - Whether the role P(meshwork.swarm.services#role) runs later in the same play. A network with C(state=absent) then stays
-            until that role has disconnected its services, and so does its config-only network. To remove them, run this role again with C(tasks_from=removed).
-        type: bool
-        default: false
       networks_skip_encryption_check:
         description:
           - Create encrypted networks even if hosts have a separate address for container traffic.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
-services_exclusive: false
+services_exclusive: "{{ swarm_exclusive | default(false) }}"
 services_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 services_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 services_supersede_updates: false

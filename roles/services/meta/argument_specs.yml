@@ -16,7 +16,8 @@ argument_specs:
         default: []
       services_exclusive:
         description:
-          - Remove services that the collection created and that are not in the list. Those of other roles in the same run stay.
+          - Remove services that the collection created and that have no entry.
+          - In your own play, the role P(meshwork.swarm.prune#role) does this. The default is C(swarm_exclusive).
           - If the list is empty or misspelled, the role fails and removes nothing. To remove all services, list each of them with C(state=absent).
         type: bool
         default: false

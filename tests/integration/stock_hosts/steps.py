@@ -139,7 +139,7 @@ def diagnose(swarm: Swarm, variables: Json) -> Iterator[str]:
 
 def remove_last(swarm: Swarm, variables: Json) -> Iterator[str]:
     """A network must be unused before it goes, and ESP stays open until the next run."""
-    yield from swarm.roles({**variables, "networks_exclusive": True}, "services", "networks")
+    yield from swarm.roles({**variables, "networks_exclusive": True, "swarm_prune_follows": True}, "services", "networks", "prune")
     yield from swarm.roles(variables, "firewall")
     if swarm.machines.shell(swarm.machines.manager, f"docker network ls --quiet --filter name={BACK['name']}"):
         yield "the encrypted network still exists"

@@ -37,22 +37,6 @@ from fakes.changed_ansible import code_without, take_away
 CHECKOUT = Path(__file__).resolve().parents[3]
 COLLECTIONS = CHECKOUT / ".build/collections"
 CHANGED = {"changed": True}
-SEARCH_WITHOUT_EACH = """
-from ansible.plugins.action import ActionBase
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import UnsupportedAnsible
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.role_calls import other_calls
-
-class ActionModule(ActionBase):
-    def run(self, tmp=None, task_vars=None):
-        assert other_calls(self._task, "services", ["a"]).unread == []
-        with pytest.MonkeyPatch.context() as patch:
-            take_away(patch, task_vars["item"])
-            try:
-                other_calls(self._task, "services", ["a"])
-            except UnsupportedAnsible as error:
-                return {"msg": str(error)}
-        return {}
-"""
 
 
 @pytest.fixture(autouse=True)
@@ -107,18 +91,6 @@ def test_no_task_runs_if_a_cache_no_longer_holds_the_variables(monkeypatch, owne
 def test_no_task_runs_if_a_method_works_differently(monkeypatch, owner, name, method, purpose):
     monkeypatch.setattr(owner, name, method)
     assert_stops(purpose)
-
-
-def test_exclusive_does_not_take_unreadable_playbooks_for_empty(ansible, tmp_path):
-    (tmp_path / "ansible_collections").symlink_to(COLLECTIONS / "ansible_collections")
-    (tmp_path / "roles/own").mkdir(parents=True)
-    (tmp_path / "action_plugins").mkdir()
-    (tmp_path / "action_plugins/search.py").write_text(code_without() + SEARCH_WITHOUT_EACH)
-    (tmp_path / "more.yml").write_text("- include_role: {name: own}")
-    tasks = [{"search": {}, "loop": interfaces.OF_EXCLUSIVE}, {"include_tasks": "more.yml"}]
-    (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "a", "gather_facts": False, "tasks": tasks}]))
-    ended = ansible.play(["-i", "a,", "-c", "local", "-v", "play.yml"], tmp_path)
-    assert ended.output.count("cannot find the calls of its roles") == len(interfaces.OF_EXCLUSIVE), ended.output
 
 
 @pytest.mark.parametrize("name", interfaces.OF_VALIDATE)

@@ -10,11 +10,13 @@ import pytest
 
 from ..validate.validating import write
 from .test_own_plays import ONE, SERVICES, entries, in_project, options_of, playbook  # noqa: F401
+from .test_prune import owner, removed
 
 PLAY = {
-    "vars": {"swarm_services": entries("shop"), "swarm_published": [], "services_exclusive": True},
-    "roles": [SERVICES, "meshwork.swarm.firewall"],
+    "vars": {"swarm_services": entries("shop"), "swarm_published": [], "services_exclusive": True, "swarm_prune_follows": True},
+    "roles": [SERVICES, "meshwork.swarm.firewall", "meshwork.swarm.prune"],
 }
+OWNERS = {"_owners": [owner("service", "blog")]}
 
 
 @pytest.fixture
@@ -29,10 +31,10 @@ def folder(tmp_path, in_project):  # noqa: F811
 )
 def test_a_run_in_doubt_warns_once_and_removes_nothing(play, folder, name, text):
     write({"teams/.gitkeep": "", name: text})
-    done = play(playbook(PLAY), ONE, "-i", "teams")
-    assert not options_of(done)[0]["exclusive"]
+    done = play(playbook(PLAY), ONE, "-i", "teams", listing=OWNERS)
+    assert removed(done) == []
     assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
-    assert done.text.count("inventory_ignore_patterns") == done.text.count("removes nothing") == 1
+    assert done.text.count("inventory_ignore_patterns") == done.text.count("prune removes nothing") == 1
 
 
 def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, folder):
@@ -49,8 +51,8 @@ def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, 
 
 def test_nothing_is_removed_while_the_target_of_a_link_is_missing(play, folder):
     (folder / "all.yml").symlink_to("../shared/apps.yml")
-    done = play(playbook(PLAY), ONE)
-    assert not options_of(done)[0]["exclusive"]
+    done = play(playbook(PLAY), ONE, listing=OWNERS)
+    assert removed(done) == []
     assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
     assert "group_vars/all.yml: the target of this link is missing" in done.text
 

@@ -74,3 +74,10 @@ def test_a_playbook_refuses_an_unknown_variable_that_it_needs(play, name, variab
     done = play(name, hosts, **({"service": "web"} if name == "service" else {}))
     assert (done.returncode, done.changes) == (2, []), done.output
     assert f"{variable}: unknown variable." in done.text
+
+
+def test_a_change_of_the_swarm_notifies_the_first_host(play):
+    tasks = [{"notify": "warm", "import_role": {"name": SERVICES}}]
+    own = {"hosts": "w1,m1", "tasks": tasks, "handlers": [{"name": "warm", "debug": {"msg": "warm on {{ inventory_hostname }}"}}]}
+    done = play(playbook(own), {**SITE, "w1": Node()})
+    assert (done.returncode, "warm on w1" in done.text, "warm on m1" in done.text) == (0, True, False), done.output

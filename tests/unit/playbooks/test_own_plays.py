@@ -60,12 +60,10 @@ def deployed(done: Played) -> list[str]:
     return [entry["name"] for options in options_of(done) for entry in options["services"]]
 
 
-def test_a_play_of_workers_deploys_what_only_they_have_and_removes_nothing(play: Play) -> None:
-    tasks = [{"set_fact": {"swarm_services": entries("web")}}, include(SERVICES, services_exclusive=True)]
+def test_a_play_of_workers_deploys_what_only_they_have(play: Play) -> None:
+    tasks = [{"set_fact": {"swarm_services": entries("web")}}, include(SERVICES)]
     done = play(playbook({"hosts": "w1", "tasks": tasks}), HOSTS)
     assert (deployed(done), done.changes) == (["web"], [("m1", "services")])
-    assert not done.of("services")["m1"]["exclusive"]
-    assert "services_exclusive removes nothing, because a play without a manager" in done.text
 
 
 def test_a_limit_without_a_manager_is_reported(play: Play) -> None:
@@ -101,34 +99,6 @@ def test_each_application_role_brings_its_services(play: Play) -> None:
     done = play(playbook({"roles": [*dependent, wiki, chat]}), ONE)
     assert deployed(done) == ["shop", "blog", "wiki", "chat"]
     assert "WARNING" not in done.output
-
-
-def test_exclusive_keeps_the_services_of_earlier_and_later_calls(play: Play) -> None:
-    write("roles/app/tasks/deploy.yml", [include(SERVICES, swarm_services=entries("{{ item }}"))])
-    app = role("app", tasks=[{"include_tasks": "deploy.yml"}])
-    first = {
-        "pre_tasks": [{SERVICES: {"services": entries("module")}, "tags": ["shop"]}],
-        "roles": [
-            {"role": SERVICES, "services_exclusive": True, "services_list": entries("shop"), "tags": ["shop"]},
-            role("blog", meta={"dependencies": [SERVICES]}, defaults={"swarm_services": entries("blog")}),
-        ],
-    }
-    later = {"tasks": [{**include(app), "loop": ["wiki", "chat"]}]}
-    later["tasks"] += [{"include_vars": write("mail.yml", {"swarm_services": entries("mail")})}, include(SERVICES)]
-    later["tasks"] += [{"set_fact": {"swarm_services": entries("news")}}, include(SERVICES)]
-    other_swarm = {"hosts": "localhost", "tasks": [include(SERVICES, swarm_services=entries("other"))]}
-    _module, shop = options_of(play(playbook(first, later, other_swarm), ONE, "--tags", "shop"))
-    assert (shop["exclusive"], shop["_declared"]) == (True, ["blog", "chat", "mail", "module", "news", "wiki"])
-
-
-@pytest.mark.parametrize(("of_later", "removes"), [({}, False), ({"services_exclusive_team": "blog"}, True)])
-def test_only_another_team_is_exclusive_while_later_names_are_unknown(play: Play, of_later: Any, removes: bool) -> None:
-    call = {"role": SERVICES, "services_exclusive": True, "services_list": entries("shop")}
-    calls = [call, *({**call, "services_exclusive_team": team} for team in ("blog", "shop"))]
-    later = {**include(SERVICES, swarm_services="{{ found.json }}", **of_later), "when": False}
-    done = play(playbook({"roles": calls, "tasks": [later]}), ONE)
-    assert [options["exclusive"] for options in options_of(done)] == [False, False, removes]
-    assert "the names in another call of the role services are not known yet" in done.text
 
 
 def test_the_job_in_a_compose_file_of_a_role_gets_its_timer_on_each_manager_that_answers(play: Play) -> None:

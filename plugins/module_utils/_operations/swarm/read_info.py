@@ -38,6 +38,7 @@ OVERLAYS = "overlays"
 DATA = "_data"
 PORTS = "_ports"
 RELEASES = "_releases"
+OWNERS = "_owners"
 
 
 def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -89,6 +90,10 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         from .read_objects import read_releases
 
         cluster[RELEASES] = read_releases(engine, details="services" in gather)
+    if OWNERS in gather and cluster["membership"]["live_manager"]:
+        from .read_owners import read_owners
+
+        cluster[OWNERS] = list(read_owners(engine, ("services", "networks")))
     if ClusterContext.of(params).sources and engine.on_this_host:
         host["_machine"] = read_machine(engine, ClusterContext.of(params).sources)
     mask_in_output([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
@@ -110,7 +115,7 @@ def info_options() -> dict[str, Any]:
         "gather": {
             "type": "list",
             "elements": "str",
-            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA, PORTS, RELEASES],
+            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA, PORTS, RELEASES, OWNERS],
             "default": [],
         },
         "reference_clock": {"type": "float"},

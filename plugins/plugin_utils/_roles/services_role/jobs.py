@@ -55,7 +55,6 @@ def install_job_timers(run: Run) -> Json | None:
     exclusive: Json = {"exclusive": False}
     if run.selects("services"):
         exclusive = exclusive_options(replace(run, host=run.hosts.manager or run.host), "services")
-    unchanged += exclusive.pop("_declared", ())
     return {
         "schedules": scheduled,
         "unscheduled": sorted({service["name"] for service in services}.difference(scheduled, unchanged)),

@@ -19,7 +19,7 @@ from ..._results.objects import CHECKS_NOTES, CONTENTS, IMAGES_REFERENCES
 from ..._runtime.this_run import COMMON_TIMEOUT
 from ..checks_role.answers import compares, requires_answer, role_services, service_checks
 from ..entries import names, present
-from ..exclusive import exclusive_options
+from ..exclusive import exclusive_options, is_exclusive
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
@@ -75,7 +75,7 @@ def planned_objects(run: Run) -> Json:
 def services_options(run: Run) -> Json | None:
     """Return the services of the inventory."""
     own = run.own
-    if not (own.services_list or own.services_exclusive):
+    if not (own.services_list or is_exclusive(run, "services")):
         return None
     newest = {}
     for kind in USERS:

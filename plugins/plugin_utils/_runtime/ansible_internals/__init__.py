@@ -18,11 +18,10 @@ from .inventory import hosts_in_limit, inventory_behind, inventory_of, inventory
 from .kept_warnings import revise_warnings, task_warnings, warning_text
 from .module_runs import discard_output, modules_run_by, without_connection_output, without_log
 from .packed_modules import keep_packed_modules
-from .playbooks import imported_folder, included_blocks, kind_of, load_plays, playbook_path, reads_playbooks, role_blocks, role_of
 from .probes import require_safeguards
 from .short_output import handles_failure, short_error, without_origin
 from .templates import Unresolved, read_locked_files_as_empty, with_replacements
-from .variables import COLLECTION, Call, call_of, extra_variables, has_quotes, host_variables, with_gathered_facts, words_of
+from .variables import COLLECTION, Call, call_of, extra_variables, has_quotes, host_variables, role_of, with_gathered_facts, words_of
 from .vault_values import decrypted, encrypted, has_ciphertext, has_vault_password, loaded_variables, origin
 
 __all__ = [
@@ -41,25 +40,18 @@ __all__ = [
     "has_vault_password",
     "host_variables",
     "hosts_in_limit",
-    "imported_folder",
-    "included_blocks",
     "inventory_behind",
     "inventory_of",
     "inventory_variables",
     "keep_packed_modules",
-    "kind_of",
-    "load_plays",
     "loaded_variables",
     "loader_of",
     "modules_run_by",
     "origin",
     "parsed_sources",
-    "playbook_path",
     "read_locked_files_as_empty",
-    "reads_playbooks",
     "require_safeguards",
     "revise_warnings",
-    "role_blocks",
     "role_of",
     "running_inventory",
     "short_error",

@@ -13,14 +13,12 @@ from ansible import constants
 from .inventory import probe_inventory
 from .kept_warnings import probe_warnings
 from .module_runs import probe_actions, probe_fork, probe_logs
-from .playbooks import probe_playbooks
 from .variables import probe_variables
 from .vault_values import probe_passwords, probe_values
 
 PROBES = (
     probe_inventory,
     probe_variables,
-    probe_playbooks,
     probe_passwords,
     probe_values,
     probe_warnings,

@@ -63,6 +63,12 @@ def call_of(task: Any) -> Call:
     return Call({**given, **task.get_vars()}, shared)
 
 
+@reads_variables
+def role_of(task: Any) -> str:
+    """Return the name of the role of a task. The variables have it only for the current task."""
+    return str(task._role.get_name()) if task._role else ""
+
+
 def _from_own_files(role: Any) -> dict[str, Any]:
     """Return the defaults and vars of a role. Its public methods add those of its dependencies."""
     return {**role._default_vars, **role._role_vars}
@@ -112,6 +118,7 @@ def probe_variables() -> None:
     role = Role()
     _from_own_files(role)
     expect_members(role, "public", "get_role_params")
-    expect_members(Task, "get_play", "get_dep_chain", "get_variable_manager")
+    expect_members(Task, "get_play", "get_dep_chain", "get_variable_manager", "get_first_parent_include")
+    expect_members(Task(), "_role")
     extra_variables()
     with_gathered_facts({}, {})

@@ -290,7 +290,7 @@ def test_objects_without_an_entry_are_listed(engine: FakeEngine, run_module: Run
 
     def unlisted(**options: Any) -> list[str]:
         found = with_unlisted(read.plan_modules(entries(options)), entries(options), ["networks", "services", "secrets", "configs"])
-        return [f"{each['kind']} {each['name']}" for each in found["_unlisted"]]
+        return sorted({f"{each['kind']} {each['name']}" for each in found["_unlisted"]})
 
     assert unlisted(networks={"networks": [{"name": "back"}]}) == ["network old", "secret key", "service web"]
     removing = {"networks": [{"name": "back"}], "exclusive": True}
@@ -306,7 +306,7 @@ def test_a_container_has_a_digest_and_is_listed_after_its_entry_is_deleted(plan:
     assert run_module("containers", engine, options("one")["containers"])["changed"]
     assert with_unlisted({}, entries(options("one")), ["containers"])["_unlisted"] == []
     assert with_unlisted({}, [], ["containers"])["_unlisted"] == [
-        {"kind": "container", "name": "db", "stack": "", "team": "", "is_ours": True}
+        {"kind": "container", "name": "db", "object": "db", "stack": "", "team": "", "is_ours": True}
     ]
 
 
