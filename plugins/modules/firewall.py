@@ -147,7 +147,7 @@ options:
       - Published ports, and the only clients that can reach them on this host. Packets of other clients are dropped. The rules apply to the
         routing mesh and to ports in host mode.
       - The list is exact. The module removes its rules for other ports, so any client can reach them. An empty list removes all of these
-        rules. A warning names each port that loses its limit.
+        rules. The role firewall keeps a limit until its port has closed.
       - If it is not set, existing rules for published ports stay.
       - The host itself always reaches its ports. Containers that connect to an address of their own host need their subnet in the sources.
       - If a source is removed from the list, its open connections are interrupted.

@@ -147,6 +147,8 @@ def _shown(work: reconcile.Reconciliation[Any], plan: Plan[Any]) -> dict[str, An
     shown: dict[str, Any] = {"steps": [_step(step) for step in plan.steps]}
     if plan.warnings:
         shown["warnings"] = list(plan.warnings)
+    if plan.faults:
+        shown["faults"] = list(map(str, plan.faults))
     before, after = dict(work.show(plan.before)), dict(work.show(plan.after))
     if before != after:
         shown["gone"] = sorted(set(before) - set(after))

@@ -22,6 +22,8 @@ from ..ruleset.nftables import split_listing
 
 CHAIN, TABLE = "MESHWORK-BRIDGES", f"{DOCKER_TABLE}-meshwork"
 JUMP = f"-A FORWARD -j {CHAIN}"
+LEAVING_CHAIN = "filter-forward-out__"
+"""With nftables, Docker's chain for the packets from a bridge. That of an internal network drops them."""
 _BAN = re.compile(r"(?!.* -o ).* -j (DROP|REJECT --reject-with \S+)$")
 
 
@@ -44,7 +46,11 @@ def of_nftables(listed: str) -> BridgeRules:
     for line in split_listing(listed):
         if line.chain.startswith(BRIDGE_CHAIN) or (line.chain == DIRECT_ACCESS_CHAIN and " drop" in line.text):
             chains.setdefault(line.chain.removeprefix(BRIDGE_CHAIN), []).append(line.text)
-    return BridgeRules(NFT, {bridge: [NFT] for bridge in chains if bridge != DIRECT_ACCESS_CHAIN}, chains)
+    closing = {bridge: [NFT] for bridge in chains if bridge != DIRECT_ACCESS_CHAIN}
+    for line in split_listing(listed):
+        if line.chain.startswith(LEAVING_CHAIN) and " drop" in line.text:
+            chains.setdefault(line.chain, []).append(line.text)
+    return BridgeRules(NFT, closing, chains)
 
 
 def of_iptables(saved: str) -> BridgeRules:
@@ -97,7 +103,7 @@ def iptables_copy(rules: BridgeRules, bridges: Sequence[str], saved: str, sets: 
     current = split_table(saved, "filter")
     names = {name: f"{CHAIN}-{number}" for number, name in enumerate(sorted(rules.chains))}
     targets = [names[DIRECT_ACCESS_CHAIN], names["FORWARD"], *["DROP"] * rules.drops]
-    copy = {CHAIN: ["-m conntrack --ctstate RELATED,ESTABLISHED,DNAT -j RETURN"]}
+    copy = {CHAIN: [*_leaving_drops(rules, bridges), "-m conntrack --ctstate RELATED,ESTABLISHED,DNAT -j RETURN"]}
     copy[CHAIN] += [f"-o {bridge} -j {target}" for bridge in bridges for target in targets]
     if rules.lost_policy and not ("FORWARD" in current and current["FORWARD"].policy == "DROP"):
         # without the policy, the host would route between all of its networks
@@ -112,6 +118,14 @@ def iptables_copy(rules: BridgeRules, bridges: Sequence[str], saved: str, sets: 
             if all(used in sets for used in re.findall(r"--match-set (\S+)", text)):
                 copy[names[name]].append(text.removesuffix(rule.calls) + names.get(rule.calls, ""))
     return copy
+
+
+def _leaving_drops(rules: BridgeRules, bridges: Collection[str]) -> Iterator[str]:
+    """Yield the rules that keep the containers of internal networks on their bridges."""
+    for name, lines in rules.chains.items():
+        for rule in map(parse_rule, lines if name.startswith(PREFIX) and name != USER_CHAIN else ()):
+            if rule.target == "DROP" and rule.value("incoming") in bridges and not rule.value("outgoing"):
+                yield rule.text.split(" ", 2)[2]
 
 
 def needs_policy(old: BridgeRules, new: BridgeRules) -> bool:
@@ -129,7 +143,8 @@ def needs_policy(old: BridgeRules, new: BridgeRules) -> bool:
 
 def nftables_copy(rules: BridgeRules, bridges: Sequence[str], table: str) -> str:
     """Return the input of `nft -f` that replaces a table with the copy."""
-    lines = ["type filter hook forward priority 0;", "ct state established,related accept", "ct status dnat accept"]
+    leaving = [f'iifname "{bridge}" {text}' for bridge in bridges for text in rules.chains.get(LEAVING_CHAIN + bridge, ())]
+    lines = ["type filter hook forward priority 0;", "ct state established,related accept", *leaving, "ct status dnat accept"]
     for bridge in bridges:
         lines += [f'oifname "{bridge}" {text}' for text in (*rules.chains.get(DIRECT_ACCESS_CHAIN, ()), *rules.chains[bridge])]
     return "\n".join((f"add table {table}", f"delete table {table}", f"table {table} {{", "chain forward {", *lines, "}", "}", ""))

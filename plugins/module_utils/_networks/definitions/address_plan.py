@@ -18,9 +18,9 @@ from typing import Any, Union
 
 from ..._base.core.bridge_subnets import SMALLEST_SUMMARY, SSH_CLIENT, LocalAddresses, describe
 from ..._base.core.context import Context
-from ..._base.core.errors import InvalidOption, about
+from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
-from ..._base.core.plan import Problem
+from ..._base.core.plan import Plan, Problem
 from ..._base.core.values import host_part, overlap, subnet
 from ..._base.core.wording import list_names
 from ..._cluster.membership.addresses import is_address, resolved
@@ -153,15 +153,15 @@ def overlap_problem(where: str, own: str, other: object) -> Problem:
     return Problem(where, f"subnet {own} overlaps {other}", "Use a subnet that is free on every host")
 
 
-def check_host_addresses(
-    new: Mapping[str, Item], existing: Sequence[Item], requested: Sequence[Item], hosts: HostAddresses
-) -> tuple[list[Problem], list[str]]:
-    """Return the problems of `new` networks and warnings about `existing` ones.
+def check_host_addresses(new: Mapping[str, Item], existing: Sequence[Item], requested: Sequence[Item], hosts: HostAddresses) -> Plan[None]:
+    """Return the problems of `new` networks, and the faults of the `existing` ones that the user has `requested`.
 
-    The keys of `new` name the networks in messages. Only what the user has `requested` can be a problem.
+    The keys of `new` name the networks in messages. The flaws of other networks are warnings.
     """
     problems: list[Problem] = []
+    faults: list[Problem] = []
     warnings: list[str] = []
+    names = {item.name for item in requested}
     mtu_is_set = {item.name for item in requested if "mtu" in item.values}
     chosen = {item.name for item in requested if subnets_of(item) in ((), (hosts.ingress_subnet,))}
     local_subnets = {own for item in existing if item.values.get("driver") != "overlay" for own in subnets_of(item)}
@@ -175,43 +175,47 @@ def check_host_addresses(
             warnings += map(str, overlaps)
         else:
             problems += overlaps
+        problems += _unusable(where, item)
         reason, mtu = _mtu_fault(item, hosts)
         if reason and item.name in mtu_is_set:
             problems.append(Problem(where, f"mtu {item.values['mtu']} is too large: {reason}", f"Set `mtu: {mtu}` or less"))
         elif reason:
-            warnings.append(about(where, f"large packets will be fragmented or lost: {reason}. Set `mtu: {mtu}`."))
+            # a replacement keeps the MTU of the old network
+            faults.append(Problem(where, f"large packets will be fragmented or lost: {reason}", f"Set `mtu: {mtu}`"))
     for item in existing:
-        warnings += _overlap_warnings(item, hosts)
-        reason, mtu = _mtu_fault(item, hosts)
-        if reason:
-            warnings.append(f"network {item.name}: large packets are fragmented or lost: {reason}. Recreate the network with `mtu: {mtu}`.")
-    names = {item.name for item in requested}
+        if item.name in names:
+            faults += [*_flaws(item, hosts), *_unusable(f"network {item.name}", item)]
+        else:
+            warnings += map(str, _flaws(item, hosts))
     for item in (*new.values(), *existing):
         if item.name in names:
-            warnings += [*_remote_warnings(item, hosts), *_unusable_warnings(item)]
-    return problems, warnings
+            warnings += _remote_warnings(item, hosts)
+    return Plan(None, None, (), tuple(problems), tuple(warnings), tuple(faults))
 
 
-def _overlap_warnings(item: Item, hosts: HostAddresses) -> list[str]:
-    """Warn about an existing network whose subnet hosts use. An Engine refuses only the subnets of its own networks."""
+def _flaws(item: Item, hosts: HostAddresses) -> Iterator[Problem]:
+    """Yield why an existing network does not fit the hosts. An Engine refuses only the subnets of its own networks."""
     overlapped = _overlapped(item, hosts)
     bridges = "; ".join(str(used) for used in overlapped if used.subnet in hosts.bridges)
-    others = "; ".join(str(used) for used in overlapped if used.subnet not in hosts.bridges)
-    own = f"network {item.name}: its subnet {', '.join(subnets_of(item))}"
-    warnings = []
+    # a wide route covers the default pools, and most of it is unused
+    others = "; ".join(str(used) for used in overlapped if used.subnet not in hosts.bridges and not used.summary)
+    where, own = f"network {item.name}", f"its subnet {', '.join(subnets_of(item))}"
     if bridges:
         fix = f"{FREE_SUBNET}. To give {item.name} another subnet instead, {DRAIN_FIRST}"
-        warnings.append(f"{own} overlaps {bridges}, so none of its tasks can run there (Pool overlaps). {fix}.")
+        yield Problem(where, f"{own} overlaps {bridges}, so none of its tasks can run there (Pool overlaps)", fix)
     if others:
-        warnings.append(f"{own} overlaps addresses of hosts, which its containers cannot reach: {others}. Recreate it with another subnet.")
-    return warnings
+        reason = f"{own} overlaps addresses of hosts, which its containers cannot reach: {others}"
+        yield Problem(where, reason, "Recreate it with another subnet")
+    reason, mtu = _mtu_fault(item, hosts)
+    if reason:
+        yield Problem(where, f"large packets are fragmented or lost: {reason}", f"Recreate the network with `mtu: {mtu}`")
 
 
-def _unusable_warnings(item: Item) -> list[str]:
-    """Warn about subnets that Docker accepts, although no packet to one of their addresses reaches a container."""
+def _unusable(where: str, item: Item) -> list[Problem]:
+    """Return the subnets that Docker accepts, although no packet to one of their addresses reaches a container."""
     reason, fix = "has multicast or loopback addresses, so its containers cannot reach each other", "Use a subnet such as 10.20.1.0/24"
     unusable = [own for own in map(_network, subnets_of(item)) if own.is_multicast or own.is_loopback]
-    return [f"network {item.name}: its subnet {own} {reason}. {fix}." for own in unusable]
+    return [Problem(where, f"its subnet {own} {reason}", fix) for own in unusable]
 
 
 def _remote_warnings(item: Item, hosts: HostAddresses) -> list[str]:

@@ -78,13 +78,15 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     creations = [create_step(item, network_body(item), old=former.get(item.name)) for item in missing]
     after = replace(networks, items=(*remaining, *map(predicted_network, missing)))
 
-    address_problems, warnings = _check_addresses(requested, current, after, host_addresses)
+    addresses = _check_addresses(replace(requested, items=tuple(present)), current, after, host_addresses)
+    warnings = list(addresses.warnings)
     if requested.scope == "swarm":
         warnings = [*missing_config_warnings(missing, networks, host_addresses.config_only), *warnings]
     warnings += hidden_subnet_warnings(present, existing)
     warnings += unknown_owner_warnings([item for item in unlisted if item not in pruned], networks)
     steps = (*removals, *recreated.steps, *creations)
-    return Plan(current, after, steps, (*problems, *address_problems), (*recreated.warnings, *bridges.warnings, *warnings))
+    warnings = [*recreated.warnings, *bridges.warnings, *warnings]
+    return Plan(current, after, steps, (*problems, *addresses.problems), tuple(warnings), addresses.faults)
 
 
 def _local_successors(present: Sequence[Item], existing: dict[str, Item]) -> dict[str, Item]:
@@ -129,19 +131,17 @@ def _is_ours(network: Item, requested: RequestedNetworks) -> bool:
     return owned(network.document.get("Labels") or {}) or network.values["config_from"] in requested.other_tasks.absent_configs
 
 
-def _check_addresses(
-    requested: RequestedNetworks, current: Networks, after: Networks, host_addresses: HostAddresses
-) -> tuple[Sequence[Problem], list[str]]:
+def _check_addresses(requested: RequestedNetworks, current: Networks, after: Networks, host_addresses: HostAddresses) -> Plan[None]:
     """Compare the networks of the plan with the hosts, the default address pools and the version of the Engine."""
     ids = {item.id for item in current.items}
     where = {item.name: item.where for item in requested.items}
     new = {where.get(item.name) or f"network {item.name}": item for item in after.items if item.id not in ids}
     kept = [item for item in after.items if item.id in ids]
-    problems, warnings = check_host_addresses(new, kept, requested.items, host_addresses)
+    found = check_host_addresses(new, kept, requested.items, host_addresses)
     ipv6_problems, ipv6_warnings = check_ipv6(new, current.engine_major)
-    problems += pool_problems(new, kept, after.default_pools)
-    warnings += pool_warnings(new, after.default_pools, host_addresses)
-    return problems + ipv6_problems, warnings + ipv6_warnings
+    problems = (*found.problems, *pool_problems(new, kept, after.default_pools), *ipv6_problems)
+    warnings = (*found.warnings, *pool_warnings(new, after.default_pools, host_addresses), *ipv6_warnings)
+    return replace(found, problems=problems, warnings=warnings)
 
 
 def check_ipv6(networks: Mapping[str, Item], engine_major: int) -> tuple[list[Problem], list[str]]:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -80,3 +81,10 @@ def remove_step(item: Item, awaits: str = "") -> Step:
     """Return the step that removes a network."""
     call = Call("DELETE", f"/networks/{item.id}")
     return Step("remove", f"network {item.name}", f"remove {describe_network(item)}", call, awaits=awaits, name=item.name)
+
+
+def with_costs(steps: Sequence[Step], costs: Iterable[str]) -> list[Step]:
+    """Add what a whole replacement costs to the impact of its first step."""
+    texts = [cost.rstrip(".") for cost in costs]
+    first = [replace(step, impact="; ".join(filter(None, (step.impact, *texts)))) for step in steps[:1]]
+    return [*first, *steps[1:]]

@@ -19,7 +19,7 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Step, Wait
-from ..._base.core.table import Json, dig
+from ..._base.core.table import Json
 from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, ready, takes_tasks
 from ..._networks.definitions.address_plan import HostAddresses
@@ -201,13 +201,6 @@ def _gaps(request: BypassRequest, current: Ingress) -> Iterator[str]:
                 f"service {service.name}: its ports do not answer for about {TASK_SECONDS} s in each of its updates, because Docker stops "
                 f"all its tasks before it starts new ones. {fix}"
             )
-    unchecked = [service.name for service in current.services if not _has_health_check(service)]
-    if unchecked:
-        yield f"{list_names(unchecked)}: no healthcheck is set. If the image has none, new tasks get requests before they are ready."
-
-
-def _has_health_check(service: Item) -> bool:
-    return dig(service.document, ("Spec", "TaskTemplate", "ContainerSpec", "Healthcheck", "Test")) not in (None, [], ["NONE"])
 
 
 def _gap(current: Ingress) -> int:

@@ -11,7 +11,7 @@ replacement after any interruption.
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Callable
 
@@ -26,7 +26,7 @@ from ..._networks.definitions.address_plan import HostAddresses, check_host_addr
 from ..._networks.definitions.free_subnets import with_ingress_subnet
 from ..._networks.definitions.model import DEFAULT_MTU, NETWORK, container_mtu, is_allocated, subnets_of, underlay_mtu
 from ..._networks.definitions.problems import name_problems
-from ..._networks.definitions.steps import create_step, network_body, predicted_network, remove_step
+from ..._networks.definitions.steps import create_step, network_body, predicted_network, remove_step, with_costs
 from ..._networks.definitions.subnets import Pool
 from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import DataReport, judge
@@ -104,9 +104,10 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
     unsafe_restores = _data_verdict(current.suspended, current).problems
     if existing is not None and not changes:
         steps = (repairs + restores) if is_allocated(existing) else []
-        _problems, warnings = _check_addresses(requested.network, None, current, hosts)
-        warnings = _old_network_warnings(current) + warnings
-        return Plan(current, after if steps else current, tuple(steps), unsafe_restores, tuple(warnings))
+        found = _check_addresses(requested.network, None, current, hosts)
+        faults = () if requested.resume_only else found.faults
+        notes = (*_old_network_warnings(current), *found.warnings)
+        return Plan(current, after if steps else current, tuple(steps), unsafe_restores, notes, faults)
 
     asked = requested.network
     chosen = with_ingress_subnet(with_chosen_mtu(asked, hosts), current.others.items, current.others.default_pools, hosts)
@@ -121,10 +122,11 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
     if existing is not None:
         problems += _replacement_problems(requested, current, changes)
         problems += _data_verdict(current.publishing, current).problems
-        warnings = [*_lost_options(requested.network, existing), *_warnings(current), *_old_network_warnings(current)]
+        warnings = [*_warnings(current), *_old_network_warnings(current)]
+        creation = with_costs(creation, [*_lost_options(requested.network, existing), *_costs(current)])
         steps = _replacement_steps(existing, creation, current)
-    address_problems, address_warnings = _check_addresses(asked, after.network, current, hosts)
-    return Plan(current, after, tuple(steps), (*problems, *address_problems), (*warnings, *address_warnings))
+    found = _check_addresses(asked, after.network, current, hosts)
+    return Plan(current, after, tuple(steps), (*problems, *found.problems), (*warnings, *found.warnings), found.faults)
 
 
 def _replacement_steps(existing: Item, creation: Sequence[Step], current: Ingress) -> list[Step]:
@@ -153,7 +155,7 @@ def _needs_retry(progress: Progress) -> bool:
     return bool(progress.moved and progress.old) and progress.updating != "updating"
 
 
-def _check_addresses(requested: Item, new: Item | None, current: Ingress, hosts: HostAddresses) -> tuple[list[Problem], list[str]]:
+def _check_addresses(requested: Item, new: Item | None, current: Ingress, hosts: HostAddresses) -> Plan[None]:
     existing = [current.network] if current.network and not new else []
     local = [item for item in current.others.items if item.values.get("driver") != "overlay"]
     new_networks = {requested.where: new} if new else {}
@@ -332,7 +334,7 @@ def _nodes_down(current: Ingress) -> str:
 
 
 def _lost_options(requested: Item, existing: Item) -> list[str]:
-    """Warn about options of the current network that are not requested. The new network has their default values."""
+    """Name the options of the current network that are not requested. The new network has their default values."""
     new = predicted_network(requested).values
     defaults = {option: new[option] for option in ("encrypted", "driver_opts", "labels") if option not in requested.values}
     lost = [f"{change.option} {value_text(change.found)}" for change in differences(NETWORK, defaults, existing.values)]
@@ -343,7 +345,7 @@ def _lost_options(requested: Item, existing: Item) -> list[str]:
         lost.append(f"mtu {container_mtu(underlay, encrypted)}")
     if not lost:
         return []
-    return [f"network {existing.name}: the new network loses these options: {', '.join(lost)}. Set them to keep their values."]
+    return [f"the new network loses these options, unless you set them: {', '.join(lost)}"]
 
 
 def _data_verdict(services: Sequence[Item], current: Ingress) -> DataReport:
@@ -352,16 +354,16 @@ def _data_verdict(services: Sequence[Item], current: Ingress) -> DataReport:
     return judge(*(Change(spec, spec, current.nodes, pins_database=True) for spec in specs))
 
 
-def _warnings(current: Ingress) -> list[str]:
-    warnings = []
+def _costs(current: Ingress) -> Iterator[str]:
     for service in current.services:
-        ports = (*service.values["publish"], *service.values["suspended"])
-        if any(port.published == 0 for port in ports):
-            warnings.append(
-                f"service {service.name}: Docker has chosen one of its published ports, and can choose another one after the replacement."
-            )
-    warnings += _data_verdict(current.services, current).warnings
-    warnings += filter(None, (traefik_gap(service.document["Spec"]) for service in current.services))
+        if any(port.published == 0 for port in (*service.values["publish"], *service.values["suspended"])):
+            yield f"Docker can choose another published port for service {service.name}"
+        if gap := traefik_gap(service.document["Spec"]):
+            yield gap
+
+
+def _warnings(current: Ingress) -> list[str]:
+    warnings = list(_data_verdict(current.services, current).warnings)
     down = _nodes_down(current)
     if down:
         warnings.append(f"{down} is down. If published ports do not answer there after its start, restart Docker on it.")

@@ -20,7 +20,7 @@ from ..._networks.definitions.model import NETWORK, Networks, RequestedNetworks,
 from ..._networks.definitions.parallel import PARALLEL_LABEL, parallel_networks
 from ..._networks.definitions.plan import plan_around
 from ..._networks.definitions.pools import DefaultPools
-from ..._networks.definitions.steps import create_step, describe_network, remove_step
+from ..._networks.definitions.steps import create_step, describe_network, remove_step, with_costs
 from ..._networks.definitions.subnets import complete_pools
 from ..._networks.definitions.successors import kept_vnis
 from ..._networks.definitions.traits import networks_of
@@ -28,7 +28,7 @@ from .capacity import INTERRUPTION, capacity_problems, is_full
 from .connectivity_test import connectivity_test_steps, nodes_to_test
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
-from .problems import data_verdict, lost_request_warnings, option_problems, replacement_problems, subnet_problems
+from .problems import data_verdict, lost_requests, option_problems, replacement_problems, subnet_problems
 from .service import ServiceMove, has_saved_settings, names_in_hosts, update_settings_for_move
 from .stages import (
     CONNECT,
@@ -135,8 +135,8 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
             problems.append(Problem(replacement.requested.where, reason, "Set `parallel_subnet` to a subnet outside of the pools"))
     problems = problems or capacity_problems(replacement, stage, current, parallel, new_network)
     steps = [] if problems else _steps(stage, replacement, parallel, new_network, current)
-    warnings = (*lost_request_warnings(stage, current), *verdict.warnings, *container_warnings(replacement, stage, current))
-    return Plan(current, after, tuple(steps), tuple(problems), warnings)
+    steps = with_costs(steps, lost_requests(stage, current))
+    return Plan(current, after, tuple(steps), tuple(problems), (*verdict.warnings, *container_warnings(replacement, stage, current)))
 
 
 def _steps(stage: Stage, replacement: Replacement, parallel: Item | None, new_network: Item, current: UsedNetworks) -> list[Step]:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from ..._base.core.errors import at
 from ..._base.core.item import Item
@@ -109,36 +109,23 @@ def option_problems(
     return problems
 
 
-def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...]:
-    """Warn about services that can lose requests when their tasks are replaced."""
-    warnings = []
+def lost_requests(stage: Stage, current: UsedNetworks) -> Iterator[str]:
+    """Yield the services that can lose requests when their tasks are replaced."""
     for service in stage.services:
-        spec = current.services[service.name].spec
+        found = current.services[service.name]
+        spec = found.spec
         if is_job({"Spec": spec}):
             continue
-        check = (spec["TaskTemplate"].get("ContainerSpec") or {}).get("Healthcheck") or {}
-        if not check.get("Test") or check["Test"] == ["NONE"]:
-            warnings.append(
-                f"service {service.name}: no healthcheck is set. If its image has none, new tasks get requests before they are ready."
-            )
         if publishes_host_port(spec):
-            warnings.append(
-                f"service {service.name}: it publishes a port in host mode, so each old task stops before the new one starts. "
-                "Requests to this port fail in the meantime."
-            )
-            if "Replicated" in spec["Mode"] and current.services[service.name].progress.requested < current.nodes:
-                warnings[-1] += " Unless constraints prevent it, the port can then be on other nodes."
-        if current.services[service.name].has_fixed_address:
-            warnings.append(f"service {service.name}: it has a fixed address, so its old task stops before the new one starts.")
+            can_move = "Replicated" in spec["Mode"] and found.progress.requested < current.nodes
+            yield f"the port of {service.name} in host mode closes for each new task" + ", and can move to other nodes" * can_move
+        if found.has_fixed_address:
+            yield f"{service.name} has a fixed address, so its old task stops first"
         if data := exclusive_data(spec):
-            fix = "" if must_stop_first(spec) else " If two tasks may write there at once, set `update_config.order: start-first`."
-            warnings.append(
-                f"service {service.name}: it writes to {data}, so each old task stops before the new one starts. Requests can fail in "
-                f"the meantime.{fix}"
-            )
+            fix = "" if must_stop_first(spec) else ", unless you set `update_config.order: start-first`"
+            yield f"{service.name} writes to {data}, so each old task stops first{fix}"
         if gap := traefik_gap(spec):
-            warnings.append(gap)
-    return tuple(warnings)
+            yield gap
 
 
 def data_verdict(stage: Stage, current: UsedNetworks) -> DataReport:

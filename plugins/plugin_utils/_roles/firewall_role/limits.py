@@ -9,22 +9,21 @@ The run asks all nodes first, and changes none unless each one can get its limit
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
 from ....module_utils._base.core.errors import InvalidOption
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._firewall.limits import limit_of, within, without
-from ....module_utils._firewall.rules.model import Published, parse_published, port_range
+from ....module_utils._firewall.rules.model import Published, parse_published
 from ....module_utils._services.spec.ports import Port
-from ..._inventory.source import located, where
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._model.variables import Variables
 from ..._model.without_effect import unapplied_limits
 from ..._results.hosts import FIREWALL_RESULT
 from ..._runtime.messages import with_variables
-from ..services_role.ports import container_ports, ports_of, requested_ports, requested_services, swarm_ports
+from ..services_role.ports import ports_of, requested_ports, requested_services, swarm_ports
 from .absent_nodes import DOWN, absent_problem, is_down, nodes_by_name, opening_on
 
 RUN_THE_ROLE = "the playbook site with `--tags firewall`, or the role firewall, as root on all nodes"
@@ -147,49 +146,3 @@ def after_check(_run: Run, result: Json) -> Json:
 def read_limits(run: Run) -> Json | None:
     """Return the same options, for a task in check mode."""
     return apply_limits(run)
-
-
-def missed_limits(run: Run, manager: str) -> list[str]:
-    """Return a warning for each limit that has the target port or the wrong protocol of a port without a limit.
-
-    Such an entry of swarm_published misses its port, and so leaves it open.
-    """
-    current = list(swarm_ports(run.info_of(manager)).values())
-    limits = {host: requested_limits(run.site[host]) for host in run.active}
-    idle = [(host, limit) for host in limits for limit in limits[host] if not limits_for([limit], current)]
-    if not idle:
-        return []
-    ports = list(requested_ports(run.site[manager]).values())
-    if not run.selection:
-        for host in run.active:
-            ports += container_ports(run.site[host].containers_list).values()
-    warnings: list[str] = []
-    for host, limit in idle:
-        if limits_for([limit], ports):
-            continue
-        unlimited = [port for port in ports if not limits_for(limits[host], [port])]
-        warnings += _missed_ports(run.site[host], limit, unlimited)
-    return list(dict.fromkeys(warnings))
-
-
-def _missed_ports(own: Variables, limit: Published, unlimited: Sequence[Port]) -> Iterator[str]:
-    source = own.source("firewall_published")
-    for port in unlimited:
-        if port.published in limit.ports:
-            fix = f"Set `protocol: {port.protocol}`."
-        elif port.target in limit.ports:
-            fix = f"A limit needs the published port, not the target port. Set `port: {port.published}`"
-            fix += "." if port.protocol == limit.protocol else f" and `protocol: {port.protocol}`."
-        else:
-            continue
-        numbers = [port_range(entry["port"]) for entry in own.value("firewall_published")]
-        index = next((index for index, ports in enumerate(numbers) if limit.port in ports), 0)
-        problem = f"nothing publishes {limit.subject}, and {port.published}/{port.protocol} is open to any client."
-        yield located(where(own.raw, source, index), f"{source}: {problem} {fix}")
-
-
-def limit_requests(run: Run, manager: str, deploys: bool) -> list[NeededLimits]:
-    """Return what to ask of each host. See needs.py."""
-    from . import needs
-
-    return needs.limit_requests(run, manager, deploys)

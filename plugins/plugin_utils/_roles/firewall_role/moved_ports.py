@@ -19,7 +19,6 @@ from ..._results.common import SITE_HOST_PLAN
 from ..._runtime.records import effects_of
 from ..services_role.ports import planned_ports
 from .kept_limits import kept_by, kept_message
-from .kept_limits import leaving_ports as leaving_ports  # noqa: PLC0414
 from .limit_verdict import closed_port_warnings, judge_limits
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, requested_limits
 from .missed_ports import moved_message

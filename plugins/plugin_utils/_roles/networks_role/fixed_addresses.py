@@ -6,14 +6,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import ipaddress
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from ....module_utils._base.core.errors import SwarmError
+from ....module_utils._base.core.item import Item
 from ....module_utils._base.core.table import Json
-from ..._members.local_networks import UNREAD, parse_host
+from ..._members.local_networks import UNREAD, HostNetworks, parse_host, shared_pools
 from ..._members.shared_addresses import SharedAddresses
+from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.site import Site
 from ..._model.variables import Variables
@@ -63,3 +67,24 @@ def _containers(run: Run) -> list[Json]:
     whole = _whole(run)
     containers = [(host, entry) for host in whole.groups.hosts for entry in present(whole[host].containers_list)]
     return [{**entry, "name": f"{entry['name']} (a container on {host})"} for host, entry in containers]
+
+
+def without_fixed_pools(run: Run, hosts: Sequence[HostNetworks]) -> list[HostNetworks]:
+    """Leave out the subnets from which Docker assigns no address, since each container of the inventory has its own fixed one."""
+    if not any(pool for host in hosts for pool in shared_pools(host)):
+        return list(hosts)
+    addresses: dict[tuple[str, int], list[str]] = {}
+    for own in (run.site[host.name] for host in hosts):
+        containers = present(partial_entries(own, "containers_list", ("name", "state", "networks")).value or ())
+        attached = present(partial_entries(own, "attachments_list", ("network", "state", "ipv4_address", "ipv6_address")).value or ())
+        endpoints = [network for entry in containers for network in entry.get("networks") or ()]
+        for endpoint in (*endpoints, *({**entry, "name": entry.get("network")} for entry in attached)):
+            for version in (4, 6):
+                addresses.setdefault((endpoint["name"], version), []).append(endpoint.get(f"ipv{version}_address") or "")
+    fixed = {key for key, own in addresses.items() if all(own) and len(set(own)) == len(own)}
+
+    def reduced(item: Item) -> Item:
+        pools = [pool for pool in item.values.get("subnets") or () if (item.name, ipaddress.ip_network(pool.subnet).version) not in fixed]
+        return replace(item, values={**item.values, "subnets": tuple(pools)})
+
+    return [replace(host, networks={name: reduced(item) for name, item in host.networks.items()}) for host in hosts]

@@ -27,7 +27,7 @@ from ..exclusive import exclusive_options, is_exclusive
 from ..host_role.bridges import bridge_option
 from ..nodes_role.availability import availability, listed_node
 from .addresses import host_addresses
-from .fixed_addresses import shared_addresses
+from .fixed_addresses import shared_addresses, without_fixed_pools
 from .requested import all_services, encryption_problems, requested_local
 
 USER_ROLES = ("services", "stacks", "containers")
@@ -198,7 +198,9 @@ def judge_local_networks(run: Run, report: Result[Report]) -> Json:
         if not hosts:
             return {"problems": [], "warnings": []}
         acting = site[run.hosts.manager or run.host]
-        problems = local_network_problems(hosts, acting.networks_list, others, only_unchanged=run.planning)
+        assigning = without_fixed_pools(run, [*hosts, *others])
+        of_run, excluded = assigning[: len(hosts)], assigning[len(hosts) :]
+        problems = local_network_problems(of_run, acting.networks_list, excluded, only_unchanged=run.planning)
         shared = SharedAddresses([*hosts, *others], acting.networks_list)
         if shared.fixed:
             problems += shared.second_tasks(all_services(acting))

@@ -91,6 +91,12 @@ HOSTS = {
     ),
     "Engine 27": (ENGINE_27, {UNPUBLISHED: False, PUBLISHED: True}),
     "Engine 27 with the policy ACCEPT": (f"{ENGINE_27}; iptables -P FORWARD ACCEPT", {UNPUBLISHED: True}),
+    "internal": (f"iptables -A DOCKER-INTERNAL ! -d 172.18.0.0/16 -i {BRIDGE} -j DROP", {OUTGOING: False}),
+    "nftables, internal": (
+        f"""{NFTABLES}nft 'table ip docker-bridges {{ chain filter-forward-out__{BRIDGE} {{ oifname != {BRIDGE} counter drop; }}; }}'
+        nft insert rule ip docker-bridges filter-FORWARD iifname {BRIDGE} jump filter-forward-out__{BRIDGE}""",
+        {OUTGOING: False},
+    ),
     "IPv6": (IP6TABLES, {IN_IPV6: False}),
     "IPv6, routed": (f"{IP6TABLES}; ip6tables -I DOCKER -d {WEB6} -p tcp --dport 8086 -j ACCEPT", {IN_IPV6: True}),
     "IPv6 without rules of Docker": ("", {IN_IPV6: True}),
@@ -181,7 +187,7 @@ def flush(guarded: Guarded, command: str = FLUSH) -> list[str]:
 @pytest.mark.parametrize("name", HOSTS)
 def test_a_flush_neither_opens_nor_blocks_a_connection(guarded: Guarded, name: str) -> None:
     rules, expected = HOSTS[name]
-    expected = {**expected, OUTGOING: True}
+    expected = {OUTGOING: True, **expected}
     shell(rules)
     assert guarded.connections(expected) == expected
     assert flush(guarded)[0].startswith(f"closed {BRIDGE} while the rules of Docker are missing")

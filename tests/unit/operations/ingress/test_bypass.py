@@ -170,7 +170,6 @@ def test_the_plan_gives_the_reason_and_the_length_of_each_gap(run_module: Runner
     assert "on node2 for about 90 s, because Docker connects no container to an overlay on a drained or paused node" in found
     assert "on node3 for about 90 s, because the bypass starts only on the hosts of this run" in found
     assert "service dns: its ports do not answer for about 10 s" in found and "service web" not in found
-    assert "dns, web: no healthcheck is set" in found
     used = {**REQUESTED, "subnets": None, "used_subnets": [{"subnet": "10.0.0.0/8", "used_by": "a route"}]}
     assert "have no free subnet for the bypass" in warnings(run_module, engine, monkeypatch, requested=used)
 

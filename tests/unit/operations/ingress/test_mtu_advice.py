@@ -24,19 +24,18 @@ def ingress(run_module):
 
 def test_an_mtu_that_was_never_set_is_not_lost(ingress, run_module):
     for encrypted in (True, False):
-        assert ingress(subnets=[{"subnet": "10.20.0.0/23"}], encrypted=encrypted)["changed"]
-        assert not run_module.warnings
+        result = ingress(subnets=[{"subnet": "10.20.0.0/23"}], encrypted=encrypted)
+        assert result["changed"] and "loses" not in str(result["steps"]) and not run_module.warnings
 
 
-def test_a_lost_mtu_has_room_for_the_encryption(ingress, run_module):
+def test_a_lost_mtu_has_room_for_the_encryption(ingress):
     ingress(mtu=1350)
-    ingress(encrypted=True)
-    assert "loses these options: mtu 1324." in run_module.warnings[0]
+    assert "unless you set them: mtu 1324" in str(ingress(encrypted=True)["steps"])
 
 
-def test_an_unchanged_network_that_is_too_large_for_the_hosts_gets_a_warning(ingress, run_module):
-    assert not ingress(underlay=[UNDERLAY[0] | {"mtu": 1400}])["changed"]
-    assert "Recreate the network with `mtu: 1350`" in run_module.warnings[0]
+def test_an_unchanged_network_that_is_too_large_for_the_hosts_fails(ingress):
+    result = ingress(underlay=[UNDERLAY[0] | {"mtu": 1400}])
+    assert result["failed"] and not result["changed"] and "Recreate the network with `mtu: 1350`" in result["msg"]
 
 
 def test_the_proposed_mtu_fits(ingress):

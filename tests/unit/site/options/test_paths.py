@@ -43,9 +43,9 @@ def verdict(closed: tuple[str, str], options: dict[str, Any], **variables: Any) 
         (("10.0.0.1", "2377/tcp"), TAG, {"ansible_check_mode": True}, "problems"),
         (("10.0.0.2", "7946/tcp"), ROLE, {}, "problems"),
         (("10.0.0.3", "7946/tcp"), TAG, {}, "problems"),
-        # a task of the user can follow, or has only planned to open the port
-        (("10.0.0.3", "7946/tcp"), ROLE, {}, "warnings"),
-        (("10.0.0.3", "7946/tcp"), {"skipped_tags": ["firewall"], "planning": True}, {}, "warnings"),
+        (("10.0.0.3", "7946/tcp"), ROLE, {}, "problems"),
+        (("10.0.0.3", "7946/tcp"), {"skipped_tags": ["firewall"], "planning": True}, {}, "problems"),
+        # a task of the user has only planned to open the port
         (("10.0.0.1", "2377/tcp"), ROLE, {"ansible_check_mode": True}, "warnings"),
         (("10.0.0.2", "7946/tcp"), TAG, {"preflight_ignore": ["PortReachable"]}, "warnings"),
     ],
@@ -114,3 +114,15 @@ def test_closed_esp_of_a_drained_node_is_a_warning(drained: str, kind: str, acti
     given["w2"]["__cluster_tested_paths"] = {"results": [{"cluster_request": request, "closed": request["paths"]}]}
     found = paths.judge_paths(run_of(given, **options))
     assert {name: len(texts) for name, texts in found.items()} == {"problems": 0, "warnings": 0, kind: 1}
+
+
+@pytest.mark.parametrize(("options", "variables"), [(ROLE, {paths.STEPS: [paths.JOIN]}), (TAG, {}), ({"planning": True}, {})])
+def test_no_way_joins_a_host_whose_own_firewall_drops_esp(options: Any, variables: Any) -> None:
+    given = hosts_with(**variables)
+    given["m1"]["live_manager_info"]["overlays"] = {"encrypted": ["back"], "peers": []}
+    given["w2"]["firewall_state"] = "absent"
+    (request,) = (each for each in paths.list_needed_paths(run_of(given, **options))["requests"]["w2"] if each["host"] == "w2")
+    closed = [path for path in request["paths"] if path["port"] == paths.ESP]
+    given["w2"]["__cluster_tested_paths"] = {"results": [{"cluster_request": request, "closed": closed}]}
+    (problem,) = paths.judge_paths(run_of(given, **options))["problems"]
+    assert problem.startswith("w2: the join needs ESP on w2")

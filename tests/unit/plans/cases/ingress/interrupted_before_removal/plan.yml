@@ -17,6 +17,7 @@ steps:
       IPAM:
         Config:
           - Subnet: 10.44.0.0/24
+    impact: Docker can choose another published port for service agent
     awaits: created
   - action: update
     description: 'update node node1: add and remove a label, so that Docker sets up the ingress network there'
@@ -35,8 +36,6 @@ steps:
     description: 'update service web: publish 8080->80/tcp again'
     call: POST /services/ml2pywqu6fcjqdect8be9dwz8/update
     impact: replaces 2 tasks
-warnings:
-  - 'service agent: Docker has chosen one of its published ports, and can choose another one after the replacement.'
 gone: []
 after:
   ingress:

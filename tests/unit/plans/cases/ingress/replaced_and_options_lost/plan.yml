@@ -17,9 +17,8 @@ steps:
       IPAM:
         Config:
           - Subnet: 10.44.0.0/24
+    impact: 'the new network loses these options, unless you set them: encrypted true, mtu 1324'
     awaits: created
-warnings:
-  - 'network ingress: the new network loses these options: encrypted true, mtu 1324. Set them to keep their values.'
 gone: []
 after:
   ingress:

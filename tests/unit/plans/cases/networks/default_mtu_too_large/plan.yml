@@ -33,6 +33,7 @@ steps:
 warnings:
   - 'network ingress: large packets are fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0 on node2
     is 1420. Recreate the network with `mtu: 1370`.'
+faults:
   - 'network back: large packets are fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0 on node2
     is 1420. Recreate the network with `mtu: 1344`.'
 gone: []

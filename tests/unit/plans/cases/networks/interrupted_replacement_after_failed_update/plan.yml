@@ -49,8 +49,6 @@ steps:
     description: remove overlay network 0-parallel-to-back 10.255.255.0/24 (gateway 10.255.255.1), MTU 1450
     call: DELETE /networks/y1auarm5eehl553ud3i6wk4gv
     awaits: gone:0-parallel-to-back
-warnings:
-  - 'service web: no healthcheck is set. If its image has none, new tasks get requests before they are ready.'
 gone:
   - 0-parallel-to-back
 after:

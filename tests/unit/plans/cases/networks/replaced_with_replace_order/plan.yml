@@ -89,8 +89,6 @@ steps:
     description: remove overlay network 0-parallel-to-back 10.255.255.0/24, MTU 1450
     call: DELETE /networks/0-parallel-to-back
     awaits: gone:0-parallel-to-back
-warnings:
-  - 'service web: no healthcheck is set. If its image has none, new tasks get requests before they are ready.'
 gone: []
 after:
   back:
