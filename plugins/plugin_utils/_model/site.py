@@ -137,9 +137,12 @@ def _differs(acting: Variables, source: str, host: Variables, other: str) -> boo
 def used_variables(raw: Mapping[str, Any], source: str) -> list[str]:
     """Return the variables in the templates of a variable, also through other variables."""
     found, waiting = {source: None}, [raw.get(source)]
+    seen = set()
     while waiting:
         value = waiting.pop()
-        if isinstance(value, (list, Mapping)):
+        # aliases can repeat a list billions of times
+        if isinstance(value, (list, Mapping)) and id(value) not in seen:
+            seen.add(id(value))
             waiting += value.values() if isinstance(value, Mapping) else value
         elif isinstance(value, str) and "{" in value:
             new = [name for name in _names(value) if name not in found and not name.startswith(OF_EACH_HOST)]
