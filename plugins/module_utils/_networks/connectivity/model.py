@@ -225,7 +225,8 @@ def _labels(service: Mapping[str, Any]) -> dict[str, str]:
 
 def _ports(service: Mapping[str, Any]) -> tuple[Port, ...]:
     ports = [_port(port) for port in _list(service, "ports")]
-    reasons = untested_reasons([(port.published, port.target) for port in ports if port.protocol == "tcp"], _labels(service))
+    numbers = [(port.published, port.target) for port in ports if port.protocol == "tcp"]
+    reasons = untested_reasons(numbers, _labels(service), image=_text(service, "image"))
     return tuple(replace(port, untested=reasons.get((port.published, port.target), "")) for port in ports)
 
 
