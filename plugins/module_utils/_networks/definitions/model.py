@@ -242,8 +242,6 @@ class OtherTasks:
     """A later task removes the config-only networks."""
     is_last: bool = False
     """This task removes what has waited. The entries that are present were in an earlier one."""
-    deferred: Sequence[str] = ()
-    """The IDs of the unlisted networks that an earlier task has left to this one. It removes no other unlisted network."""
     removed_containers: Sequence[str] = ()
     """The IDs of the standalone containers that the run removes."""
     removed_networks: Sequence[str] = ()
@@ -269,7 +267,7 @@ class RequestedNetworks:
     scope: str = "swarm"
     planned_services: Mapping[str, frozenset[str]] = field(default_factory=dict)
     declared: frozenset[str] = frozenset()
-    """The networks of the other roles of the run, which `exclusive` keeps."""
+    """The networks of an earlier task of `site`, which `exclusive` keeps."""
     other_tasks: OtherTasks = OtherTasks()
 
 

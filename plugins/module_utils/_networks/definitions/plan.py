@@ -105,9 +105,6 @@ def _is_removed_later(network: Item, requested: RequestedNetworks, current: Netw
     users, containers = current.users.get(network.id, ()), current.containers.get(network.id, ())
     if not (users or containers) or any(network.name in planned.get(user, ()) for user in users):
         return False
-    if network.id in others.deferred and not requested.exclusive:
-        # the services of the exclusive list can still follow
-        return True
     return others.frees or (not containers and all(user in planned for user in users))
 
 
@@ -115,15 +112,7 @@ def _unlisted(requested: RequestedNetworks, existing: dict[str, Item]) -> list[I
     """Return the networks that an exclusive list lacks, except for the ingress network."""
     names = {item.name for item in requested.items} | requested.declared
     unlisted = [item for item in existing.values() if item.name not in names and not item.document.get("Ingress")]
-    if requested.other_tasks.deferred:
-        return [item for item in unlisted if item.id in requested.other_tasks.deferred]
     return unlisted if requested.exclusive else []
-
-
-def deferred_networks(requested: RequestedNetworks, left: Sequence[Item]) -> list[str]:
-    """Return the IDs of the networks that `exclusive` has `left` to a later task."""
-    unlisted = _unlisted(requested, {item.name: item for item in left})
-    return [item.id for item in unlisted if _is_ours(item, requested)]
 
 
 def _is_ours(network: Item, requested: RequestedNetworks) -> bool:

@@ -26,7 +26,6 @@ from ..._networks.definitions.address_plan import parse_host_addresses
 from ..._networks.definitions.allocation import describe_missing_subnet
 from ..._networks.definitions.check import check_network
 from ..._networks.definitions.model import NETWORK, POLICY, Networks, OtherTasks, RequestedNetworks, is_allocated, requested_driver
-from ..._networks.definitions.plan import deferred_networks
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
 from ..._networks.definitions.read_host_addresses import with_own_host
@@ -222,8 +221,6 @@ class NetworksWork(ManagerWork[Networks]):
         configs = self.requested.other_tasks.absent_configs
         if any(item.values["config_from"] in configs for item in by_name.values()):
             shown["_needs_configs"] = True
-        if self.requested.other_tasks.frees and (deferred := deferred_networks(self.requested, self._in_scope(state))):
-            shown["_deferred"] = deferred
         return shown
 
     def final_results(self, found: Networks) -> Mapping[str, Any]:

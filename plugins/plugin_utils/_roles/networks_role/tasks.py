@@ -14,16 +14,15 @@ from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ..._members.local_networks import UNREAD, local_network_problems, parse_host
 from ..._members.shared_addresses import SharedAddresses
-from ..._model.run import Run
+from ..._model.run import PRUNE, Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
 from ..._results.common import NETWORKS_INFO, SITE_PLAN, Report
 from ..._results.objects import NETWORKS_RESULT, NETWORKS_VERDICT
 from ..._results.result import Result
-from ..._runtime.output import recall, remember
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
-from ..exclusive import exclusive_options, is_exclusive
+from ..exclusive import exclusive_options, is_exclusive, prune_follows
 from ..host_role.bridges import bridge_option
 from ..nodes_role.availability import availability, listed_node
 from .addresses import host_addresses
@@ -31,7 +30,6 @@ from .fixed_addresses import shared_addresses, without_fixed_pools
 from .requested import all_services, encryption_problems, requested_local
 
 USER_ROLES = ("services", "stacks", "containers")
-DEFERRED = "deferred-networks"
 
 
 def swarm_network_options(run: Run) -> Json | None:
@@ -64,9 +62,7 @@ def swarm_network_options(run: Run) -> Json | None:
 def remove_swarm_networks(run: Run) -> Json | None:
     """Return the networks that services and containers have left in this run. In check mode, these still use them."""
     own, gone = run.own, absent(run.own.networks_list)
-    # In a user's play, this call can have another list than the exclusive one, or none.
-    deferred = recall(DEFERRED) if run.own_play else []
-    prunes = bool(deferred) if run.own_play else is_exclusive(run, "networks")
+    prunes = is_exclusive(run, "networks")
     if not (gone or prunes) or (run.planning and not users_follow(run)):
         return None
     services = [*own.services_list] if can_run(run, "services") else []
@@ -74,11 +70,9 @@ def remove_swarm_networks(run: Run) -> Json | None:
         services += own.stack_services
     options = {"networks": gone, "services_updated_earlier": _leaving(services, gone), **own.options("networks", "wait_timeout")}
     if prunes:
-        options.update(exclusive=is_exclusive(run, "networks"), _declared=[*run.declared("networks").names, *names(own.networks_list)])
-    # only the plan of `site` knows what `exclusive` and stacks would have removed
-    is_uncertain = run.check_mode and not run.planning and bool(own.services_exclusive or own.stacks_list)
-    removals = {"deferred": deferred, "absent_configs": _absent_local(own), "removed_containers": _removed_containers(run)}
-    return {**options, "_site": _other_tasks(is_last=True, frees=is_uncertain, **removals)}
+        options.update(exclusive=True, _declared=names(own.networks_list))
+    removals = {"absent_configs": _absent_local(own), "removed_containers": _removed_containers(run)}
+    return {**options, "_site": _other_tasks(is_last=True, **removals)}
 
 
 def _other_tasks(**values: Any) -> Json:
@@ -120,13 +114,16 @@ def users_follow(run: Run) -> bool:
     """Return whether later tasks of the run can remove services or containers from a network."""
     if run.planning:
         return any(map(run.selects, USER_ROLES))
-    return not set(USER_ROLES).isdisjoint(run.result(SITE_PLAN)["roles"]) if run.in_site else run.own.networks_services_follow
+    if run.in_site:
+        return not set(USER_ROLES).isdisjoint(run.result(SITE_PLAN)["roles"])
+    # in check mode, the role prune still finds the services that stacks would have removed
+    return prune_follows(run) or (PRUNE in run.roles and run.check_mode)
 
 
 def _services_follow(run: Run) -> bool:
     if run.planning:
         return run.selects("services")
-    return "services" in run.result(SITE_PLAN)["roles"] if run.in_site else run.own.networks_services_follow
+    return "services" in run.result(SITE_PLAN)["roles"] if run.in_site else prune_follows(run)
 
 
 def _networks_of_services(own: Variables) -> dict[str, list[str]]:
@@ -152,7 +149,7 @@ def create_local_networks(run: Run) -> Json | None:
 
 @module_task()
 def remove_unused_local_networks(run: Run) -> Json | None:
-    """Return what the role removes at its end. If services follow, the rest waits for `tasks_from: removed`."""
+    """Return what the role removes at its end. If services follow, the rest waits for the role prune."""
     if not users_follow(run):
         return _local(run, absent(requested_local(run.own)))
     is_needed = bool(run.result(NETWORKS_RESULT).get("_needs_configs"))
@@ -212,8 +209,6 @@ def judge_local_networks(run: Run, report: Result[Report]) -> Json:
 
 def after_networks(run: Run, result: Json) -> Json:
     """Fail the task if the hosts did not do the last move. The module ends whenever the hosts must move their containers."""
-    if not result.get("failed"):
-        remember(DEFERRED, result.get("_deferred", ()))
     move = result.get("_move")
     if move and move == run.result(NETWORKS_RESULT).get("_move"):
         network = move["target" if move["action"] == "connect" else "source"]
