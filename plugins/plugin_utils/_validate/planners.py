@@ -89,7 +89,7 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
     validated = ArgumentSpecValidator(spec).validate(public)
     if validated.error_messages:
         return Messages(validated.error_messages)
-    params = {**validated.validated_parameters, **context, "_validates": True, OPEN_ENGINE: NoEngine()}
+    params = {**validated.validated_parameters, **context, OPEN_ENGINE: NoEngine()}
     try:
         if module in PURE_PARTS:
             result = PURE_PARTS[module](params)
