@@ -45,6 +45,15 @@ bugfixes:
   - >-
     ``readdress`` also starts a Docker without a route to the address of its join if the node has a separate data path, is behind NAT, or advertises
     no address.
+  - >-
+    An empty ``auth`` in Docker's ``config.json`` gives a message with the name of this file, and a pull also fails for an error that the Engine
+    reports only in ``errorDetail``.
+  - >-
+    ``doctor`` and ``trace`` keep the selectors ``fwmark 0/MASK``, ``tos`` and ``l3mdev`` of routing rules. ``doctor`` does not say that a restart can
+    wait if a port of the node was not checked.
+  - >-
+    A host whose node was removed by force has one problem in the plan, and several groups in ``swarm_managers_group`` get the advice to use a parent
+    group.
 minor_changes:
   - >-
     The costs of a new Engine, of another image store and of the firewall backend nftables are impacts of their steps. Only a run that changes the

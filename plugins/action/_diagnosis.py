@@ -97,7 +97,7 @@ class ActionModule(ActionBase):
         for finding in earlier or ():
             if finding["id"] in (NAME, ADDRESS) and same_problem(finding) not in current:
                 notes.append(_seen_once("earlier", finding))
-        return self._show(restarts_last(cluster, confirmed), evidence, notes, answers)
+        return self._show(restarts_last(cluster, confirmed, notes), evidence, notes, answers)
 
     def _plan_checks(self, cluster: Cluster, variables: dict[str, Any]) -> dict[str, Any]:
         """Decide whether there are checks to send, and from which manager. A mistake in them must not stop a diagnosis."""

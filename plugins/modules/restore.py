@@ -122,7 +122,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host i
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import (
     StateFolder,
     check_archive_key,
-    checksum,
     read_archive,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply_isolation import isolate
@@ -145,7 +144,9 @@ class RestoreWork(Reconciliation[Target]):
         self.requested = RequestedState(params["path"], params["replace"], params["unlock_key"] or "")
         self.engine = client.connect(params)
         self.deadline = float(params["wait_timeout"])
-        self._digest = checksum(self.requested.path)
+        self._digest = module.sha256(self.requested.path)
+        if not self._digest:
+            raise SwarmError(f"{self.requested.path}: this host has no such file. Copy the archive there first.")
         self._manifest = read_archive(self.requested.path, self._digest, params["checksum"].lower())
         if self._manifest.autolock and self.requested.unlock_key:
             check_archive_key(self.requested.path, self.requested.unlock_key)

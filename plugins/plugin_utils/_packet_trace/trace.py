@@ -16,6 +16,7 @@ from .._doctor.checks import find_causes
 from .._doctor.findings.cases import TASKS, Case
 from .._doctor.findings.model import HINT, Note
 from .._doctor.findings.restarts import restarts_last
+from .._doctor.network_checks.checks_published import untested_ports
 from .._doctor.host_checks.checks_flows import flow_hints
 from .inside import paths_inside
 from .model import Hop, Path, ends
@@ -33,7 +34,8 @@ def trace(evidence: Mapping[str, Mapping[str, Any]], source: str, to: str) -> tu
     paths = [path for sender in find_sources(cluster, source) for path in _paths(cluster, sender, destination)]
     if all(path.arrives and not path.entrance for path in paths):
         return tuple(paths)
-    cases = [replace(case, finding=restarts_last(cluster, [case.finding])[0]) for case in find_causes(cluster)]
+    notes = list(untested_ports(cluster))
+    cases = [replace(case, finding=restarts_last(cluster, [case.finding], notes)[0]) for case in find_causes(cluster)]
     return tuple(_with_diagnosis([path.explained(cases) for path in paths], cases, list(flow_hints(cluster)), source == CLIENT))
 
 

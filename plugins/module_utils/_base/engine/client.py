@@ -12,11 +12,12 @@ fields, and cannot change a single field of an object. All exceptions of `reques
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Mapping
 from typing import IO, Any
 from urllib.parse import quote
 
-from ..core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, OutOfSequence
+from ..core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, OutOfSequence, SwarmError
 from ..core.plan import Call
 
 MINIMUM_API = (1, 41)
@@ -55,6 +56,12 @@ class Engine:
             self._client = APIClient(base_url=host, version="auto", timeout=timeout)
         except (DockerException, OSError) as error:
             raise _unreachable(host, error) from None
+        except ValueError:
+            # the SDK always parses this file, and its error can have a part of a login
+            file = os.path.join(os.environ.get("DOCKER_CONFIG") or os.path.expanduser("~/.docker"), "config.json")
+            raise SwarmError(
+                f"{file}: the Docker SDK cannot read a login in it. Remove the entry whose `auth` is empty or damaged."
+            ) from None
         newest = _version(self._client.api_version)
         self.api = min(newest, TESTED_API)
         self.services_api = min(newest, SERVICES_API)
@@ -87,11 +94,13 @@ class Engine:
         """
         answer = self._send(call, data=file, timeout=timeout, stream=True)
         try:
-            messages = [json.loads(line).get("error") for line in answer.iter_lines() if line.startswith(b"{")]
+            lines = [json.loads(line) for line in answer.iter_lines() if line.startswith(b"{")]
         except OSError as error:
             raise _unreachable(self._host, error) from None
-        for message in filter(None, messages):
-            raise EngineError(str(call), SERVER_ERROR, message)
+        for line in lines:
+            # the API has deprecated `error`
+            if message := (line.get("errorDetail") or {}).get("message") or line.get("error"):
+                raise EngineError(str(call), SERVER_ERROR, message)
 
     def _send(self, call: Call, **options: Any) -> Any:
         """Return the answer, or raise its error."""

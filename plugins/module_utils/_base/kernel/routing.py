@@ -101,17 +101,20 @@ def _rule(rule: Any) -> Rule:
         return f"{address}/{rule[length]}" if address and rule[length] != host_length else address
 
     mark, mask, suppressed = (rule.get_attr(name) for name in ("FRA_FWMARK", "FRA_FWMASK", "FRA_SUPPRESS_PREFIXLEN"))
-    table = "" if rule["action"] in ACTIONS else table_name(rule.get_attr("FRA_TABLE") or rule["table"])
+    # the rule of a VRF takes the table from the interface
+    table = "" if rule["action"] in ACTIONS or rule.get_attr("FRA_L3MDEV") else table_name(rule.get_attr("FRA_TABLE") or rule["table"])
     source = "not from" if rule["flags"] & INVERTED else "from"
-    mask_text = "" if not mark or mask in UNSET else f"/{mask:#x}"
+    mask_text = "" if mask in UNSET else f"/{mask:#x}"
     parts = {
         source: subnet("FRA_SRC", "src_len") or "all",
         "to": subnet("FRA_DST", "dst_len"),
-        "fwmark": mark and hex(mark) + mask_text,
+        "tos": rule["tos"] and hex(rule["tos"]),
+        "fwmark": (mark or mask) and f"{mark or 0:#x}{mask_text}",
         "iif": rule.get_attr("FRA_IIFNAME"),
         "oif": rule.get_attr("FRA_OIFNAME"),
         "ipproto": rule.get_attr("FRA_IP_PROTO"),
         **{name: _range(rule.get_attr(attribute)) for name, attribute in RANGES.items()},
+        "l3mdev": rule.get_attr("FRA_L3MDEV"),
         "lookup": table,
         "suppress_prefixlength": "" if suppressed in UNSET else str(suppressed),
     }

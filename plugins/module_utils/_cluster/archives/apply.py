@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import io
 import json
 import os
@@ -28,19 +27,6 @@ FOLDER = "swarm"
 """With this file, the Engine starts as a member of a swarm (moby daemon/cluster/utils.go)."""
 INCOMPLETE = ".restoring"
 """This file is in the state folder while a restore is incomplete. It contains the checksum of the archive."""
-BLOCK = 1 << 20
-
-
-def checksum(path: str) -> str:
-    """Return the SHA-256 checksum of a file, in hexadecimal. Raises CommandFailed."""
-    digest = hashlib.sha256()
-    try:
-        with open(path, "rb") as file:
-            for block in iter(lambda: file.read(BLOCK), b""):
-                digest.update(block)
-    except OSError as error:
-        raise CommandFailed(f"Cannot read {path}: {error.strerror}") from None
-    return digest.hexdigest()
 
 
 def write_archive(path: str, folder: str, manifest: Manifest) -> None:

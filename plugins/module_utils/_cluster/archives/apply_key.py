@@ -13,11 +13,12 @@ in the swarm, Docker encrypts the file again.
 from __future__ import annotations
 
 import base64
-import os
 from collections.abc import Iterator
 from pathlib import Path
 
+from ..._base.core.commands import WriteFile
 from ..._base.core.errors import CommandFailed, MissingLibrary, SwarmError
+from ..._base.system.host import Host
 
 try:
     from cryptography.exceptions import UnsupportedAlgorithm
@@ -73,17 +74,7 @@ def read_key(folder: str) -> str:
 
 def write_key(folder: str, text: str) -> None:
     """Replace the key file of a state folder. Raises CommandFailed."""
-    path = Path(folder) / KEY_FILE
-    try:
-        part = path.with_name(path.name + ".part")
-        handle = os.open(part, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-        with os.fdopen(handle, "w", encoding="ascii") as file:
-            file.write(text)
-            file.flush()
-            os.fsync(handle)
-        os.replace(part, path)
-    except OSError as error:
-        raise CommandFailed(f"Cannot write {path}: {error}") from None
+    Host().write(WriteFile(f"{folder}/{KEY_FILE}", text), 0o600)
 
 
 def decrypted(text: str, unlock_key: str) -> str:

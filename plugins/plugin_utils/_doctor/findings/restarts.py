@@ -6,13 +6,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from ....module_utils._base.core.table import Document
 from ....module_utils._cluster.membership.model import majority
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from .model import Command, Finding, duration, listed, run_playbook, variables
+from .model import NOT_CHECKED, Command, Finding, Note, duration, listed, run_playbook, variables
 from .repairs import RESTART_FIX
 
 SAFE_MANAGERS = 3
@@ -20,6 +21,7 @@ BY_MEND = "Restart Docker. The playbook mend drains the node first"
 WITHOUT_LEADER = "The swarm has no leader during the restart"
 RUN_MEND = run_playbook("mend")[0].line
 CAN_WAIT = "No test of the doctor fails on this node, so a restart can wait"
+UNCERTAIN = "The doctor has not checked {}, so it cannot tell whether a restart can wait. Test that yourself"
 LOOK_FURTHER = "Look for the cause in the host and its images, with the errors and differences that `-v` lists"
 JUST_NOW_SECONDS = 900.0
 RECENT_SECONDS = 86400.0
@@ -85,7 +87,7 @@ def _rejoin(cluster: Cluster, host: HostState) -> tuple[Command, ...]:
     return run_playbook("readdress", "-e", f"readdress_rejoin={host.name}", "-e", "swarm_allow_interruption=true")
 
 
-def restarts_last(cluster: Cluster, findings: Sequence[Finding]) -> list[Finding]:
+def restarts_last(cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note] = ()) -> list[Finding]:
     """Return the findings with each restart behind the cheaper fixes of its node.
 
     Its command is the playbook mend, which reads the hosts again, and so restarts Docker only for what these fixes have left.
@@ -100,7 +102,7 @@ def restarts_last(cluster: Cluster, findings: Sequence[Finding]) -> list[Finding
     for place, finding in enumerate(findings):
         if _restarts(finding):
             before = cheaper.get(finding.host, {})
-            placed.append((max([place, *before]), True, _by_mend(finding, sorted(set(before.values())), arguments)))
+            placed.append((max([place, *before]), True, _by_mend(finding, sorted(set(before.values())), arguments, notes)))
         else:
             placed.append((place, False, finding))
     placed.sort(key=lambda entry: entry[:2])
@@ -112,8 +114,18 @@ def _restarts(finding: Finding) -> bool:
     return finding.repair is not None and finding.repair.restarts_docker and not finding.commands
 
 
-def _by_mend(finding: Finding, cheaper: Sequence[str], arguments: Sequence[str]) -> Finding:
-    fix = finding.fix.replace(RESTART_FIX, BY_MEND) if finding.may_interrupt else f"{CAN_WAIT}. {finding.fix}"
+def _verdict(host: str, notes: Sequence[Note]) -> str:
+    """Say what the tests show about a node on which none has failed. A test that did not run has not passed."""
+    unchecked = [note for note in notes if note.kind == NOT_CHECKED]
+    # a long list of hosts is cut short
+    own = [note for note in unchecked if host in re.split(r",? ", note.host) or note.host.endswith(" more")]
+    ports = [note for note in unchecked if note.host == "swarm" and re.search(r"\b(ports?|checks)\b", note.subject)]
+    subjects = list(dict.fromkeys(note.subject for note in (*ports, *own)))
+    return UNCERTAIN.format(listed(subjects)) if subjects else CAN_WAIT
+
+
+def _by_mend(finding: Finding, cheaper: Sequence[str], arguments: Sequence[str], notes: Sequence[Note]) -> Finding:
+    fix = finding.fix.replace(RESTART_FIX, BY_MEND) if finding.may_interrupt else f"{_verdict(finding.host, notes)}. {finding.fix}"
     if cheaper:
         fix = f"Apply the fix of {listed(cheaper)} first. Only if this problem remains: {fix}"
     if not finding.may_interrupt:

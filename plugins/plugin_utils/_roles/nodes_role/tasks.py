@@ -14,6 +14,7 @@ from ..._model.tasks import decision, module_task
 from ..._results.common import NODES_INFO
 from ..._results.hosts import NODES_CHOICE, NodesChoice
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
+from .availability import listed_node
 
 
 def _role(run: Run, host: str, managers: set[str]) -> str:
@@ -48,12 +49,21 @@ def choose_nodes_manager(run: Run) -> NodesChoice:
     )
 
 
+def _is_in_other_swarm(run: Run, host: str) -> bool:
+    """Return whether the plan of the role cluster has the problem that the swarm does not list the node of a host."""
+    if not (run.planning and run.selects("cluster") and run.live_manager and run.info_of(run.live_manager).get("nodes")):
+        return False
+    return bool(run.info_of(host)["membership"]["node_id"]) and not listed_node(run, host)
+
+
 @module_task()
 def update_nodes(run: Run) -> Json:
     """Return the role, availability and labels of the node of each host."""
     managers, chosen = set(run.site.groups_of("nodes_managers_group").managers), choose_nodes_manager(run)["manager"]
     entries = []
     for name in run.active:
+        if _is_in_other_swarm(run, name):
+            continue
         own, role = run.site[name], _role(run, name, managers)
         entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
         # a play with labels of its own changes only these

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import io
 import tarfile
 from pathlib import Path
@@ -42,7 +43,7 @@ def contents(folder: Path) -> dict[str, tuple[int, bytes]]:
 
 
 def test_a_restored_folder_has_the_same_files(state: Path, archive: str, tmp_path: Path) -> None:
-    digest = apply.checksum(archive)
+    digest = hashlib.sha256(Path(archive).read_bytes()).hexdigest()
     assert Path(archive).stat().st_mode & 0o777 == 0o600
     assert apply.read_archive(archive, digest, digest) == MANIFEST
     target = apply.StateFolder(str(tmp_path / "new"))
@@ -62,11 +63,11 @@ def test_the_file_of_another_user_is_not_written_to(state: Path, tmp_path: Path)
 
 def test_a_wrong_checksum_is_an_error(archive: str) -> None:
     with pytest.raises(SwarmError, match=r"its SHA-256 checksum is .*, not 000"):
-        apply.read_archive(archive, apply.checksum(archive), "0" * 64)
+        apply.read_archive(archive, hashlib.sha256(Path(archive).read_bytes()).hexdigest(), "0" * 64)
 
 
 def test_an_interrupted_restore_can_be_repeated(state: Path, archive: str, tmp_path: Path) -> None:
-    digest = apply.checksum(archive)
+    digest = hashlib.sha256(Path(archive).read_bytes()).hexdigest()
     target = apply.StateFolder(str(tmp_path / "new"))
     target.path.mkdir()
     (target.path / apply.INCOMPLETE).write_text(digest)
@@ -86,7 +87,7 @@ def test_the_host_is_in_the_swarm_only_after_the_last_file(archive: str, tmp_pat
         extract(self, member, *arguments, **more)  # type: ignore[arg-type]
 
     monkeypatch.setattr(tarfile.TarFile, "extract", record)
-    apply.StateFolder(str(tmp_path / "new")).restore(archive, apply.checksum(archive))
+    apply.StateFolder(str(tmp_path / "new")).restore(archive, hashlib.sha256(Path(archive).read_bytes()).hexdigest())
     assert order[-1] == apply.STATE_FILE and len(order) == 3
 
 
@@ -137,5 +138,5 @@ def test_the_modes_stay_with_the_default_filter_of_python_3_14(state: Path, tmp_
     (state / "raft").chmod(0o700)
     archive = str(tmp_path / "swarm.tar.gz")
     apply.write_archive(archive, str(state), MANIFEST)
-    apply.StateFolder(str(tmp_path / "new")).restore(archive, apply.checksum(archive))
+    apply.StateFolder(str(tmp_path / "new")).restore(archive, hashlib.sha256(Path(archive).read_bytes()).hexdigest())
     assert (tmp_path / "new/raft").stat().st_mode & 0o777 == 0o700

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 import secrets
 from pathlib import Path
 
@@ -135,7 +136,7 @@ def test_the_key_of_an_archive_is_checked_before_the_restore(folder: Path, tmp_p
     with pytest.raises(SwarmError, match="does not match the swarm state"):
         apply.check_archive_key(path, OTHER)
     apply.check_archive_key(path, UNLOCK)
-    apply.StateFolder(str(new)).restore(path, apply.checksum(path), UNLOCK)
+    apply.StateFolder(str(new)).restore(path, hashlib.sha256(Path(path).read_bytes()).hexdigest(), UNLOCK)
     assert apply_key.locked(str(folder)) and not apply_key.locked(str(new))
     monkeypatch.setattr(apply_key, "HAS_NACL", False)
     with pytest.raises(MissingLibrary, match="python3-nacl"):

@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.cases import NAMES, PORT, REQUEST, RULES, Case, fold
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.merging import merged
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import HINT, Finding, Note, run_on, run_playbook
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import NOT_CHECKED, Note, HINT, Finding, Note, run_on, run_playbook
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.relevance import Relevance
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART, RESTART_FIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last
@@ -200,3 +200,13 @@ def test_an_effect_that_harms_all_hosts_leaves_no_finding_on_a_healthy_one(scope
 
     cases = [case("node3", scopes=(frozenset(("node1",)),)), case("node1", scopes=scopes), case("node2")]
     assert [each.finding.host for each in fold(cases)] == kept
+
+
+@pytest.mark.parametrize(
+    ("host", "subject", "can_wait"),
+    [("swarm", "port 80/tcp of web", False), ("node1, node2", "IPsec", False), ("node3", "IPsec", True), ("swarm", "backup db", True)],
+)
+def test_a_test_that_did_not_run_has_not_passed(hosts, host, subject, can_wait):
+    finding = replace(COSTLY, host="node2", may_interrupt=False)
+    (found,) = restarts_last(read_cluster(hosts), [finding], [Note(NOT_CHECKED, host, subject, "no result")])
+    assert found.fix.startswith("No test of the doctor fails" if can_wait else f"The doctor has not checked {subject}")
