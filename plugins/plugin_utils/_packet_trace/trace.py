@@ -16,8 +16,8 @@ from .._doctor.checks import find_causes
 from .._doctor.findings.cases import TASKS, Case
 from .._doctor.findings.model import HINT, Note
 from .._doctor.findings.restarts import restarts_last
-from .._doctor.network_checks.checks_published import untested_ports
 from .._doctor.host_checks.checks_flows import flow_hints
+from .._doctor.network_checks.checks_published import untested_ports
 from .inside import paths_inside
 from .model import Hop, Path, ends
 from .names import CLIENT, Destination, Source, find_destination, find_sources

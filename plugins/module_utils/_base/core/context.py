@@ -66,7 +66,6 @@ class ServicesContext(Context):
     noted: Sequence[Values] | None = None  # the baseline, if a later task verifies the release
     only_changed: bool = False  # a later task waits for the other services
     warned: bool = False  # the plan has shown the warnings
-    validates: bool = False  # no deploy follows
     compare_tags: bool = False
     roll_back: Sequence[str] = ()
     timeout_name: str = "wait_timeout"

@@ -43,6 +43,7 @@ VERSIONS: Mapping[str, int] = {
     "stopped": 1,
     "successor": 1,
     "suspended-ports": 1,
+    "unused-ports": 1,
     "update-config": 1,
     "volume-backup": 1,
 }

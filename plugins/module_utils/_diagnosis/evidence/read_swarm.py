@@ -21,6 +21,7 @@ from ..._base.core.values import without_prefix
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import platform
 from ..._cluster.nodes.read import list_nodes, show_node
+from ..._networks.connectivity.untested_ports import MYSQL_PORTS
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.pools import read_default_pools
@@ -216,6 +217,8 @@ def _task(task: Document, service: Document, clock: float) -> Shown:
     if len(error) > 2 * ERROR_LENGTH:
         error = f"{error[:ERROR_LENGTH]} ... {error[-ERROR_LENGTH:]}"
     ports = (status.get("PortStatus") or {}).get("Ports") or ()
+    # the doctor connects to these
+    ports = [port for port in ports if port.get("TargetPort") not in MYSQL_PORTS]
     return {
         "id": str(task["ID"]),
         "service": str(service["Name"]),

@@ -16,6 +16,7 @@ from ..._base.kernel.namespaces import Namespace
 from ..._cluster.nodes.model import WINDOWS
 from ..._networks.connectivity.results import ANSWERED
 from ..._networks.connectivity.send_tcp import DEADLINE, TcpConnection
+from ..._networks.connectivity.untested_ports import MYSQL_PORTS
 from .namespaces import sandbox_of
 from .send_packets import CONNECT_SECONDS, run_requests
 
@@ -33,6 +34,10 @@ def ring(networks: Mapping[str, Document], own: str) -> list[str]:
     return sorted(peers - {own}, key=lambda address: (address < own, address))
 
 
+def _is_mysql(description: str) -> bool:
+    return description.startswith(tuple(f"Target: {port}," for port in MYSQL_PORTS))
+
+
 def targets(evidence: Document, namespaces: Mapping[str, Document], own: str) -> Iterator[tuple[str, int]]:
     """Yield the address and port of each connection. Only managers know the ports in host mode of other nodes."""
     networks = evidence["networks"]
@@ -45,12 +50,14 @@ def targets(evidence: Document, namespaces: Mapping[str, Document], own: str) ->
     ready = [addresses.get(node["id"]) for node in swarm["nodes"] if node["state"] == "ready"]
     outsiders = [address for address in ready if address and address not in (own, *peers)]
     for service in services:
-        for port in dict.fromkeys(description.rpartition(" ")[2] for description in service["ports"]):
+        for port in dict.fromkeys(description.rpartition(" ")[2] for description in service["ports"] if not _is_mysql(description)):
             # the Engine of a worker does not show the protocol, but its rules do
             if port.isdigit() and (f"{port}/tcp" in marked or f"{port}/udp" not in marked):
                 for address in (own, *peers[:CLIENTS], *outsiders[:CLIENTS]):
                     yield from [(address, int(port))] * min(len(service["tasks"]), CONNECTIONS)
-    ports = (port for container in evidence["containers"] if container["task"] for port in container["ports"])
+    bindings = [binding for container in evidence["containers"] for binding in container.get("bindings", ())]
+    mysql = {f"{binding['PublicPort']}/tcp" for binding in bindings if binding["PrivatePort"] in MYSQL_PORTS}
+    ports = (port for container in evidence["containers"] if container["task"] for port in container["ports"] if port not in mysql)
     yield from ((own, int(port.partition("/")[0])) for port in ports if port.endswith("/tcp"))
     for task in swarm["tasks"]:
         if task["state"] == task["wanted"] == "running" and addresses.get(task["node"]) not in (None, "", own):

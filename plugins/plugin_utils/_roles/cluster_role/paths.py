@@ -57,16 +57,18 @@ def _addresses(run: Run, hosts: Hosts) -> dict[str, str]:
     return {**found, **{peer["name"]: peer["address"] for peer in hosts.preflight_peers if not peer["member"]}}
 
 
-def _join_paths(run: Run, manager: str, nodes: Collection[str]) -> Iterator[Path]:
+def _join_paths(run: Run, hosts: Hosts, nodes: Collection[str]) -> Iterator[Path]:
     """Yield what each new host needs. A firewall that admits a peer to the gossip stands for its other ports, which have no answer."""
+    manager = hosts.manager
+    will_encrypt = hosts.encrypted and not run.own_play and run.selects("ingress", "networks", "stacks")
     for host, role in joining_hosts(run, manager).items():
         yield Path(JOIN, host, host, manager, MANAGEMENT)
         yield from (Path(JOIN, host, host, node, GOSSIP_TCP) for node in nodes if node != host)
         yield Path(JOIN, host, manager, host, GOSSIP_TCP)
         if role == "manager":
             yield Path(JOIN, host, manager, host, MANAGEMENT)
-        # the plan of site exchanges real packets
-        if run.own_play and run.info_of(manager).get("overlays", {}).get("encrypted"):
+        # the capture of the preflight sees a packet before the firewall of its host does
+        if will_encrypt or run.info_of(manager).get("overlays", {}).get("encrypted"):
             for node in (node for node in nodes if node != host):
                 yield from (Path(JOIN, host, node, host, ESP), Path(JOIN, host, host, node, ESP))
 
@@ -96,11 +98,11 @@ def needed_paths(run: Run, hosts: Hosts) -> list[Path]:
     nodes = _addresses(run, hosts)
     paths: list[Path] = []
     if JOIN in steps:
-        paths += _join_paths(run, manager, nodes)
+        paths += _join_paths(run, hosts, nodes)
         paths += [Path(PROMOTION, host, manager, host, MANAGEMENT) for host in stranded_hosts(run)]
     if PROMOTION in steps:
         paths += [Path(PROMOTION, host, manager, host, MANAGEMENT) for host in promoted_hosts(run)]
-    paths = [path for path in paths if not (_opened_later(run, path.tester) or _opened_later(run, path.peer))]
+    paths = [path for path in paths if not (_opened_later(run, path.tester) or _opened_later(run, path.receiver))]
     changes_swarm = run.changes_swarm if run.own_play else bool(run.selection) or manager in run.targeted
     if ENCRYPTION in steps and hosts.newly_encrypted and changes_swarm:
         # the hosts of the run exchange real packets
@@ -161,16 +163,11 @@ def _all_drained(run: Run) -> set[str]:
 
 
 def _stops(run: Run, path: Path) -> bool:
-    """Return false if a task of the user can still open a path in time, or has only planned to."""
+    """Return false if a task of the user has only planned to open a path, or if the user accepts it."""
     is_users_firewall = bool(run.own_play) or "firewall" in run.skipped_tags
     if is_users_firewall and run.own.raw.get("ansible_check_mode"):
         return False
-    if path.port == MANAGEMENT:
-        return True
-    # a worker can join without the gossip, and the firewall of a new host can follow
-    is_new = run.info_of(path.receiver).get("membership", {}).get("state") == "inactive"
-    can_follow = is_new and (is_users_firewall or not run.live_manager)
-    return not can_follow and "PortReachable" not in run.own.preflight_ignore
+    return path.port == MANAGEMENT or "PortReachable" not in run.own.preflight_ignore
 
 
 def _closed_ports(paths: Sequence[Path]) -> str:

@@ -14,7 +14,14 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.cases import NAMES, PORT, REQUEST, RULES, Case, fold
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.merging import merged
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import NOT_CHECKED, Note, HINT, Finding, Note, run_on, run_playbook
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import (
+    HINT,
+    NOT_CHECKED,
+    Finding,
+    Note,
+    run_on,
+    run_playbook,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.relevance import Relevance
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import RESTART, RESTART_FIX
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.restarts import restarts_last

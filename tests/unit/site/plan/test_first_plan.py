@@ -237,11 +237,10 @@ def test_a_new_swarm_that_shares_its_pool_with_the_engine(site: Site, base: str 
     assert site.plan()["cluster"]["warnings"] == []
 
 
-@pytest.mark.parametrize(("subnet", "warns"), [("224.7.0.0/24", True), ("127.7.0.0/24", True), ("100.64.0.0/24", False)])
-def test_addresses_that_no_host_can_have(site: Site, subnet: str, warns: bool) -> None:
+@pytest.mark.parametrize(("subnet", "is_refused"), [("224.7.0.0/24", True), ("127.7.0.0/24", True), ("100.64.0.0/24", False)])
+def test_addresses_that_no_host_can_have(site: Site, subnet: str, is_refused: bool) -> None:
     site.variables = network(subnet=subnet)
-    assert any("multicast or loopback" in warning for warning in site.messages("warnings")) == warns
-    assert site.messages("problems") == []
+    assert ["multicast or loopback" in problem for problem in site.messages("problems")] == [True] * is_refused
 
 
 def test_a_node_with_a_bridge_in_the_subnet_of_an_existing_network(site: Site) -> None:
@@ -250,9 +249,9 @@ def test_a_node_with_a_bridge_in_the_subnet_of_an_existing_network(site: Site) -
     site.apply("networks", "m1", {"networks": site.run().own.networks_list})
     site.apply("networks", "w1", {"scope": "local", "networks": [{"name": "oldapp_default", "subnets": [{"subnet": "10.255.0.0/16"}]}]})
     assert site.messages("problems") == []
-    (warning,) = site.messages("warnings")
-    assert "(network oldapp_default of w1), so none of its tasks can run there" in warning
-    assert warning.index("docker network rm") < warning.index("--availability drain")
+    (fault,) = site.messages("faults")
+    assert "(network oldapp_default of w1), so none of its tasks can run there" in fault
+    assert fault.index("docker network rm") < fault.index("--availability drain")
 
 
 @pytest.fixture
