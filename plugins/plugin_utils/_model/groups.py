@@ -53,6 +53,9 @@ def find_groups(groups: Mapping[str, Sequence[str]], value_of: Callable[[str], s
 
 def _unknown(variable: str, group: str, groups: Mapping[str, Sequence[str]]) -> str:
     known = [name for name in groups if name not in ("all", "ungrouped")]
+    if any(mark in str(group) for mark in ":,["):
+        fix = "Name a parent group that has them as its children, as with `[managers:children]` in an INI file"
+        return f"{variable}: it takes one group, and {group} are several. {fix}."
     return f"{variable}: the inventory has no group {group}. Use one of its groups: {', '.join(known[:20]) or 'it has none'}."
 
 
