@@ -75,7 +75,7 @@ class ActionModule(ActionBase):
         problems = [*map(str, request.problems), *_of_all(plans, "problems")]
         services = [service for stack in request.stacks for service in stack.services]
         problems += limit_problems(self, task_vars or {}, services)
-        result = _planned_result(plans, [*map(str, request.warnings)])
+        result = _planned_result(plans)
         if problems:
             return {"failed": True, "changed": False, "msg": "\n".join(problems), "warnings": result["warnings"]}
         if not is_ours(task_vars or {}):
@@ -119,10 +119,10 @@ class ActionModule(ActionBase):
         return current_run(self, task_vars).own.template if in_role else self._templar.template
 
 
-def _planned_result(plans: Mapping[str, Mapping[str, Any]], warnings: Sequence[str]) -> dict[str, Any]:
+def _planned_result(plans: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Return the result in check mode, or if there is nothing to do."""
     steps = _of_all(plans, "steps")
-    found = [*warnings, *_of_all(plans, "warnings")]
+    found = _of_all(plans, "warnings")
     diffs = []
     if steps:
         table = Plan(None, None, tuple(map(_read_step, steps))).table()

@@ -176,10 +176,6 @@ class Tally:
         """Record a value that is valid, but probably not meant."""
         self.doubts[Doubt(message, where.file, where.path) if where else Doubt(message)] = None
 
-    def warn(self, message: Message) -> None:
-        """Record a doubt about the entry of the stack."""
-        self.doubt(message)
-
     @property
     def unset(self) -> list[Message]:
         """The messages about variables without a value, which can be the cause of any mistake."""

@@ -107,7 +107,7 @@ def _syntax_problem(path: str, source: str, line: int) -> Message:
     return Message(f"the template has a syntax error{place}. {fix}", path)
 
 
-def find_files(names: Sequence[str], template: Template | None, _unused: object = None) -> list[str]:
+def find_files(names: Sequence[str], template: Template | None) -> list[str]:
     """Return the absolute paths. A file is in the current directory or in the search path of Ansible, and not in both.
 
     So a Compose file can be in the role or beside the playbook that names it. Raises SwarmError.

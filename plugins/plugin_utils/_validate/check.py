@@ -165,7 +165,6 @@ def _check_variables(run: Run, report: Report) -> None:
     report.refuse(run.site.unknown_variables(run.active))
     report.refuse(run.site.problems)
     report.refuse(run.site.differences(run.host, run.active))
-    report.warn(run.site.warnings)
 
 
 def _compare_local_networks(run: Run, report: Report) -> None:

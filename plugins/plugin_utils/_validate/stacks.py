@@ -37,7 +37,6 @@ def stack_objects(own: Variables, report: Report) -> dict[str, list[Entry]]:
         for file in sorted(sources.locked):
             report.skip(f"{short_path(file)}: its encrypted values need the vault password.")
         report.refuse(with_compose_line(message, files, entry.place()) for message in request.problems)
-        report.warn(with_compose_line(message, files, entry.place()) for message in request.warnings)
         if not request.stacks:
             report.skip(located(entry.place(), f"stack {entry.name}: its objects, because its files did not load."))
             continue

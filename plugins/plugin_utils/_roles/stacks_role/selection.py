@@ -100,9 +100,7 @@ class Selected(WithLastDeploy):
         """Return the options of the stack that the variables `file` and `stack_options` set."""
         if "stack_options" not in self._parsed:
             given = self.raw.get("stack_options")
-            self._parsed["stack_options"] = (
-                parse_variable("stack_options", given, self.template, OVERRIDES) if given else Parsed({}, (), ())
-            )
+            self._parsed["stack_options"] = parse_variable("stack_options", given, self.template, OVERRIDES) if given else Parsed({}, ())
         files = {"files": self.text("file").split(",")} if "file" in self.raw else {}
         return {**files, **(self._parsed["stack_options"].value or {})}
 
