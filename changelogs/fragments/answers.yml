@@ -24,6 +24,9 @@ breaking_changes:
     With ``on_failure: rollback_all``, a release that creates a service with a writable volume or folder and also changes another service is refused with
     "rollback_all cannot undo both". Deploy the new service first, or write ``on_failure: rollback`` for this release.
 bugfixes:
+  - >-
+    No test of ports connects to MySQL or MariaDB, which block a client after ``max_connect_errors`` connections without a login.
+    A deploy reads the sockets of the task instead.
   - A wrong target port ends the wait after ``failure_timeout``, in the routing mesh and in host mode.
   - A service whose placement allows only nodes that are down fails the wait at once, and the message names the nodes.
   - The correction of a failed release whose ports are all dead needs no ``swarm_allow_interruption``.

@@ -24,8 +24,8 @@ def in_host_mode(published, target):
     return {"published_port": published, "target_port": target, "mode": "host"}
 
 
-def variables(*services, required=False, **others):
-    return "-e", json.dumps({"swarm_services": services, "swarm_require_answer": required, **others})
+def variables(*services, **others):
+    return "-e", json.dumps({"swarm_services": services, **others})
 
 
 def answers(cluster, node, port):
@@ -45,25 +45,26 @@ def test_the_last_lines_name_the_ports_that_curl_cannot_reach(cluster, ansible):
         service("right", worker, "8001:8080"),
         service("here", cluster.manager, "8002:80"),
         service("there", worker, "8005:80"),
-        service("twice", worker, in_host_mode(8003, 8080), in_host_mode(8004, 8080)),
+        service("two", worker, in_host_mode(8003, 80), in_host_mode(8004, 8080)),
     ]
     container = {"name": "new-single", "image": "meshwork-lab:1", "publish": ["8006:80", "8007:8080"]}
     containers = f"{{{{ {[container]} if inventory_hostname == '{worker}' else [] }}}}"
-    output = ansible.playbook("site.yml", *OBJECTS, *variables(*services, swarm_containers=containers)).succeeded().output
+    optional = variables(*services, swarm_containers=containers, swarm_require_answer=False)
+    output = ansible.playbook("site.yml", *OBJECTS, *optional).succeeded().output
     last_lines = output.rpartition("Ports: ")[2]
     ports = range(8001, 8008)
     dead = [port for port in ports if not answers(cluster, worker, port)]
     assert [port for port in ports if f"port {port}/tcp" in last_lines] == dead == [8002, 8003, 8005, 8006], output
-    assert last_lines.count(WRONG_TARGET) == 3 and "Docker binds only one port" in last_lines
+    assert last_lines.count(WRONG_TARGET) == 4
     # only where another port answers
     offered = re.findall(r'give \w+ (\S+) the label meshwork.swarm.untested-ports: "(\d+)"', last_lines)
-    assert offered == [("new-single", "8006"), ("new-twice", "8003")]
+    assert offered == [("new-single", "8006"), ("new-two", "8003")]
 
 
 def test_a_required_port_is_rolled_back_and_a_new_service_fails_until_it_answers(cluster, ansible):
     def deploy(*ports, **options):
         entry = service("web", cluster.workers[0], *ports, failure_timeout=15, **options)
-        return ansible.playbook("service.yml", "-e", "service=new-web", *variables(entry, required=True))
+        return ansible.playbook("service.yml", "-e", "service=new-web", *variables(entry))
 
     for _attempt in range(2):
         failed = deploy("8001:80")

@@ -168,12 +168,12 @@ def test_the_record_of_a_canceled_release_does_not_roll_back_a_hotfix(pipeline: 
     hotfix = pipeline.inspect("Spec")
     stop_database()
 
-    run = pipeline.deploy(playbook="site.yml", web=with_database("v3", "second", replicas=2)).succeeded()
+    run = pipeline.deploy(playbook="site.yml", web=with_database("v3", "second", replicas=2))
 
-    assert run.shows("the service has changed since")
-    assert run.shows(f"Already before this run, check retry_web:{PORT}/cgi-bin/health fails")
+    assert run.returncode and run.shows("the service has changed since")
+    assert run.shows("The application does not work") and run.shows(f"check retry_web:{PORT}/cgi-bin/health fails")
     assert pipeline.inspect("Spec") == hotfix
-    assert not pipeline.is_unproved()
+    assert pipeline.is_unproved()
     pipeline.serves("v3")
 
 

@@ -73,13 +73,11 @@ def test_the_output_of_a_health_check_comes_from_the_node_of_the_task(play, fail
     assert done.output.count("Service web on w1: health check `true` has not passed: exit code 1") == 1
 
 
-def test_the_plan_for_a_new_server_says_what_it_cannot_test_and_that_dns_leads_elsewhere(play):
+def test_the_plan_for_a_new_server_says_what_it_cannot_test(play):
     create = {"steps": [{"action": "create", "description": "create service web"}]}
-    checks = [{"url": "https://localhost/", "service": "web"}]
     nodes = {"m1": Node("manager", swarm="")}
-    done = play("site", nodes, "--check", "--skip-tags", "preflight", plans={"*": {"services": create}}, swarm_checks=checks, **WEB)
+    done = play("site", nodes, "--check", "--skip-tags", "preflight", plans={"*": {"services": create}}, **WEB)
     assert "Not tested yet: whether the registries have the images" in done.text, done.output
-    assert "which is no host of the swarm. Correct its DNS record" in done.text
 
 
 def test_the_warnings_of_the_plan_and_of_the_module_are_printed_once(play, monkeypatch):

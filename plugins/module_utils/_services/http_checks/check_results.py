@@ -164,7 +164,7 @@ class CheckRequest:
     def failing_ports(self, ports: Iterable[SilentPort]) -> list[SilentPort]:
         """Return the ports that fail the run. One that answered before its target port changed always does."""
         answered = {answer.name for answer in (self.before.answers if self.before else ()) if answer.state == PASSED}
-        return [port for port in ports if port.is_dead and (self.requires_answer or port.name in answered)]
+        return [port for port in ports if port.is_dead and (self.requires_answer or (port.name in answered and not port.task))]
 
     def is_repeated(self, before: Baseline, first: Answer) -> bool:
         """Return whether the other tasks get a request, too. A baseline must know a bad one, and this is then no reason to fail."""

@@ -60,8 +60,8 @@ class SilentPort:
 
     @property
     def is_dead(self) -> bool:
-        """Whether it is certain that clients fail. A firewall can block only the manager, and one task of several can be slow."""
-        return not self.task and (self.state == FAILED or bool(self.cause))
+        """Whether it is certain that clients fail. A firewall can block only the manager, and of several tasks, only the sockets name one."""
+        return bool(self.cause) or (self.state == FAILED and not self.task)
 
     @property
     def listens_nowhere(self) -> bool:
@@ -133,7 +133,7 @@ def judge_port(swarm: Swarm, service: Document, answers: Sequence[Answer]) -> li
     if partial and FAILED not in states:
         tasks = {_task_name(swarm, service, task): task for task in running_tasks(swarm, service)[:MAX_REPEATS]}
         ports = [replace(port_of_task(partial[0], service, task), task=name) for name, task in tasks.items()]
-        return [replace(port, state=FAILED, symptom=f"each connection {_symptom(partial)}") for port in ports]
+        return [replace(port, state=FAILED, symptom=f"each connection {_symptom(partial)}", answers_elsewhere=True) for port in ports]
     state = next((state for state in (FAILED, BLOCKED, PASSED, UNSENT) if state in states), PASSED)
     if state == PASSED:
         return []

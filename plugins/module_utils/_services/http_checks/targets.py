@@ -19,9 +19,8 @@ MAX_PORTS = 10
 MAX_RELEASED_PORTS = 100
 """For each service that the run has changed."""
 MAX_REPEATS = 20
-DATABASE_PORTS = frozenset({1433, 1521, 3306, 5432, 6379, 9042, 26257, 27017, 33060})
-"""A database logs a connection without a login. After max_connect_errors of them, MySQL and MariaDB block the address,
-which all clients of a node share in the routing mesh."""
+DATABASE_PORTS = frozenset({1433, 1521, 5432, 6379, 9042, 26257, 27017})
+"""A database logs a connection without a login."""
 
 
 @dataclass(frozen=True)
@@ -77,11 +76,14 @@ def port_targets(swarm: Swarm, deployed: Collection[str] | None = None, are_rele
     targets = []
     for service in swarm.services:
         name = service["Spec"]["Name"]
-        for port in tested_ports(service, asks_lowest=True)[: MAX_RELEASED_PORTS if are_released else MAX_PORTS]:
+        connected = tested_ports(service, asks_lowest=True)
+        ports = tested_ports(service, asks_lowest=True, connects=False)[:MAX_RELEASED_PORTS] if are_released else connected[:MAX_PORTS]
+        for port in ports:
             if deployed is not None and name not in deployed and port["TargetPort"] in DATABASE_PORTS:
                 continue
             subject = port_subject(name, port)
-            targets += _without_tasks(swarm, service, subject) or _published(swarm, service, port, subject)
+            by_sockets = [] if port in connected else [_known(subject, UNSENT, "a connection without a login counts against its client")]
+            targets += _without_tasks(swarm, service, subject) or by_sockets or _published(swarm, service, port, subject)
     return targets
 
 

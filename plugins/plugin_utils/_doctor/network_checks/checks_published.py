@@ -17,7 +17,7 @@ from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, SETTLED_SECON
 from ....module_utils._diagnosis.flows.model import LIMITED, NODE, Passage
 from ....module_utils._networks.connectivity.programs import Closed, Sockets, why_closed
 from ....module_utils._networks.connectivity.results import REFUSED, TIMED_OUT
-from ....module_utils._networks.connectivity.untested_ports import in_range
+from ....module_utils._networks.connectivity.untested_ports import MYSQL_PORTS, in_range
 from ....module_utils._services.secrets.use import IN_PROGRESS
 from ....module_utils._services.spec.dead_ports import Cause, DeadPort, by_cause
 from ....module_utils._services.spec.ports import Port
@@ -342,6 +342,9 @@ def untested_ports(cluster: Cluster) -> Iterator[Note]:
             yield Note(NOT_CHECKED, "swarm", f"port {failures[0].name} of {failures[0].service['name']}", excuse)
     for service in cluster.services:
         single = _single_ports(service)
+        for port in (port for port in single if port["target"] in MYSQL_PORTS):
+            text = "MySQL and MariaDB block a client after many connections without a login"
+            yield Note(NOT_CHECKED, "swarm", f"port {port['published']}/tcp of {service['name']}", text)
         ports = [f"{port['published']}/{port['protocol']}" for port in _bound_ports(service) if port not in single]
         if ports:
             text = "the doctor tests only single TCP ports with real connections"

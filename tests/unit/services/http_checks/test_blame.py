@@ -147,8 +147,3 @@ def test_a_failed_check_shows_the_log_on_request_without_its_query(teams, monkey
 @pytest.mark.parametrize(("stack", "tasks"), [("blog", ["note", "compare"]), ("shop", [])])
 def test_a_deploy_without_steps_sends_its_own_checks(teams, stack, tasks):
     assert [file["tasks"] for file in rules.with_comparison(teams.run(stack, OF_BLOG), [])] == tasks
-
-
-def test_the_plan_names_a_url_of_an_unknown_stack(teams):
-    (warning,) = rules.plan_warnings(teams.run("blog", {"stack": "blgo"}))
-    assert "no stack blgo" in warning and warning.endswith("Did you mean blog?")

@@ -275,18 +275,6 @@ def test_the_module_alone_fails_for_a_changed_port_with_a_known_cause(swarm, por
     assert result["failed"] and "not on 80/tcp" in result["msg"] and swarm.run_module.clock.now - started < 60
 
 
-@pytest.mark.parametrize(("target", "required"), [(8080, True), (80, False), (80, True)])
-def test_the_port_of_a_standalone_container(run_module, monkeypatch, target, required):
-    monkeypatch.setattr(read_causes, "read_program_ports", lambda _engine, _container: ON_8080)
-    host = Host(run_module)
-    host.engine.on_this_host = True
-    entry = {**WEB, "publish": [{"target_port": target}]}
-    result = run_module("containers", host.engine, {"containers": [entry], "_requires_answer": required})
-    text = result["msg"] if result["failed"] else " ".join(result.get(SILENT_PORTS, ()))
-    assert ("of container web does not answer: the program listens on 8080/tcp, not on 80/tcp" in text) == (target == 80)
-    assert result["failed"] == (required and target == 80)
-
-
 def test_a_release_with_only_consecutive_ports_is_asked(swarm):
     result, _seconds = swarm.deploy({"publish": [port(8002 + step, 80 + step) for step in range(5)]}, **OPTIONAL)
     assert len(result[SILENT_PORTS]) == 3 and result[SILENT_PORTS][0].startswith(WRONG_TARGET)

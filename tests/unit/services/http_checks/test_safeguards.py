@@ -149,10 +149,11 @@ class HalfDead:
 
 
 @pytest.mark.parametrize("phase", [0, 1, 6, 7])
-def test_one_bad_task_is_named_by_its_own_deploy_and_fails_no_other(swarm, monkeypatch, phase):
+def test_one_bad_task_fails_its_own_deploy_and_no_other(swarm, monkeypatch, phase):
     HalfDead(swarm, monkeypatch, phase)
-    (line,) = swarm.deploy(HALF)[0][SILENT_PORTS]
-    assert "of service half does not answer in task half.2 on node" in line and "listens on 8082/tcp, not on 8080/tcp" in line
+    for _attempt in range(2):
+        line = swarm.deploy(HALF)[0]["msg"]
+        assert "of service half does not answer in task half.2 on node" in line and "listens on 8082/tcp, not on 8080/tcp" in line
     for version in range(4):
         other = swarm.deploy({"image": f"web:{version}"}, swarm_checks=[{"service": "half", "port": 8920}])
         assert other == ({SILENT_PORTS: []}, 0)
@@ -226,3 +227,15 @@ def test_a_check_fails_each_site_until_it_passes(swarm, monkeypatch, check):
         assert "The application does not work" in swarm.deploy(release, **variables)[0]["msg"]
     monkeypatch.setattr(send, "send_check", lambda *_request: (PASSED, ""))
     assert [swarm.deploy(release, **variables)[0] for _run in range(2)] == [{SILENT_PORTS: []}, {}]
+
+
+@pytest.mark.parametrize(("image", "target"), [("db:1", 3306), ("example.org/bitnami/mariadb:11", 3307)])
+def test_no_run_connects_to_mysql_and_its_sockets_still_show_a_dead_port(swarm, image, target):
+    connections = []
+    swarm._connect = lambda *place: connections.append(place)
+    entry = {"image": image, "publish": [port(13306, target)], "labels": {"meshwork.swarm.disposable": "/bitnami/mariadb/data"}}
+    for _attempt in range(2):
+        assert f"not on {target}/tcp" in swarm.deploy(entry)[0]["msg"]
+    swarm.sockets = {f"{target}/tcp": ["::"]}
+    assert swarm.deploy({**entry, "publish": [port(13307, target)]})[0] == {SILENT_PORTS: []}
+    assert connections == []

@@ -17,8 +17,6 @@ swarm_services:
     networks: [back]
     publish: [{published_port: 80, target_port: 80, mode: host}]
 
-swarm_require_answer: true
-
 swarm_ingress: {subnet: 10.20.0.0/24}
 
 swarm_published:
