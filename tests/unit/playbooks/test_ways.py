@@ -117,6 +117,11 @@ def has_stopped(done: Played, text: str) -> bool:
     return done.returncode == 2 and text in done.text and not changes
 
 
+def refuses_a_limit_of_the_target_port(trip: Trip) -> bool:
+    done = trip.run(swarm_published=[{"port": 90, "sources": []}])
+    return done.returncode == 2 and "Set `port: 9090`" in done.text and not {"services", "stacks"} & {name for _host, name in done.changes}
+
+
 def stops_at_drift(trip: Trip) -> bool:
     return has_stopped(trip.run(site_fail_on_changes=True), "Drift:")
 
@@ -160,7 +165,7 @@ TABLE = {
     "a removal is printed": (lambda trip: "remove service old" in trip.done.text, NO_ENTRIES | {"modules": "It returns its steps."}),
     "a misspelled variable": (reports_a_typo, NO_VARIABLES),
     "a guessed variable": (lambda trip: "Use swarm_published." in trip.done.text, NO_VARIABLES),
-    "a limit that misses its port": (lambda trip: "Set `port: 9090`" in trip.done.text, NO_ENTRIES | NO_VARIABLES),
+    "a limit that misses its port": (refuses_a_limit_of_the_target_port, NO_ENTRIES | NO_VARIABLES),
     "an inventory that was not read whole": (stops_at_half_an_inventory, {}),
     "the drift gate": (stops_at_drift, {}),
     "an approved plan": (stops_without_approval, {"modules": "No plan has the tasks of a user."}),

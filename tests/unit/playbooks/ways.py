@@ -54,7 +54,7 @@ INVENTORY = {
     "swarm_configs": [{"name": "page", "content": "hello"}],
     "swarm_volumes": [{"name": "data"}],
     "swarm_containers": [{"name": "agent", "image": "agent:1"}],
-    "swarm_published": [{"port": 8080, "sources": ["192.0.2.0/24"]}, {"port": 90, "sources": []}],
+    "swarm_published": [{"port": 8080, "sources": ["192.0.2.0/24"]}],
     "swarm_published_ports": [],
     "swarm_checks": [{"service": "shop_web", "port": 80, "path": "/ready"}],
 }
