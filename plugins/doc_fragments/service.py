@@ -67,9 +67,9 @@ options:
             rolls back an update that Docker has paused before this run. New services are not rolled back.
           - V(pause) sets O(services[].update_config.failure_action=pause). Docker then pauses the update if a task fails. It cannot pause
             an update that is only slow.
-          - V(rollback_all), since version 1.4.0, also rolls back the other services that the module has updated. If it has updated at least
-            one service and removed none, it also removes the services that it has created. A new service with a writable volume keeps
-            running, and usually the other new ones with it. Jobs are not undone. With C(async), it is the same as V(rollback).
+          - V(rollback_all) also rolls back the other services that the module has updated. If it has updated at least
+            one service and removed none, it also removes the services that it has created. The plan refuses a release that both creates a service
+            with writable data and changes another one. Jobs are not undone. With C(async), it is the same as V(rollback).
           - Jobs support only V(fail) and V(rollback_all), because they have no updates.
         type: str
         choices: [fail, pause, rollback, rollback_all]

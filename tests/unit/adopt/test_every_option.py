@@ -99,7 +99,7 @@ def test_an_entry_keeps_each_option(name: str, run_module: Runner) -> None:
     entry = in_stack(SERVICES[name])
     short = {"name": NAME, **short_service(adopted(entry, run_module))}
     (written,) = long_forms("services", {"services": [short]})["services"]
-    assert written["exact"]
+    assert "exact" not in written
     assert differing(as_service(entry), as_service(written)) == set(), "Keep these options in _adopt/services.py."
 
 

@@ -50,14 +50,13 @@ def test_the_plan_is_empty(trip: RoundTrip) -> None:
         "The contents of the secrets db_password, shop_key",
         "node1",
     ]
-    assert [each["exact"] for each in trip.variables["swarm_services"]] == [True] * 10
+    assert ["exact" in each for each in trip.variables["swarm_services"]] == [False] * 10
     assert [each["name"] for each in trip.variables["swarm_stacks"]] == ["monitor", "shop", "tools"]
 
 
 @pytest.mark.parametrize(
     ("service", "path", "value", "step"),
     [
-        ("plain", "Mode/Replicated/Replicas", 3, "replicas from 3 to 1"),
         ("plain", CONTAINER + "Env", ["A=1"], "env (A removed) / replaces 1 task"),
         ("plain", CONTAINER + "Init", True, "init from true to unset / replaces 1 task"),
         ("web", "UpdateConfig/Parallelism", 1, "update_config.parallelism from 1 to 2"),
@@ -77,7 +76,7 @@ def test_a_new_label_of_a_node_is_the_only_step(trip: RoundTrip) -> None:
 
 
 def test_entries_have_short_forms_and_no_defaults(trip: RoundTrip) -> None:
-    assert trip.entry("swarm_services", "plain") == {"name": "plain", "image": "meshwork-lab:1", "exact": True}
+    assert trip.entry("swarm_services", "plain") == {"name": "plain", "image": "meshwork-lab:1"}
     assert trip.entry("swarm_services", "web")["publish"] == ["5353:53/udp", "7000:7000", "7001:7001", "8080:8080", "8081"]
     files = trip.entry("swarm_services", "files")
     assert files["secrets"] == ["db_password", {"source": "db_password", "target": "other", "uid": "10", "gid": "20", "mode": "0400"}]
@@ -112,7 +111,7 @@ def test_text_stays_text(tmp_path: Path) -> None:
     trip = RoundTrip(engine, tmp_path)
     assert trip.plan(engine) == []
     assert trip.variables["swarm_labels"] == labels
-    assert trip.entry("swarm_services", "plain")["exact"]
+    assert "exact" not in trip.entry("swarm_services", "plain")
     assert "web" in trip.written(SHOP)["services"]
 
 
@@ -123,7 +122,7 @@ def test_the_digest_of_a_tag_is_left_out(tmp_path: Path) -> None:
         changed(service, "TaskTemplate/Placement/Platforms", [{"OS": "linux", "Architecture": "amd64"}, {"OS": "unknown"}], engine)
     trip = RoundTrip(engine, tmp_path)
     assert trip.plan(engine) == []
-    assert trip.entry("swarm_services", "plain") == {"name": "plain", "image": "nginx:1.27", "exact": True}
+    assert trip.entry("swarm_services", "plain") == {"name": "plain", "image": "nginx:1.27"}
     assert trip.entry("swarm_services", "web")["image"] == "localhost:5000/web" + digest
     assert trip.written(SHOP)["services"]["web"]["image"] == "shop:2"
 

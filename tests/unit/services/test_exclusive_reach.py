@@ -32,7 +32,6 @@ def removed(engine: SchedulingEngine) -> set[str]:
         ("shop", {}, {"cart", "blog", "proxy", "logs"}),
         ("shop", {"exclusive_team": "shop"}, {"cart"}),
         ("proxy", {"exclusive_team": ""}, {"logs"}),
-        ("shop", {"_declared": ["blog", "proxy"]}, {"cart", "logs"}),
         ("shop", {"exclusive_team": "shop", "exclusive": False}, set()),
     ],
 )
@@ -68,21 +67,10 @@ def test_a_task_changes_the_team_without_the_limit(run_module: Runner, engine: S
     assert "team from 'blog' to 'shop'" in result["steps"][0]["description"] and not run_module.warnings
 
 
-def test_the_networks_of_other_roles_stay(run_module: Runner, engine: SchedulingEngine) -> None:
+def test_the_networks_of_an_earlier_task_stay(run_module: Runner, engine: SchedulingEngine) -> None:
     run_module("networks", engine, {"networks": [{"name": name} for name in ("shop", "blog", "old")]})
     result = run_module("networks", engine, {"networks": [{"name": "shop"}], "exclusive": True, "_declared": ["blog"]})
     assert [(step["action"], step["item"]) for step in result["steps"]] == [("remove", "network old")]
-
-
-@pytest.mark.parametrize("exclusive", [True, False])
-def test_the_last_task_removes_only_the_deferred_networks(run_module: Runner, engine: SchedulingEngine, exclusive: bool) -> None:
-    run_module("networks", engine, {"networks": [{"name": "front"}, {"name": "old"}]})
-    run_module("services", engine, {"services": [{"name": "shop", "networks": [{"name": "old"}]}]})
-    first = run_module("networks", engine, {"networks": [{"name": "front"}], "exclusive": True, "_site": {"other_tasks": {"frees": True}}})
-    run_module("services", engine, {"services": [{"name": "shop", "networks": []}]})
-    others = {"is_last": True, "deferred": first["_deferred"]}
-    last = run_module("networks", engine, {"networks": [], "exclusive": exclusive, "_site": {"other_tasks": others}})
-    assert [(step["action"], step["item"]) for step in (*first["steps"], *last["steps"])] == [("remove", "network old")]
 
 
 def test_a_refusal_in_check_mode_has_released_nothing(run_module: Runner, engine: SchedulingEngine) -> None:

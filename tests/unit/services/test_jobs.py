@@ -74,6 +74,7 @@ def test_no_replicas_pause_a_schedule(swarm, pause):
     assert is_paused(service(swarm, "job"))
     # as the playbook adopt of 1.6.0 wrote it
     assert "To pause the job" in swarm.deploy(SCHEDULED | {"total_completions": 0})
+    assert is_paused(service(swarm, "job"))
     swarm.create(SCHEDULED)
     assert not is_paused(service(swarm, "job"))
     assert swarm.engine.get("/tasks") == []

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ..._base.core.item import Item, owned
@@ -19,11 +19,9 @@ class Reach:
     """What limits `exclusive`.
 
     `team` is None for all teams, and empty for the services without one.
-    `declared` are the services of the other roles and tasks of the run.
     """
 
     team: str | None = None
-    declared: Collection[str] = ()
 
 
 @dataclass(frozen=True)
@@ -36,7 +34,7 @@ class Unlisted:
 
 def find_unlisted(entries: Sequence[Item], current: Sequence[Item], reach: Reach) -> Unlisted:
     """Return the services that this collection created, and that the run does not have."""
-    kept = {*reach.declared, *(entry.name for entry in entries)}
+    kept = {entry.name for entry in entries}
     removed = [service for service in current if service.name not in kept and _is_owned(service)]
     if reach.team is not None:
         removed = [service for service in removed if service.values["team"] == reach.team]

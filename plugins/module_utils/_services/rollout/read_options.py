@@ -44,7 +44,7 @@ def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str,
     return RequestedServices(
         items,
         params["exclusive"],
-        reach=Reach(params["exclusive_team"], ServicesContext.of(params).declared),
+        reach=Reach(params["exclusive_team"]),
         exact=frozenset(entry["name"] for entry in entries if entry["exact"] or entry["_defined_by"]),
         consents=frozenset(entry["name"] for entry in entries if entry["exact"]),
         defined_by={entry["name"]: entry["_defined_by"] for entry in entries if entry["_defined_by"]},
