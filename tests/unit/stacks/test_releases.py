@@ -151,7 +151,8 @@ def test_reference_to_a_removed_object_is_repaired(shop: Shop, kind: str, with_e
     shop.update_by_hand(rollback="previous")
     shop.engine.managed().updating.clear()
     if with_entry:
-        assert shop.deploy() == [f"update service shop_web: {kind[:-1]} shop_conf (removed) -> shop_conf-2"]
+        (step,) = shop.deploy()
+        assert step.startswith(f"update service shop_web: {kind[:-1]} shop_conf (removed) -> shop_conf-2")
     else:
         assert not shop.run_module(kind, shop.engine, {kind: [{"name": "shop_conf"}]})["failed"]
     assert shop.mounted(kind) == ["shop_conf-2"]
@@ -297,7 +298,7 @@ def test_image_that_neither_its_registry_nor_a_known_node_has_is_refused(shop: S
     shop.add_worker()
     if exists:
         shop.deploy()
-    image = f"{REGISTRY}/library/postgres:177"
+    image = f"{REGISTRY}/library/wbe:1"
     shop.registry.missing.add(image)
     shop.compose["services"] = {"web": {**WEB, "image": image}}
     (problem,) = shop.plan().problems

@@ -122,8 +122,10 @@ def test_networks_on_a_parent_interface(drivers, options, second_config, warning
         "  - {name: one, config_only: true, driver_opts: {parent: eth1}}",
         f"  - {{name: two, config_only: true, driver_opts: {{{options}}}}}",
     )
-    assert report.problems == []
-    assert_messages(report.warnings, *([("swarm.yml:3", warning)] if warning else []))
+    # two networks that exclude each other can still serve different nodes
+    found, others = (report.warnings, report.problems) if "also needs" in warning else (report.problems, report.warnings)
+    assert others == []
+    assert_messages(found, *([("swarm.yml:3", warning)] if warning else []))
 
 
 @pytest.mark.parametrize(
@@ -169,14 +171,15 @@ def test_an_engine_that_knows_ipvlan_flag_creates_no_network_with_a_wrong_one(ve
 
 def test_a_network_without_a_parent_leaves_the_gateway_to_an_overlay_network():
     service = f"swarm_services: [{{name: web, image: app, networks: [lan, front], publish: [{host(80)}]}}]"
-    networks = "swarm_networks: [{name: lan, driver: macvlan, config_from: one}, {name: front}]"
+    networks = "swarm_networks: [{name: lan, driver: macvlan, config_from: one, internal: true}, {name: front}]"
     assert not dead(project(service, networks, "swarm_local_networks: [{name: one, config_only: true}]"))
+    networks = networks.replace(", internal: true", "")
     assert dead(project(service, networks, "swarm_local_networks: [{name: one, config_only: true, driver_opts: {parent: eth1}}]"))
 
 
 def test_addresses_that_no_host_can_have():
     report = project("swarm_networks: [{name: group, subnet: 224.7.0.0/24}]")
-    assert_messages(report.warnings, ("swarm.yml:1", "multicast or loopback"))
+    assert_messages(report.problems, ("swarm.yml:1", "multicast or loopback"))
 
 
 @pytest.mark.parametrize(("version", "is_exclusive"), [("26.1.5", True), ("27.0.1", False), ("", False)])

@@ -129,12 +129,15 @@ def _effect(port: Port, program: str) -> str:
 
 def _endangered(service: Item, port: Port, hosts: Sequence[Listeners], candidates: Candidates) -> list[Listeners]:
     """Return the hosts on which a task that fails at this port disconnects other tasks."""
+    taken = [host for host in hosts if host.foreign_user(_name(port))]
+    # a service can have thousands of ports
+    if not taken:
+        return []
     networks = _networks(service) - PREDEFINED
     is_in_mesh = any(other.mode == "ingress" for other in published_ports(service))
     if port.mode != "host" or service.values["replicas"] == 0 or not (networks or is_in_mesh):
         return []
     nodes = {node.id for node in nodes_with(MISCOUNTS_TASKS, candidates.active(service.values))}
-    taken = [host for host in hosts if host.foreign_user(_name(port))]
     return [host for host in taken if host.node_id in nodes and _stays(host, port, has_host_tasks=True)]
 
 
