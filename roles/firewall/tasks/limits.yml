@@ -31,4 +31,7 @@
     faults: true
   run_once: true
   any_errors_fatal: true
-  when: site_phase is not defined and __firewall_lacking.faults | length > 0
+  # these report the faults after their deploy
+  when:
+    - site_phase is not defined and 'meshwork.swarm.services' not in ansible_parent_role_names
+    - __firewall_lacking.faults | length > 0
