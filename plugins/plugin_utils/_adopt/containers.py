@@ -17,7 +17,7 @@ from ...module_utils._networks.attachments.aside import entry_name
 from ...module_utils._services.containers.model import CONTAINER, parse_containers
 from ...module_utils._services.containers.mounts import ANONYMOUS, other_options
 from ...module_utils._services.containers.ports import ENDPOINTS
-from ...module_utils._services.containers.spec import FIXED_MAC, LOG_OPTIONS, ULIMITS, read_container
+from ...module_utils._services.containers.spec import FIXED_MAC, LOG_DRIVER, LOG_OPTIONS, ULIMITS, read_container
 from ...module_utils._services.volumes.model import VOLUME, parse_volumes, read_volume
 from .model import NO_ENTRY, Host, accepted, filled, of_compose, without_defaults
 from .services import short_service
@@ -84,8 +84,13 @@ def _container(item: Item, host: Host, where: str, notes: list[str]) -> Json:
         notes.append(f"{where}: the inventory has no option for {', '.join(unknown)}. The value stays.")
     item = _without_daemon(item, host)
     defaults = {"restart": "unless-stopped", "init": False, "logging.driver": host.get("/info")["LoggingDriver"]}
+    if LOG_DRIVER in (item.document["Config"].get("Labels") or {}):
+        del defaults["logging.driver"]
     options = accepted(CONTAINER, item, without_defaults(CONTAINER, item.values, defaults), check, where, notes)
     state = {} if item.document["State"].get("Running") else {"state": "stopped"}
+    # an exact entry without networks means the network bridge
+    if not item.values["networks"]:
+        options = {**options, "exact": False}
     return {"name": item.name, **state, **short_service(options)}
 
 

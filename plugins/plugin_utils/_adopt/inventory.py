@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, cast
 
+from ...module_utils._base.core.item import STACK_LABEL
 from ...module_utils._base.core.table import Json, dig
 from ...module_utils._base.engine.client import Engine
 from ...module_utils._operations.swarm.model import SWARM, check_swarm, read_swarm
@@ -38,7 +39,7 @@ EXACT_NODES = {"swarm_availability": "active", "swarm_labels": {}, "nodes_merge_
 COMMENTS = {
     "swarm_availability": "For all nodes, unless host_vars has another value. So the plan shows each `docker node update`.",
     "swarm_secrets": "Docker does not return the content of a secret. To create these in another swarm, add `content`.",
-    "swarm_services": "With `exact`, an option that is not set has its default. So the plan shows each `docker service update`.",
+    "swarm_services": "An option that is not set has its default. So the plan shows each `docker service update`.",
 }
 
 
@@ -164,7 +165,9 @@ def _objects(manager: Host, result: Adopted) -> Json:
         {"name": name} | own | config_content(item) for name, (item, own) in configs.items() if ("configs", name) not in defined
     ]
     lists["swarm_services"] = [{"name": name, **short_service(own)} for name, (_item, own) in alone.items()]
-    lists["swarm_stacks"] = [_stack(file, result) for file in files]
+    # a stack would remove those of its services that are in swarm_services
+    partial = {item.values["labels"].get(STACK_LABEL) for item, _own in alone.values()}
+    lists["swarm_stacks"] = [_stack(file, result) | ({"prune": False} if file.stack in partial else {}) for file in files]
     return filled(lists)
 
 

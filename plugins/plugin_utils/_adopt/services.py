@@ -33,10 +33,7 @@ FILE_DEFAULTS = {"uid": "0", "gid": "0", "mode": "0444"}
 
 
 def service_options(current: Item, found: Services, notes: list[str]) -> Json:
-    """Return the options of a service in the long form.
-
-    They are `exact` if they define all of it, so that the plan shows any other change.
-    """
+    """Return the options of a service in the long form, with `exact: false` if they do not define all of it."""
     where, values = f"service {current.name}", dict(current.values)
     runtime = current.document["Spec"]["TaskTemplate"].get("Runtime") or "container"
     if runtime != "container":
@@ -57,7 +54,7 @@ def service_options(current: Item, found: Services, notes: list[str]) -> Json:
     unknown = sorted(set(_fields(current.document["Spec"])) - set(_fields(_known_spec(current))))
     if unknown:
         notes.append(f"{where}: the inventory has no option for {', '.join(unknown)}. The entry is not `exact`, so the value stays.")
-    return options if unknown or exact_differences(options, current) else {**options, "exact": True}
+    return {**options, "exact": False} if unknown or exact_differences(options, current) else options
 
 
 def exact_differences(options: Mapping[str, Any], current: Item) -> list[str]:

@@ -144,7 +144,7 @@ def _not_in_compose(stack: str, item: Item, options: Json) -> str:
     """Return what would differ if the service came from a Compose file; empty if nothing."""
     if not _FILE_NAME.fullmatch(stack) or not item.name.startswith(f"{stack}_"):
         return "name"
-    if not options.get("exact"):
+    if options.get("exact") is False:
         return "options"
     file = ComposeFile(stack)
     file.add_service(item.name, options)

@@ -20,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES, parse_variable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.whole import is_exact
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from fakes.recorded_swarm import RecordedEngine
 
@@ -59,13 +60,20 @@ class RoundTrip:
         yield "ingress_network", own["swarm_ingress"]
         yield "networks", {"networks": own["swarm_host_local_networks"], "scope": "local"}
         for module in ("networks", "secrets", "configs", "services", "volumes", "containers"):
-            yield module, {module: own[f"swarm_{module}"]}
+            # as after the takeover
+            yield module, {module: [{**entry, "exact": True} if is_exact(entry) else entry for entry in own[f"swarm_{module}"]]}
 
     def plan(self, engine: RecordedEngine) -> list[str]:
-        """The steps with their impact, the problems and the warnings."""
+        """The steps with their impact, the problems and the warnings. The record of the takeover changes no object."""
         stacks = load_stacks({"stacks": self.variables["swarm_stacks"]})
         entries = [{"name": str(n), "module": module, "options": options} for n, (module, options) in enumerate(self._entries(engine))]
         with patch.object(client, "Engine", lambda _host, _timeout: engine):
             plans = plan_modules([*entries, *stacks.entries]).values()
+<<<<<<< ours
         steps = [" / ".join(filter(None, (step["description"], step.get("impact")))) for each in plans for step in each["steps"]]
+        return [*steps, *(problem for each in plans for problem in each["problems"]), *stacks.problems]
+=======
+        changes = [step for each in plans for step in each["steps"] if step["action"] != "record"]
+        steps = [" / ".join(filter(None, (step["description"], step.get("impact")))) for step in changes]
         return [*steps, *(problem for each in plans for problem in each["problems"]), *stacks.problems, *stacks.warnings]
+>>>>>>> theirs
