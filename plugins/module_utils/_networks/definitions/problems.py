@@ -10,7 +10,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 
 from ..._base.core.errors import about
-from ..._base.core.item import Item, owned
+from ..._base.core.item import STACK_LABEL, Item, owned
 from ..._base.core.plan import Problem
 from ..._cluster.membership.addresses import overlaps
 from .address_plan import overlap_problem
@@ -67,6 +67,12 @@ def removal_problems(network: Item, current: Networks, remaining: Sequence[Item]
     return [Problem(where, f"it is in use by {users}", "Disconnect all services and containers from it first")] if users else []
 
 
+def replace_option(requested: Item, policy: str = "rolling") -> str:
+    """Return the option `replace` for a message. For the network of a stack, it is not in the Compose file."""
+    stack = (requested.values.get("labels") or {}).get(STACK_LABEL)
+    return f"`replace: {policy}`" + (f" in the entry of stack {stack} in swarm_stacks" if stack else "")
+
+
 def change_problems(requested: Item, existing: Item, current: Networks) -> list[Problem]:
     """Return the differences of an existing network, which Docker cannot change, with the ways to resolve them."""
     changes = changes_of(requested, existing)
@@ -85,9 +91,9 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
     elif existing.values["driver"] != "overlay" or requested_driver(requested) != "overlay":
         fix = f"Restore the old value. Or {disconnect}remove the network (`state: absent`) and run again"
     elif current.users.get(existing.id):
-        fix = f"Restore the old value, or set `replace: rolling` to recreate it with rolling updates of {users}"
+        fix = f"Restore the old value, or set {replace_option(requested)} to recreate it with rolling updates of {users}"
     else:
-        fix = "Restore the old value, or set `replace: unused` to recreate it"
+        fix = f"Restore the old value, or set {replace_option(requested, 'unused')} to recreate it"
     return [Problem(requested.where, f"{shown}. Docker cannot change an existing network", fix)]
 
 

@@ -14,6 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Json
 from ..._networks.definitions.model import SHORT_ID, subnets_of
+from ..._networks.definitions.problems import replace_option
 from .model import Replacement, UsedNetworks
 from .stages import CONNECT, OLD, Stage
 
@@ -81,7 +82,8 @@ def container_problems(replacement: Replacement, stage: Stage, current: UsedNetw
     if not moving:
         return []
     if replacement.policy != "rolling" and not replacement.parallel:
-        return [Problem(where, f"{replacement.changes}. The network is in use by {names}", "Set `replace: rolling` to move the containers")]
+        fix = f"Set {replace_option(replacement.requested)} to move the containers"
+        return [Problem(where, f"{replacement.changes}. The network is in use by {names}", fix)]
     if not new_network.values["attachable"]:
         return [Problem(where, f"the new network is not attachable, but has containers: {names}", "Remove them from the network first")]
     reachable_nodes = current.container_nodes or ()

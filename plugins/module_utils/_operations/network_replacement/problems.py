@@ -16,7 +16,7 @@ from ..._base.core.values import overlap
 from ..._cluster.nodes.model import held_by_paused
 from ..._networks.definitions.address_plan import DRAIN_FIRST, HostAddresses, overlap_problem
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
-from ..._networks.definitions.problems import USE_INGRESS_MODULE, vni_problems, windows_problems
+from ..._networks.definitions.problems import USE_INGRESS_MODULE, replace_option, vni_problems, windows_problems
 from ..._services.local_data.data_change import Change, publishes_host_port
 from ..._services.local_data.data_rule import DataReport, judge, must_stop_first, with_order
 from ..._services.spec.model import is_job
@@ -43,7 +43,8 @@ def replacement_problems(replacement: Replacement, stage: Stage, current: UsedNe
     problems: list[Problem] = []
     if names and replacement.policy != "rolling":
         reason = f"{changes}. The network is in use by {', '.join(names)}"
-        problems.append(Problem(where, reason, "Set `replace: rolling` to recreate it with rolling updates of these services"))
+        fix = f"Set {replace_option(replacement.requested)} to recreate it with rolling updates of these services"
+        problems.append(Problem(where, reason, fix))
     unknown = [name for name in replacement.requested.values.get("replace_order") or () if name not in names]
     if unknown and replacement.policy == "rolling" and not replacement.parallel:
         fix = f"Use only services on this network: {', '.join(names)}" if names else "Remove this option: no service uses the network"
