@@ -65,8 +65,9 @@ def tenants(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         cluster.everywhere(f"docker rm --force {' '.join(CONTAINERS)}; docker network rm story-left story-right", check=False)
         cluster.shell(cluster.manager, f"docker service rm {VAULT} {SHOP}", check=False)
         remove = f"docker network rm {VAULT} {SHOP}; docker network ls --quiet --filter name=story-"
-        ansible.playbook("site.yml", "--tags", "firewall", "-e", '{"swarm_published": []}').succeeded()
         eventually(lambda: cluster.shell(cluster.manager, remove, check=False), lambda text: not text, 60, "the networks are removed")
+        # a limit stays until the last task has left its port
+        ansible.playbook("site.yml", "--tags", "firewall", "-e", '{"swarm_published": []}').succeeded()
 
 
 @pytest.fixture
