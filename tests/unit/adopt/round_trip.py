@@ -69,11 +69,6 @@ class RoundTrip:
         entries = [{"name": str(n), "module": module, "options": options} for n, (module, options) in enumerate(self._entries(engine))]
         with patch.object(client, "Engine", lambda _host, _timeout: engine):
             plans = plan_modules([*entries, *stacks.entries]).values()
-<<<<<<< ours
-        steps = [" / ".join(filter(None, (step["description"], step.get("impact")))) for each in plans for step in each["steps"]]
-        return [*steps, *(problem for each in plans for problem in each["problems"]), *stacks.problems]
-=======
         changes = [step for each in plans for step in each["steps"] if step["action"] != "record"]
         steps = [" / ".join(filter(None, (step["description"], step.get("impact")))) for step in changes]
-        return [*steps, *(problem for each in plans for problem in each["problems"]), *stacks.problems, *stacks.warnings]
->>>>>>> theirs
+        return [*steps, *(problem for each in plans for problem in each["problems"]), *stacks.problems]
