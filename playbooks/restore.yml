@@ -17,3 +17,8 @@
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
+
+    - name: Fail for the faults that the playbook cannot mend
+      meshwork.swarm._show:
+        faults: true
+      run_once: true

@@ -24,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play imp
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal, variable_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import role_refusal
 
 
@@ -47,7 +47,6 @@ class ActionModule(ActionBase):
         warnings = list(result.pop("warnings", ()))
         problems = list(result.pop("problems", ()))
         if not (what.before_plan or what.in_any_play):
-            warnings += variable_warnings(run)
             problems = [*run.site.problems, *problems]
         if what is compare_for_role:
             warnings += inventory_warnings(run)

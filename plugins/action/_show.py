@@ -16,7 +16,14 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.objects_alone import is_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import site_outcome
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PHASE, SITE_PLAN
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FAULTS, leave_out, readable, show_result, take
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
+    FAULTS,
+    has_later_report,
+    leave_out,
+    readable,
+    show_result,
+    take,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
@@ -52,7 +59,7 @@ class ActionModule(ActionBase):
         else:
             leave_out(omitted)
         # a phase of site can have a result of its own
-        is_last = options.get("faults") or (done and SITE_PHASE.name not in (task_vars or {}))
+        is_last = (options.get("faults") and not has_later_report(task_vars or {})) or (done and SITE_PHASE.name not in (task_vars or {}))
         if is_last and (faults := take(FAULTS)):
             return refusal(self, faults)
         return {"changed": False, "msg": [*lines, *done, *omitted, *following], "_ansible_verbose_override": True}

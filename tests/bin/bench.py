@@ -67,7 +67,7 @@ LIMITS = (
     ("whole job on 15 nodes, converged", 200, "converged", "converged", 0.1),
 )
 """The goals: a name, the number of services, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
-ROLE_RATIO, ROLE_TASKS = 0.5, 45
+ROLE_RATIO, ROLE_TASKS = 0.5, 51
 """The goals for a converged run of six roles: its time against that of community.docker, and the tasks in its log."""
 DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""

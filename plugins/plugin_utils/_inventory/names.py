@@ -130,6 +130,7 @@ ADVICE = {
 FORMER = {
     "attachments_wanted": "attachments_list",
     "backup_manager": "backup_node",
+    "backup_require_autolock": "backup_encrypt",
     "firewall_guard": "firewall_block_others",
     "firewall_output_guard": "firewall_block_local_vxlan",
     "networks_allow_encrypted_apart": "networks_skip_encryption_check",

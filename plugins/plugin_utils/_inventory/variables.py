@@ -120,7 +120,6 @@ class Parsed:
 
     value: Any
     problems: tuple[str, ...]
-    warnings: tuple[str, ...] = ()
     undefined: tuple[AnsibleError, ...] = ()
     """The errors of the templates that use something undefined."""
 

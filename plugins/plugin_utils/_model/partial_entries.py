@@ -26,8 +26,8 @@ def partial_entries(variables: Variables, name: str, keys: Collection[str]) -> P
         try:
             return parse_variable(source, raw, variables.template, {**spec, "options": options})
         except AnsibleError as error:
-            return Parsed([], (f"{source}: its template fails.",), (), undefined=(error,))
-    return Parsed([], (), ())
+            return Parsed([], (f"{source}: its template fails.",), undefined=(error,))
+    return Parsed([], ())
 
 
 def _with_only(entry: object, keys: Collection[str]) -> object:

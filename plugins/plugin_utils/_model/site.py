@@ -61,11 +61,6 @@ class Site:
         """Return the mistakes in all variables that were used so far, each once."""
         return list(dict.fromkeys(problem for host in self._hosts.values() for problem in host.problems))
 
-    @property
-    def warnings(self) -> list[str]:
-        """Return the warnings about all variables that were used so far, each once."""
-        return list(dict.fromkeys(warning for host in self._hosts.values() for warning in host.warnings))
-
     def parse_all(self, host: str, is_acting: bool) -> None:
         """Parse each variable of a host, for its problems and warnings. Only the acting manager parses those of the whole swarm."""
         for name in self[host].defined():

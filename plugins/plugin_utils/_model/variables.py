@@ -198,11 +198,6 @@ class Variables:
         self._parsed[IGNORED] = parse_variable(IGNORED, self.raw[IGNORED], self.template)
         return frozenset(self._parsed[IGNORED].value or ()).difference(extra_variables(), [IGNORED])
 
-    @property
-    def warnings(self) -> list[str]:
-        """Return the warnings about the variables that were used so far."""
-        return [warning for parsed in self._parsed.values() for warning in parsed.warnings]
-
     @functools.cached_property
     def stacks(self) -> tuple[Stack, ...]:
         """Return the stacks whose Compose files are valid."""
@@ -306,7 +301,7 @@ class Variables:
         problems = [located(where(self.raw, name), text) if text.startswith(name) else text for text in parsed.problems]
         if problems:
             problems = self._with_cause(name, parsed, problems)
-        return Parsed(with_empty_options(name, parsed.value), tuple(problems), parsed.warnings)
+        return Parsed(with_empty_options(name, parsed.value), tuple(problems))
 
 
 def ignore_problem(name: str, role: str, running: Collection[str]) -> str:

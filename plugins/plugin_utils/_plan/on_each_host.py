@@ -73,7 +73,6 @@ def requested_plans(run: Run) -> HostPlans:
         found.warnings += entry_warnings(run)
     found.problems = [with_variables(problem, run.own.source) for problem in found.problems]
     found.problems += run.site.problems
-    found.warnings += run.site.warnings
     return found
 
 
@@ -98,7 +97,6 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
     if phase.name == "stacks":
         stacks = load_stacks(options, run.own.template)
         found.problems += map(str, stacks.problems)
-        found.warnings += map(str, stacks.warnings)
         yield from stacks.entries
     else:
         yield {"name": phase.name, "module": phase.module, "options": options}

@@ -16,7 +16,7 @@ from .._results.objects import STACKS_HOSTS
 from .._roles.firewall_role.hidden_clients import client_warnings
 from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
-from .._roles.services_role.jobs import former_job_warnings, omitted_timers
+from .._roles.services_role.jobs import omitted_timers
 from .._roles.stacks_role.one_manager import deploy_warnings
 from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .host_results import host_results
@@ -45,7 +45,6 @@ def site_warnings(run: Run) -> Iterator[str]:
         yield from stray_warnings(run)
     yield from client_warnings(run, list(results))
     yield from update_warnings(run, plans)
-    yield from former_job_warnings(run, plans)
     yield from template_warnings(run)
     yield from kept_peers(run)
 

@@ -21,6 +21,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
 from .ansible_internals import (
+    COLLECTION,
     UnsupportedAnsible,
     extra_variables,
     handles_failure,
@@ -37,7 +38,12 @@ OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
 FAULTS = "faults"
 """What is wrong although all steps are applied. The result of a task has them under this name, too."""
 DEFERS_FAULTS, HAS_FAULTS = "__defers_faults", "__has_faults"
-"""A role sets the first variable for its tasks if its last task reports their faults. The fact says that there are some."""
+"""A task with the first variable leaves its faults to a later one. The fact says that there are some."""
+REPORTING_ROLES = (
+    *("cluster", "containers", "engine", "firewall", "host", "ingress"),
+    *("networks", "prune", "readdress", "services", "stacks", "volume_backups"),
+)
+"""These roles do all their work, and their last task fails for the faults. In the others, the task with the fault fails."""
 FOLLOWING = "following"
 """The commands that the routes of the edge need after this run."""
 UNCHECKED = "unchecked"
@@ -82,13 +88,19 @@ def _judge_faults(task: Any, result: Json, variables: Json) -> Json:
     faults = [censored_message(fault) for fault in result.get(FAULTS, ())]
     if not faults or result.get("failed"):
         return result
-    if not (in_our_playbook(variables) or DEFERS_FAULTS in variables):
+    if not (in_our_playbook(variables) or DEFERS_FAULTS in variables or any(role in REPORTING_ROLES for role in our_roles(variables)[-1:])):
         return {**result, FAULTS: faults, "failed": True, "msg": "\n".join(faults)}
     # the plan has the same text after the names of its hosts
     known = recall(FAULTS)
     host = "" if task.run_once else f"{task.delegate_to or variables['inventory_hostname']}: "
     remember(FAULTS, [host + fault for fault in faults if not any(line.endswith(fault) for line in known)])
     return {**result, FAULTS: faults, "ansible_facts": {**result.get("ansible_facts", {}), HAS_FAULTS: True}}
+
+
+def has_later_report(variables: Json) -> bool:
+    """Return whether the role of a task is a part of a playbook or a role of ours that reports the faults at its own end."""
+    roles = our_roles(variables)
+    return bool(roles) and (in_our_playbook(variables) or (len(roles) > 1 and roles[-1] in REPORTING_ROLES))
 
 
 def _report_silent_ports(lines: Sequence[str], variables: Json) -> None:
@@ -206,6 +218,12 @@ def is_ours(variables: Json) -> bool:
     return in_our_playbook(variables) or variables.get("ansible_collection_name") == "meshwork.swarm"
 
 
+def our_roles(variables: Mapping[str, Any]) -> list[str]:
+    """Return the role of a task and those that have included it, if they are of this collection."""
+    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
+    return [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
+
+
 def in_our_playbook(variables: Mapping[str, Any]) -> bool:
     """Return whether the play of a task is one of this collection, also if the user has imported it."""
     return Path(variables.get("playbook_dir", "/")).resolve() == PLAYBOOKS
@@ -241,11 +259,10 @@ def take(kind: str) -> list[str]:
 
 def recall(kind: str) -> list[str]:
     """Return the texts that `remember` kept."""
-    path = _texts_file(kind)
-    if not path.exists():
-        return []
-    lines = path.read_text(encoding="utf-8").splitlines()
-    return [json.loads(line) for line in lines]
+    # the task of another host can take them at any moment
+    with suppress(FileNotFoundError):
+        return [json.loads(line) for line in _texts_file(kind).read_text(encoding="utf-8").splitlines()]
+    return []
 
 
 def is_printed(warning: str) -> bool:

@@ -24,26 +24,17 @@ from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles.exclusive import exclusive_problems
 from .._roles.prune_role.calls import record_role
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
-from .._runtime.output import in_our_playbook
+from .._runtime.output import in_our_playbook, our_roles
 from .loaded_limits import loaded_limit_problems
 from .unknown_names import name_problems
 
 CALL_FACT = "__live_manager_entered"
 
 
-def our_roles(variables: Mapping[str, Any]) -> list[str]:
-    """Return the role of a task and those that have included it, if they are of this collection."""
-    return _ours([variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())])
-
-
-def _ours(roles: Iterable[str]) -> list[str]:
-    return [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
-
-
 def find_skipping(variables: Mapping[str, Any]) -> Json:
     """Return the ID of the `call` of a task's role, and the hosts that have not entered it. Empty if the role does not record that."""
     call = variables.get(CALL_FACT)
-    if not call or _ours(call["roles"])[-1:] != our_roles(variables)[-1:] or in_our_playbook(variables):
+    if not call or our_roles({"ansible_parent_role_names": call["roles"]})[-1:] != our_roles(variables)[-1:] or in_our_playbook(variables):
         return {}
     # so that the task of each host does not read all others
     compared = LIVE_MANAGER_HOSTS.of(variables)

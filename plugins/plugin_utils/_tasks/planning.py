@@ -177,5 +177,4 @@ def _plan_objects(action: Any, variables: Json) -> Json:
     plan = planned.get("plan")
     if not plan or plan.get("failed") or plan_needs_hosts(inventory, plan):
         return {}
-    notes = [*plan["notes"], *inventory.site.warnings]
-    return {"report": report, "compared": planned["compared"], "plan": {**plan, "notes": notes, ALONE: True}}
+    return {"report": report, "compared": planned["compared"], "plan": {**plan, ALONE: True}}

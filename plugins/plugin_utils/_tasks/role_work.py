@@ -39,13 +39,13 @@ def _cluster(run: Run) -> Json:
     states = prepare_cluster(run)
     if states["tasks"] != ["swarm.yml"] or states["problems"] or run.site.problems:
         return {"prepares": True}
-    return {"prepares": False, "warnings": [*states["warnings"], *run.site.warnings]}
+    return {"prepares": False, "warnings": states["warnings"]}
 
 
 def _networks(run: Run) -> Json:
     if _must_read(run) or run.hosts.newly_encrypted or uses_local_networks(run) or run.site.problems:
         return {"prepares": True}
-    return {"prepares": False, "warnings": run.site.warnings}
+    return {"prepares": False}
 
 
 def _services(run: Run) -> Json:

@@ -34,11 +34,11 @@ from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, re
 from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
-from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, readable, remember, warn_once
+from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, our_roles, readable, remember, warn_once
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .own_entries import with_only_own_entries
-from .own_play import call_problems, our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
+from .own_play import call_problems, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
 from .whole_inventory import keep_unread_entries, module_refusal, role_refusal
 
@@ -157,11 +157,6 @@ def refusal(action: Any, problems: Iterable[str]) -> Json:
     return {"failed": True, "changed": False, "msg": "\n".join(dict.fromkeys(problems))}
 
 
-def variable_warnings(run: Run) -> list[str]:
-    """Return the warnings about the variables that a task has used, unless the plan of `site` has shown them."""
-    return [] if run.in_site else run.site.warnings
-
-
 def _with_long_forms(action: Any, run_module: Callable[[], Json]) -> Json:
     """Run the module of a user's task, whose options can have the short forms of the inventory."""
     given = action._task.args
@@ -239,8 +234,6 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     result = _for_output(action, run, gate.judge(result))
     for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
         Display().display(f"{run.host}: {note}")
-    if not task.only_reads:
-        warn_once(variable_warnings(run))
     return result
 
 

@@ -24,8 +24,7 @@ from .._model.variables import Variables
 from .._model.without_effect import inventory_gaps, unread_limits
 from .._roles.exclusive import ROLES
 from .._runtime.loaded_inventory import inventory_of_play, inventory_of_task
-from .._runtime.output import in_our_playbook, is_ours, recall, remember, warn
-from .own_play import our_roles
+from .._runtime.output import in_our_playbook, is_ours, our_roles, recall, remember, warn
 
 READING_ROLES = ("checks", "doctor", "live_manager", "preflight", "report", "trace", "validate", "verify")
 READING_MODULES = ("cluster_info", "_evidence", "_image_references", "_preflight", "_preflight_host", "_probe")

@@ -20,3 +20,10 @@
       when: __live_manager_hosts.has_gwbridge | default(true)
       # Plays of users read this name. If there is work, gwbridge.yml replaces the result.
       register: host_gwbridge_result
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined
+  tags: [host]

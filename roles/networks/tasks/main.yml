@@ -16,3 +16,9 @@
 - name: Move containers to replaced networks, and remove local networks
   ansible.builtin.include_tasks: finish.yml
   when: networks_result._move is defined or networks_result._test is defined or networks_local_use.used | default(false)
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

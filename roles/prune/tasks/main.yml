@@ -5,3 +5,9 @@
 # With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
 - name: Remove what the earlier roles have left
   ansible.builtin.include_tasks: role.yml
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

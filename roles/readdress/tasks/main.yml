@@ -107,3 +107,9 @@
   when:
     - readdress_plan.changes or readdress_plan._ipsec | length > 0
     - not ansible_check_mode
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

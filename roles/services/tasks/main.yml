@@ -12,10 +12,9 @@
 
 - name: Deploy secrets, configs and services, and check that they answer as before
   ansible.builtin.include_tasks: release.yml
-  vars:
-    __defers_faults: true  # noqa: var-naming[no-role-prefix]
 
 - name: Fail for the faults that the role cannot mend
   meshwork.swarm._show:
     faults: true
+  any_errors_fatal: true
   when: __has_faults is defined

@@ -25,3 +25,9 @@
     _phase: install_backup_timers
   throttle: 1
   when: volume_backups_plan.steps | default([]) | length > 0
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

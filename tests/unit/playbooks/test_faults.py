@@ -7,10 +7,13 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import PLAYBOOKS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import REPORTING_ROLES
 
-from .conftest import CHANGED, Node
+from .conftest import CHANGED, CHECKOUT, Node, answers
 from .test_own_plays import SERVICES, entries, in_project, include, playbook  # noqa: F401
 
 FAULT = "service web: it runs without its data. Name the copy to keep."
@@ -41,10 +44,35 @@ def test_site_fails_without_any_change(play, tmp_path, steps, arguments, status)
     assert (written["status"], written["faults"]) == (status, [FAULT])
 
 
-def test_a_role_fails_in_its_last_task(play):
-    done = play(playbook({"tasks": [include(SERVICES, services_list=entries("web"))]}), FAULTY)
-    assert done.returncode == 2, done.output
+def test_a_role_fails_in_its_last_task_on_all_hosts(play):
+    tasks = [include(SERVICES, services_list=entries("web")), {"debug": {"msg": "all is well"}}]
+    done = play(playbook({"tasks": tasks}), {**FAULTY, "w1": Node()})
+    assert (done.returncode, "all is well" in done.text) == (2, False), done.output
     assert FAULT in done.text.partition("Fail for the faults")[2], done.output
+
+
+def test_a_fault_in_a_plan_stops_no_later_task_of_its_role(play):
+    hosts = {"m1": Node("manager", results={"_volume_backups": {**CHANGED, "faults": [FAULT]}})}
+    backups = [{"name": "data", "folders": ["/srv/data"], "repository": "/srv/restic", "password": "long-enough"}]
+    done = play(playbook({"roles": ["meshwork.swarm.volume_backups"]}), hosts, swarm_backups=backups)
+    assert (done.returncode, [call.check_mode for call in done.calls]) == (2, [True, False]), done.output
+
+
+def test_a_role_that_is_a_phase_of_site_leaves_its_faults_to_the_end(play):
+    config = {**answers("m1", ONE, {}, {})["daemon_config"], "faults": [FAULT]}
+    hosts = {"m1": Node("manager", results={"daemon_config": config})}
+    done = play("site", hosts, plans=plans(engine=CHANGED, services=CHANGED), swarm_services=entries("web"))
+    assert (done.returncode, done.changes) == (2, [("m1", "daemon_config"), ("m1", "services")]), done.output
+
+
+@pytest.mark.parametrize("role", REPORTING_ROLES)
+def test_each_role_that_defers_faults_reports_them(role):
+    assert "faults: true" in (CHECKOUT / "roles" / role / "tasks" / "main.yml").read_text().rpartition("- name:")[2]
+
+
+@pytest.mark.parametrize("name", [name for name, each in PLAYBOOKS.items() if each.changes and name != "exec"])
+def test_each_playbook_that_changes_something_reports_faults(name):
+    assert re.search(r"_show:\n +(outcome|result|faults):", (CHECKOUT / "playbooks" / f"{name}.yml").read_text())
 
 
 def test_the_task_of_a_module_fails_after_its_steps(play):
