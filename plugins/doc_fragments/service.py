@@ -53,7 +53,7 @@ options:
       force:
         description:
           - Replace all tasks of the service even without a change, as C(docker service update --force) does. A job runs again. This is a
-            change in each run.
+            change in each run. With O(services[].image), a service without local data also gets the newest build of its tag.
           - If the service does not exist yet, the module creates it, and its tasks start only once.
         type: bool
         default: false
@@ -85,9 +85,9 @@ options:
         version_added: 1.3.0
       check_image:
         description:
-          - Before it starts new tasks or changes credentials, the module asks the registry for the image. It changes nothing if the
-            registry refuses new credentials, or an image that the nodes must pull. If the registry does not answer within 5 s, the module
-            only warns.
+          - Before it starts new tasks or changes credentials, the module asks the registry for the image, and stores the digest of its tag
+            in the service. It changes nothing if the registry refuses new credentials, or an image that the nodes must pull. If the
+            registry does not answer within 5 s, the module only warns.
           - V(false) turns this off, for example for an image that you have loaded on the workers.
         type: bool
         version_added: 1.4.0

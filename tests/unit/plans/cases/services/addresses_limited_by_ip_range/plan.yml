@@ -1,7 +1,7 @@
 ---
 steps:
   - action: create
-    description: 'create service a: meshwork-lab:1, 3 replicas, networks back'
+    description: 'create service a: meshwork-lab:1, 3 replicas, networks back, endpoint mode dnsrr'
     call: POST /services/create
     body:
       Name: a
@@ -18,7 +18,7 @@ steps:
         Replicated:
           Replicas: 3
   - action: create
-    description: 'create service b: meshwork-lab:1, 2 replicas, networks back'
+    description: 'create service b: meshwork-lab:1, 2 replicas, networks back, endpoint mode dnsrr, constraints node.id == node1'
     call: POST /services/create
     body:
       Name: b

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: create
-    description: 'create service web: nginx:1.27, 1 replica'
+    description: 'create service web: nginx:1.27, 1 replica, constraints node.labels.zone == b and node.role == manager'
     call: POST /services/create
     body:
       Name: web

@@ -1,7 +1,8 @@
 ---
 steps:
   - action: create
-    description: 'create service web: nginx:1.27, 2 replicas'
+    description: 'create service web: nginx:1.27, 2 replicas, mounts data:/data /srv/www:/srv:ro tmpfs:/tmp, secrets password other,
+      configs site, constraints node.role == manager'
     call: POST /services/create
     body:
       Name: web

@@ -1,8 +1,9 @@
 ---
 steps:
   - action: update
-    description: 'update service shop_web: replicas from 2 to 1, mounts (/data removed), labels (tier removed), update_config.parallelism
-      from 2 to 1, update_config.delay from ''5s'' to ''0s'', update_config.failure_action from ''rollback'' to ''pause'''
+    description: 'update service shop_web: replicas from 2 to 1, mounts (/data removed), labels (meshwork.swarm.abandon added, tier
+      removed), update_config.parallelism from 2 to 1, update_config.delay from ''5s'' to ''0s'', update_config.failure_action from
+      ''rollback'' to ''pause'''
     call: POST /services/idshop_web/update
     query:
       version: 22
@@ -11,6 +12,7 @@ steps:
       Labels:
         com.docker.stack.image: nginx:1.27
         com.docker.stack.namespace: shop
+        meshwork.swarm.abandon: data
       EndpointSpec:
         Mode: vip
       TaskTemplate:
@@ -29,9 +31,6 @@ steps:
       Mode:
         Replicated: {}
     impact: replaces 2 tasks
-warnings:
-  - 'service shop_web: the new tasks do not see the files that it has in volume data at /data. The files stay where they are. If that
-    is intended, add the service label meshwork.swarm.abandon=data.'
 gone: []
 after:
   shop_web:
@@ -45,6 +44,7 @@ after:
     labels:
       com.docker.stack.image: nginx:1.27
       com.docker.stack.namespace: shop
+      meshwork.swarm.abandon: data
     networks:
       - name: back
         aliases:

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: create
-    description: 'create service api: shop:1, 1 replica'
+    description: 'create service api: shop:1, 1 replica, secrets db'
     call: POST /services/create
     body:
       Name: api

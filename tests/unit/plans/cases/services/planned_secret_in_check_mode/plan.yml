@@ -2,7 +2,7 @@
 check_mode: true
 steps:
   - action: create
-    description: 'create service api: shop:1, 1 replica, networks back'
+    description: 'create service api: shop:1, 1 replica, networks back, secrets db'
     call: POST /services/create
     body:
       Name: api
