@@ -11,9 +11,6 @@
     what: judge_limits
   run_once: true
   register: __firewall_lacking
-  vars:
-    # the other nodes get their limits first
-    __defers_faults: true  # noqa: var-naming[no-role-prefix]
 
 - name: Limit the clients before the ports open
   meshwork.swarm.firewall:
@@ -25,13 +22,3 @@
   delegate_to: "{{ firewall_request.host }}"
   run_once: true
   any_errors_fatal: true
-
-- name: Fail for the limits that miss a port or a node
-  meshwork.swarm._show:
-    faults: true
-  run_once: true
-  any_errors_fatal: true
-  # these report the faults after their deploy
-  when:
-    - site_phase is not defined and 'meshwork.swarm.services' not in ansible_parent_role_names
-    - __firewall_lacking.faults | length > 0

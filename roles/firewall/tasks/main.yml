@@ -23,11 +23,8 @@
 
     - name: Open the ports of the swarm for its nodes, and limit the published ports
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"
-      vars:
-        __defers_faults: true  # noqa: var-naming[no-role-prefix]
 
-    # readdress reports the faults at its own end
     - name: Fail for the faults that the role cannot mend
       meshwork.swarm._show:
         faults: true
-      when: __has_faults is defined and 'meshwork.swarm.readdress' not in ansible_parent_role_names | default([])
+      when: __has_faults is defined

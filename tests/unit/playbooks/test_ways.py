@@ -141,6 +141,10 @@ def reports_a_typo(trip: Trip) -> bool:
     return "Did you mean swarm_networks?" in trip.run(swarm_netwroks=[], site_fail_on_changes=True).text
 
 
+def refuses_a_guess(trip: Trip) -> bool:
+    return has_stopped(trip.run(swarm_published_ports=[]), "Did you mean swarm_published?")
+
+
 NO_ENTRIES = dict.fromkeys(("restart", "rollback"), "It applies no entry of the inventory.")
 NOT_SELECTED = dict.fromkeys(("service", "stack", "site for objects"), "It applies only what the chosen services or tags need.")
 NO_VARIABLES = {"modules": "A module has only the options of its task."}
@@ -164,7 +168,7 @@ TABLE = {
     "a run can be repeated": (can_be_repeated, dict.fromkeys(NO_ENTRIES, "Each run is meant to replace the tasks.")),
     "a removal is printed": (lambda trip: "remove service old" in trip.done.text, NO_ENTRIES | {"modules": "It returns its steps."}),
     "a misspelled variable": (reports_a_typo, NO_VARIABLES),
-    "a guessed variable": (lambda trip: "Use swarm_published." in trip.done.text, NO_VARIABLES),
+    "a guessed variable": (refuses_a_guess, NO_ENTRIES | NO_VARIABLES),
     "a limit that misses its port": (refuses_a_limit_of_the_target_port, NO_ENTRIES | NO_VARIABLES),
     "an inventory that was not read whole": (stops_at_half_an_inventory, {}),
     "the drift gate": (stops_at_drift, {}),

@@ -55,7 +55,6 @@ INVENTORY = {
     "swarm_volumes": [{"name": "data"}],
     "swarm_containers": [{"name": "agent", "image": "agent:1"}],
     "swarm_published": [{"port": 8080, "sources": ["192.0.2.0/24"]}],
-    "swarm_published_ports": [],
     "swarm_checks": [{"service": "shop_web", "port": 80, "path": "/ready"}],
 }
 RUNNING = {"stack": "", "is_job": False, "is_database": False, "is_stopped": False, "labels": {}}
