@@ -4,8 +4,8 @@ breaking_changes:
     So a play with one service leaves the other secrets and configs alone. If it needs them, as for a stack, add ``services_secrets: "{{ swarm_secrets }}"``
     to the ``vars`` of the call, or the same for ``services_configs``, ``services_list``, ``networks_local`` and ``networks_list``.
   - >-
-    The roles, and the playbooks ``stack`` and ``service``, refuse a misspelled variable with "unknown variable", as ``site`` does. All of them also refuse
-    a guessed name such as ``swarm_published_ports``. Correct the name. If the variable is your own, write ``swarm_ignored_variables: [NAME]``.
+    The roles refuse a misspelled variable with "unknown variable", as ``site`` does, and ``stack`` and ``service`` refuse a misspelled ``swarm_published``.
+    This includes a guessed name such as ``swarm_published_ports``. Correct the name. If the variable is your own, write ``swarm_ignored_variables: [NAME]``.
   - >-
     A role refuses a call whose entries another variable hides, such as ``swarm_services`` beside ``services_list``. Use one of the names, under ``vars`` of the call.
   - >-

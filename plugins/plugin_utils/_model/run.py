@@ -121,7 +121,6 @@ class Run:
     """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
     selection: Mapping[str, Any] = field(default_factory=dict)
     own_play: OwnPlay | None = None
-    declared: Callable[[str], Any] = lambda _role: type("Declared", (), {"names": ()})
     has_own_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line also has plays of the user."""
 

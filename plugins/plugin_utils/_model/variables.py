@@ -178,10 +178,6 @@ class Variables:
             return self.value(name)
 
     @property
-    def networks_services_follow(self) -> bool:
-        return bool(self.swarm_prune_follows)
-
-    @property
     def problems(self) -> list[str]:
         """Return the mistakes in the variables that were used so far.
 

@@ -39,7 +39,7 @@ from .._roles.volumes_role.tasks import loose_databases
 from .combined import SitePlan, plan_site
 from .host_results import host_results
 from .phases import PHASES, selected
-from .warnings import site_warnings
+from .warnings import site_warnings, unknown_problems
 
 Plans = dict[str, dict[str, Json]]
 """The plans of each host, by their names."""
@@ -50,9 +50,7 @@ def whole_plan(run: Run) -> SitePlan:
     results = host_results(run)
     plans: Plans = {name: dict(result["plans"]) for name, result in results.items()}
     manager = run.hosts.manager
-    # a misspelled variable can belong to any other object
-    unknown = run.site.unknown_variables(run.active)
-    problems = _inventory_problems(run, results, unknown)
+    problems = _inventory_problems(run, results)
     warnings = list(site_warnings(run))
     faults: list[str] = []
     for found in (_plan_members(run, plans), _plan_nodes(run, plans), loose_databases(run, plans), plan_limits(run, plans)):
@@ -77,14 +75,13 @@ def whole_plan(run: Run) -> SitePlan:
     return replace(plan, assumed=assumed)
 
 
-def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]], unknown: Sequence[str]) -> list[str]:
-    """Return the problems with the hosts and their variables. `unknown` variables stop no restart and no rollback."""
+def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]]) -> list[str]:
+    """Return the problems with the hosts and their variables."""
     problems = list(_failures(run))
     compared = list(run.active)
     if run.selection:
         compared += run.site.groups.managers
-    if "action" not in run.selection:
-        problems += unknown
+    problems += unknown_problems(run)
     for result in results.values():
         problems += result["mistakes"]
     if run.hosts.manager:

@@ -9,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from .._inventory.facts import templates_in
+from .._inventory.variables import unknown_names
 from .._model.facts import stack_files
 from .._model.run import Run
+from .._model.site import known_variables
 from .._model.without_effect import variables_without_effect
 from .._results.objects import STACKS_HOSTS
 from .._roles.firewall_role.hidden_clients import client_warnings
@@ -37,8 +39,8 @@ def site_warnings(run: Run) -> Iterator[str]:
         yield from result["notes"]
     if run.selection:
         yield from deploy_warnings(run, run.result(STACKS_HOSTS))
-    if "action" in run.selection:
-        yield from run.site.unknown_variables(run.active)
+        refused = unknown_problems(run)
+        yield from (text for text in run.site.unknown_variables(run.active) if text not in refused)
     yield from variables_without_effect(run.site, run.active)
     yield from unlisted_nodes(run).warnings
     if run.selects("firewall") and not run.selection:
@@ -47,6 +49,17 @@ def site_warnings(run: Run) -> Iterator[str]:
     yield from update_warnings(run, plans)
     yield from template_warnings(run)
     yield from kept_peers(run)
+
+
+def unknown_problems(run: Run) -> list[str]:
+    """Return the unknown variables that stop a run. A deploy needs few of the variables, but a lost limit opens its port."""
+    if not run.selection:
+        return run.site.unknown_variables(run.active)
+    if "action" in run.selection:
+        return []
+    hosts = run.site.groups.hosts
+    unknown = unknown_names(run.site.variables_of_all(hosts), known_variables())
+    return run.site.unknown_variables(hosts, only=[name for name, meant in unknown.items() if meant.endswith("_published")])
 
 
 def template_warnings(run: Run) -> Iterator[str]:
