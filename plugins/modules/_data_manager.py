@@ -33,6 +33,10 @@ options:
     description: The service of each backup with C(restore_on_create).
     type: dict
     default: {}
+  undecided:
+    description: The service of each backup without a value for C(restore_on_create).
+    type: dict
+    default: {}
   request:
     description: The record C(LocationRequest).
     type: dict

@@ -63,10 +63,21 @@ options:
         type: list
         elements: str
       restore_on_create:
-        description: When the playbook site creates the service on a node without data, it first restores the latest snapshot.
+        description:
+          - When the playbook site creates the service on a node without data, it first restores the latest snapshot.
+          - With V(false), the service starts empty. Without a value, it starts only if the repository has no snapshot.
+        type: bool
+        version_added: 1.4.0
+      external_database:
+        description: Whether O(backups[].restore_command) writes to another server. If not, a restore that changes no file fails.
         type: bool
         default: false
-        version_added: 1.4.0
+        version_added: 2.0.0
+      local_repository:
+        description: Accept a repository on the disk of each host, in a swarm with several nodes. It is lost with its host.
+        type: bool
+        default: false
+        version_added: 2.0.0
       restore_only:
         description: Restore from the repository, and never save to it. This is for staging, and for the rehearsal of a total loss.
         type: bool

@@ -12,8 +12,7 @@ from .conftest import Node, hostname, listed
 PIN = f"node.hostname == {hostname('w1')}"
 DB = {"name": "db", "constraints": [PIN], "replicas": 1, "is_pinned": True, "sources": ["db"], "databases": ["db"]}
 OWN = {"is_pinned": False, "constraints": ["node.labels.db == yes", "node.platform.os == linux"]}
-REFUSAL = "w1: after its join, service db would start there with an empty database"
-WARNING = "w1: service db waits for such a node, and the host has no data in db"
+REFUSAL = "w1: after its join, service db would start there empty"
 
 
 @pytest.mark.parametrize(
@@ -21,9 +20,9 @@ WARNING = "w1: service db waits for such a node, and the host has no data in db"
     [
         ({}, ["db"], "", REFUSAL),
         (OWN, ["db"], "down", REFUSAL),
-        (OWN, ["db"], "", WARNING),
-        ({"databases": []}, ["db"], "", WARNING),
-        ({"replicas": 0}, ["db"], "", WARNING),
+        (OWN, ["db"], "", ""),
+        ({"databases": []}, ["db"], "", REFUSAL),
+        ({"replicas": 0}, ["db"], "", ""),
         ({}, [], "", ""),
         (OWN, ["db"], "ready", ""),
         ({"constraints": ["node.hostname == w2"]}, ["db"], "", ""),
@@ -37,7 +36,7 @@ def test_the_plan_judges_a_host_for_which_a_service_waits(play, changes, empty, 
         nodes.append({**nodes[0], "id": "old", "hostname": "old", "role": "worker", "state": old_node, "labels": {"db": "yes"}})
         nodes[1].update(leader=False, reachability="", address="10.97.0.99")
     done = play("site", hosts, "--check", "--skip-tags", "preflight", listing={"_data": [{**DB, **changes}], "nodes": nodes})
-    assert [text for text in (REFUSAL, WARNING) if text in done.text] == ([message] if message else []), done.output
+    assert (REFUSAL in done.text) == bool(message), done.output
     assert bool(done.returncode) == (message == REFUSAL), done.output
 
 

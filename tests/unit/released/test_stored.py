@@ -10,6 +10,7 @@ tests/unit/firewall/test_earlier_releases.py reads its firewall rules.
 
 from __future__ import annotations
 
+import hashlib
 import io
 import json
 import tarfile
@@ -27,7 +28,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import Holder
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import checksum, read_archive, write_archive
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import read_archive, write_archive
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply import MARKER, DaemonWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_start import previous_file, remove_previous
@@ -85,7 +86,7 @@ def manifest_of(text: str, folder: Path) -> Manifest:
     entry.size = len(text)
     with tarfile.open(path, "w:gz") as archive:
         archive.addfile(entry, io.BytesIO(text.encode()))
-    return read_archive(path, checksum(path), checksum(path))
+    return read_archive(path, hashlib.sha256(Path(path).read_bytes()).hexdigest(), hashlib.sha256(Path(path).read_bytes()).hexdigest())
 
 
 def with_ports(labels: dict[str, str]) -> dict[str, Any]:

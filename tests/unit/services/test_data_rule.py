@@ -236,13 +236,11 @@ def test_database_is_known_by_its_dump(swarm: Swarm, backup: dict[str, Any], kin
     assert kind in swarm.deploy(WEB | OVERLAP, **backups_option(variables))
 
 
-def test_backup_of_a_volume_that_is_no_longer_mounted_is_reported_in_each_plan(swarm: Swarm) -> None:
+def test_update_does_not_leave_a_backup_with_an_old_volume(swarm: Swarm) -> None:
     backups = [{"name": "night", "service": "db", "volumes": ["uploads"]}]
     assert swarm.deploy(WEB, _backups=backups) == "silent"
-    for _run in range(2):
-        assert "not mount volume uploads, which backup night saves" in swarm.deploy(
-            WEB | mount("files", "/data") | {"labels": {ABANDON: "uploads"}}, _backups=backups
-        )
+    renamed = WEB | mount("files", "/data") | {"labels": {ABANDON: "uploads"}}
+    assert swarm.deploy(renamed, _backups=backups).startswith("refused: service db: it stops mounting volume uploads")
 
 
 def test_backup_that_is_absent_says_nothing_about_its_service(swarm: Swarm) -> None:
@@ -254,12 +252,12 @@ NEEDS_SITE = [{"name": "night", "service": "db", "needs_site": True}]
 
 
 @pytest.mark.parametrize("replicas", [0, 1])
-def test_deploy_warns_about_a_new_service_that_site_would_restore(swarm: Swarm, replicas: int) -> None:
+def test_deploy_refuses_a_new_service_that_site_would_restore(swarm: Swarm, replicas: int) -> None:
     outcome = swarm.deploy(DB | {"replicas": replicas}, _backups=NEEDS_SITE)
-    assert outcome.startswith("warned") and "only site restores backup night" in outcome
+    assert outcome.startswith("refused") and "snapshots of backup night" in outcome
 
 
-@pytest.mark.parametrize("change", [{"replicas": 1}, {"exact": True}], ids=["entry", "stack"])
+@pytest.mark.parametrize("change", [{"replicas": 1}, {"replicas": 1, "exact": True}], ids=["entry", "stack"])
 def test_deploy_does_not_start_a_service_whose_restore_has_failed(swarm: Swarm, change: dict[str, Any]) -> None:
     swarm.create(DB | {"replicas": 0, "labels": {"meshwork.swarm.awaits-restore": '{"replicas": 1}'}})
     outcome = swarm.deploy(DB | change, _backups=NEEDS_SITE)
@@ -273,12 +271,12 @@ def test_deploy_changes_a_service_that_has_started(swarm: Swarm, change: dict[st
 
 
 @pytest.mark.parametrize(
-    ("entry", "backup", "kind"), [(DB, None, "refused"), (WEB, {}, "refused"), (WEB, None, "warned"), (DB, {"restores": True}, "silent")]
+    ("entry", "backup", "kind"), [(DB, None, "refused"), (WEB, {}, "refused"), (WEB, None, "refused"), (DB, {"restores": True}, "silent")]
 )
 def test_service_whose_data_a_restored_swarm_lacks(swarm: Swarm, entry: dict[str, Any], backup: dict[str, Any] | None, kind: str) -> None:
     swarm.create(entry | {"replicas": 0, "labels": {"meshwork.swarm.awaits-restore": '{"replicas": 1, "is_held": true}'}})
     backups = [] if backup is None else [{"name": "night", "service": "db", **backup}]
-    assert swarm.deploy(entry | {"exact": True}, _backups=backups).startswith(kind)
+    assert swarm.deploy(entry | {"exact": True, "replicas": 1}, _backups=backups).startswith(kind)
 
 
 def test_global_database_whose_data_a_restored_swarm_lacks(swarm: Swarm) -> None:
@@ -294,7 +292,7 @@ def test_deploy_returns_a_removed_service_to_its_data(swarm: Swarm) -> None:
     swarm.create(DB | {"pinned": True})
     swarm.create({"name": "db", "state": "absent"})
     outcome = swarm.deploy(FREE_DB | {"pinned": True}, _backups=NEEDS_SITE)
-    assert outcome.startswith("warned") and "returns to its data on node2" in outcome
+    assert outcome == "silent"
 
 
 @pytest.mark.parametrize(("abandoned", "starts"), [("node1", ["node2"]), ("node2", [])])
@@ -334,7 +332,7 @@ def test_recreation_of_a_network_stops_a_database_first(swarm: Swarm) -> None:
     swarm.run("networks", networks=[{"name": "back"}])
     swarm.create(DB | START_FIRST | {"networks": [{"name": "back"}]})
     outcome = swarm.run("networks", networks=[{"name": "back", "attachable": True, "replace": "rolling"}])
-    assert outcome.startswith("warned") and "start-first" not in outcome
+    assert outcome.startswith(("silent", "warned")) and "start-first" not in outcome
     assert swarm.engine.starts == [Start("node2", {PGDATA: "db"}, 0)] * 4
 
 

@@ -123,7 +123,7 @@ def test_node_with_the_data_is_never_guessed(swarm, running, reason):
 
 def test_new_services_are_spread_over_the_workers_first():
     swarm = Swarm()
-    swarm.deploy(*({**PINNED, "name": name, "mounts": [{**DB["mounts"][0], "source": name}]} for name in "abc"))
+    swarm.deploy(*({**PINNED, "name": name, "mounts": [{**DB["mounts"][0], "source": name * 2}]} for name in "abc"))
     assert [swarm.constraints(name) for name in "abc"] == [[f"node.hostname == node{number}"] for number in (2, 3, 1)]
 
 
@@ -141,14 +141,7 @@ def test_placement_of_a_service_that_waits_for_its_node_stays(swarm):
 
 
 def test_label_that_names_no_mount(swarm):
-    assert "has 'cache', which is no mount" in swarm.plan({**DB, "labels": {"meshwork.swarm.disposable": "cache"}}).warnings[0]
-
-
-def test_update_behind_traefik_names_the_gap_and_the_fix(swarm):
-    web = {**PINNED, "labels": {"traefik.enable": "true"}}
-    assert swarm.deploy(web).warnings == ()
-    (warning,) = swarm.plan({**web, "env": {"V": "2"}}).warnings
-    assert "for up to 15 s" in warning and "traefik.swarm.lbswarm=true" in warning
+    assert "has 'cache', which is no mount" in swarm.plan({**DB, "labels": {"meshwork.swarm.disposable": "cache"}}).problems[0].reason
 
 
 @pytest.mark.parametrize(

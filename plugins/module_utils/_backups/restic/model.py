@@ -60,6 +60,7 @@ class Settings:
     healthchecks_url: str = field(default="", repr=False)
     test_healthchecks_url: str = field(default="", repr=False)
     ntfy_url: str = field(default="", repr=False)
+    external_database: bool = False
 
     @property
     def sources(self) -> tuple[str, ...]:

@@ -46,8 +46,7 @@ def validate(module: Any) -> Json:
         if lines and not sources:
             return _nothing_restored(plan, lines)
     switch = replace(plan.switch, sources=tuple(sources))
-    for warning in _unchanged_warnings(job, switch):
-        module.warn(warning)
+    lines += _check_unchanged(job, switch, builder.backup.settings.external_database)
     builder.storage.check_unused(sources, stopping=switch.service)
     # after an upgrade, the current settings are those of a new, empty server
     if plan.carries_settings and _carry_settings(builder, sources) and _is_of_current_data(builder, job):
@@ -158,12 +157,13 @@ def _changed_sources(builder: Builder, job: Job, prepared: Prepared) -> list[str
     return sources
 
 
-def _unchanged_warnings(job: Job, switch: Switch) -> list[str]:
+def _check_unchanged(job: Job, switch: Switch, is_external: bool) -> list[str]:
+    """Name the sources to which a dump has not written. Raises Failed if it has written to none."""
     unchanged = ", ".join(source for source in job.sources if source not in switch.sources)
     if job.method == FILES or not unchanged:
         return []
-    if not switch.sources:
-        return [f"restore_command has not written to {unchanged}. Unless it writes to another server, the service lacks the data."]
+    if not switch.sources and not is_external:
+        raise Failed(f"restore_command has not written to {unchanged}. If it writes to another server, set `external_database: true`")
     if switch.moves:
         return [f"The dump has nothing for {unchanged}, and these files do not follow service {switch.service}. Restore their backup next."]
     return []

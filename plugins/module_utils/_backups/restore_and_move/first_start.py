@@ -34,6 +34,12 @@ def restore_step(backup: str, service: str) -> Step:
     return Step("restore", f"backup {backup}", description, "the role restore_volume")
 
 
+def look_step(backup: str, service: str) -> Step:
+    """Describe the test of a backup without `restore_on_create`."""
+    description = f"check that backup {backup} has no snapshot before service {service} first starts"
+    return Step("check", f"backup {backup}", description, "restic snapshots")
+
+
 def release_step(service: Document) -> Step:
     """Plan the first start of a service that awaits its restore."""
     spec = without_label(service["Spec"], AWAITS_LABEL)

@@ -10,13 +10,13 @@ import shutil
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from ..._base.core.errors import SwarmError, sentence
-from ..._base.core.plan import Plan, Step
+from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
 from ..._base.system.host import Host
@@ -24,15 +24,14 @@ from ..._base.system.program_copy import lasting_python, outdated_files, remove_
 from ..._services.local_data.read_filesystems import filesystems
 from ..restic import apply_state as state
 from ..restic import apply_timer
-from ..restic.apply_programs import Programs, next_run
+from ..restic.apply_programs import next_run
 from ..restic.apply_state import Backup
 from ..restic.model import URLS, Failed, Settings, TimedOut, ssh_destination
 from ..restic.read_task import swarm_id
 from ..restic.refusals import NoBucket, Refused, WrongKey
 from ..restic.snapshots import COPY_ENDED_SECONDS, Snapshot, histories
-from .model import BACKUP, BACKUPS, DRILL, LAUNCHER, PACKAGE, PROGRAM, UNITS, parse_backups, schedules, unit, unit_files
+from .model import BACKUP, BACKUPS, DRILL, LAUNCHER, PACKAGE, PROGRAM, UNITS, RequestedBackup, parse_backups, schedules, unit, unit_files
 from .plan import SetTimer, Timers, plan_backups
-from .read_bucket import refused_key
 from .read_health import read_health
 from .report import SECOND_WRITER, SECOND_WRITER_FIX
 
@@ -40,6 +39,8 @@ RELOAD = Command(("systemctl", "daemon-reload"))
 REPOSITORY_SECONDS = 120
 CONFIG_SECONDS = 45
 """Since 0.17, restic tries a repository that is down again and again."""
+OWN_SERVER = "If a new service of this swarm is its server, set `restore_on_create: false`"
+"""Without this value, site opens the repository before it creates the services."""
 
 
 @contextmanager
@@ -69,18 +70,15 @@ class BackupsWork(Reconciliation[Timers]):
         self.requested = parse_backups(module.params["backups"])
         self._module = module
         self._host = Host(timeout=180)
-        self._warnings: tuple[str, ...] | None = None
-        self._refused_keys: dict[str, str] = {}
+        self._health: tuple[list[Problem], list[str]] | None = None
 
     def read(self) -> Timers:
         with reported("swarm_backups"):
             installed = {path.stem: Backup.named(path.stem).settings for path in sorted(Path(state.SETTINGS).glob("*.json"))}
         complete = set()
         bad_schedules = {}
-        if self._warnings is None:
-            present = [backup.settings for backup in self.requested if backup.is_present]
-            self._warnings = tuple(_data_warnings(present, installed))
-            self._refused_keys = _refused_keys(present, installed)
+        if self._health is None:
+            self._health = judge_health([backup for backup in self.requested if backup.is_present], installed)
         for backup in self.requested:
             if not backup.is_present:
                 continue
@@ -93,10 +91,8 @@ class BackupsWork(Reconciliation[Timers]):
                 except Failed as error:
                     bad_schedules[schedule] = str(error)
         has_restic = self._host.has("restic")
-        timers = Timers(installed, frozenset(complete), has_restic, bad_schedules, filesystems(), _lacks_epel(), self._warnings)
-        if not self._refused_keys:
-            return timers
-        return replace(timers, refused_keys=self._refused_keys, is_in_swarm=bool(swarm_id(Programs(30))))
+        faults, warnings = self._health
+        return Timers(installed, frozenset(complete), has_restic, bad_schedules, filesystems(), _lacks_epel(), warnings, faults)
 
     def _outdated_files(self, settings: Settings) -> list[WriteFile]:
         files = {**program_files(), **unit_files(settings, lasting_python())}
@@ -130,6 +126,9 @@ class BackupsWork(Reconciliation[Timers]):
         """Install a backup. The settings come last, so an interrupted run has the same step again."""
         open_repository(settings)
         snapshots = begin_status(settings)
+        if settings.restore_only and not snapshots:
+            name = settings.restore_from or settings.name
+            raise Failed(f"it only restores, and its repository has no snapshot of {name}. Give the saved name in restore_from")
         for work in (BACKUP, DRILL):
             if work not in schedules(settings):
                 self._remove_units(settings.name, work)
@@ -138,7 +137,8 @@ class BackupsWork(Reconciliation[Timers]):
         self._host.do(Commands((*self._outdated_files(settings), RELOAD, *start)))
         remove_old_copies(self._host, PACKAGE, program_files(), PROGRAM)
         state.store(f"{state.SETTINGS}/{settings.name}.json", settings)
-        for warning in (*_data_warnings([settings], {settings.name: settings}), *repository_warnings(settings, snapshots)):
+        self._health = None
+        for warning in repository_warnings(settings, snapshots):
             self._module.warn(warning)
 
     def _remove_units(self, name: str, work: str) -> None:
@@ -177,50 +177,37 @@ def _lacks_epel() -> bool:
     return not any(b"epel" in path.read_bytes().lower() for path in Path("/etc/yum.repos.d").glob("*.repo"))
 
 
-def _refused_keys(backups: Sequence[Settings], installed: Mapping[str, Settings]) -> dict[str, str]:
-    """Test the keys for S3 that are new on this host. Returns the answer of the server for each backup whose key it refuses."""
-    answers = {}
-    for settings in backups:
-        earlier = installed.get(settings.name)
-        if earlier and (earlier.repository, earlier.env) == (settings.repository, settings.env):
-            continue
-        answer = refused_key(settings)
-        if answer:
-            answers[settings.name] = Backup(settings).programs.hidden(answer)
-    return answers
-
-
-def _data_warnings(backups: Sequence[Settings], installed: Mapping[str, Settings]) -> Iterator[str]:
-    """Warn about the backups whose data is on this host."""
-    found = read_health(backups)
-    for settings in backups:
-        where = f"backup {settings.name}"
-        health = found[settings.name]
+def judge_health(backups: Sequence[RequestedBackup], installed: Mapping[str, Settings]) -> tuple[list[Problem], list[str]]:
+    """Return the faults of the backups whose data is on this host, and the warnings of their last runs."""
+    found = read_health([backup.settings for backup in backups])
+    faults = []
+    warnings = []
+    for backup in backups:
+        where = f"backup {backup.name}"
+        health = found[backup.name]
         if health.obstacle:
-            yield f"{where}: {health.obstacle}."
+            faults.append(Problem(where, health.obstacle, "then run again"))
         # the new settings can be the fix for what the last run has recorded
-        if installed.get(settings.name) != settings:
+        if installed.get(backup.name) != backup.settings:
             continue
         if health.repository_error:
-            yield f"{where}: the node with its data cannot read the repository: {health.repository_error}."
+            reason = f"the node with its data cannot read the repository: {health.repository_error}"
+            faults.append(Problem(where, reason, "check the repository, and the credentials of the entry"))
         if health.warning:
-            yield f"{where}: {health.warning}."
+            warnings.append(f"{where}: {health.warning}.")
         if health.second_writer:
-            yield f"{where}: {SECOND_WRITER.format(snapshot=health.second_writer)}. {SECOND_WRITER_FIX}."
-        if health.unrestored:
-            yield (
-                f"{where}: service {settings.service} runs on new data, and the repository has snapshot {health.unrestored} "
-                "of earlier data. Run restore_volume to bring it back. With `restore_on_create: true`, site does so for a new service."
-            )
+            faults.append(Problem(where, SECOND_WRITER.format(snapshot=health.second_writer), SECOND_WRITER_FIX))
+        if health.unrestored and not backup.may_start_empty:
+            reason = f"its service runs on new data, and the repository has snapshot {health.unrestored} of earlier data"
+            fix = "Run restore_volume to bring it back. To keep the new data, set `restore_on_create: false`"
+            faults.append(Problem(where, reason, fix))
+    return faults, warnings
 
 
 def repository_warnings(settings: Settings, snapshots: Sequence[Snapshot]) -> Iterator[str]:
-    """Warn if new settings have nothing to restore, or begin to save where another swarm does."""
+    """Warn if new settings begin to save where another swarm did."""
     where = f"backup {settings.name}"
     if settings.restore_only:
-        if not snapshots:
-            name = settings.restore_from or settings.name
-            yield f"{where}: it only restores, and its repository has no snapshot of {name}. Give the saved name in restore_from."
         return
     recent = [snapshot for snapshot in snapshots if snapshot.swarm and time.time() - snapshot.time < COPY_ENDED_SECONDS]
     if recent and swarm_id(Backup(settings, 30).programs) not in {snapshot.swarm for snapshot in snapshots}:
@@ -240,7 +227,7 @@ def open_repository(settings: Settings) -> None:
     except Failed as error:
         reason = f"this host cannot open the repository: {error}"
         if isinstance(error, TimedOut):
-            raise Failed(f"{reason}. Check its address") from None
+            raise Failed(f"{reason}. Check its address. {OWN_SERVER}") from None
         if isinstance(error, WrongKey) or (isinstance(error, Refused) and settings.restore_only):
             raise Failed(reason) from None
         if "unsupported repository version" in str(error):
@@ -255,7 +242,7 @@ def open_repository(settings: Settings) -> None:
         except Failed as second:
             if isinstance(error, Refused) and not isinstance(error, NoBucket):
                 raise Failed(reason) from None
-            raise Failed(f"{reason}. It cannot create it either: {second}") from None
+            raise Failed(f"{reason}. It cannot create it either: {second}. {OWN_SERVER}") from None
 
 
 def begin_status(settings: Settings) -> list[Snapshot]:

@@ -53,11 +53,13 @@ OPTIONS: Document = {
     "database": {"type": "str", "choices": sorted(DATABASES)},
     "command": _TEXTS,
     "restore_command": _TEXTS,
-    "restore_on_create": {"type": "bool", "default": False},
+    "external_database": {"type": "bool", "default": False},
+    "restore_on_create": {"type": "bool"},
     "restore_only": {"type": "bool", "default": False},
     "restore_from": {"type": "str"},
     "saved_as": {"type": "dict"},
     "repository": {"type": "str"},
+    "local_repository": {"type": "bool", "default": False},
     "password": {"type": "str", "no_log": True},
     "env": {"type": "dict"},
     "ssh_key": {"type": "str", "no_log": True},
@@ -81,6 +83,9 @@ class RequestedBackup:
     settings: Settings
     is_present: bool
     where: str
+    may_start_empty: bool = False
+    """Whether it has `restore_on_create: false`."""
+    may_be_local: bool = False
 
     @property
     def name(self) -> str:
@@ -99,7 +104,8 @@ def parse_backups(entries: Sequence[Document]) -> tuple[RequestedBackup, ...]:
     for item, entry in zip(items, entries):
         for option, text in _mistakes(entry):
             errors.append(InvalidEntry(at(item.where, option) if option else item.where, text))
-        backups.append(RequestedBackup(_settings(entry), item.state == "present", item.where))
+        consents = (entry["restore_on_create"] is False, entry["local_repository"])
+        backups.append(RequestedBackup(_settings(entry), item.state == "present", item.where, *consents))
     if errors:
         raise InvalidOptions(errors)
     return tuple(backups)

@@ -13,7 +13,6 @@ from ..._base.core.errors import at
 from ..._base.core.plan import Plan, Problem, Step
 from ..._services.spec.local_data import Storage, local_data
 from ..restic.model import Settings
-from ..restic.refusals import WRONG_KEY_FIX
 from .model import PROGRAM, RequestedBackup, unit
 
 
@@ -22,8 +21,7 @@ class Timers:
     """The backups of a host, by name. `complete` are those whose files and timers are as requested.
 
     `bad_schedules` has the error of systemd for each schedule that it refuses. `filesystems` has the
-    type of each mount point. `warnings` are about the data that the backups have seen. `refused_keys` has the
-    answer of the S3 server for each backup whose new key it refuses.
+    type of each mount point. `warnings` and `faults` are about the data that the backups have seen.
     """
 
     settings: Mapping[str, Settings]
@@ -32,9 +30,8 @@ class Timers:
     bad_schedules: Mapping[str, str] = field(default_factory=dict)
     filesystems: Mapping[str, str] = field(default_factory=dict)
     lacks_epel: bool = False
-    warnings: tuple[str, ...] = ()
-    refused_keys: Mapping[str, str] = field(default_factory=dict)
-    is_in_swarm: bool = False
+    warnings: Sequence[str] = ()
+    faults: Sequence[Problem] = ()
 
 
 @dataclass(frozen=True)
@@ -57,7 +54,8 @@ def plan_backups(requested: Sequence[RequestedBackup], current: Timers) -> Plan[
     present = [backup for backup in requested if backup.is_present]
     steps = []
     if present and not current.restic:
-        steps.append(Step("install", "package restic", "install restic", "the role installs the package"))
+        impact = "it needs the package epel-release, which this host does not seem to have" if current.lacks_epel else ""
+        steps.append(Step("install", "package restic", "install restic", "the role installs the package", impact))
     settings = dict(current.settings)
     for backup in requested:
         is_as_requested = backup.name in current.complete and settings.get(backup.name) == backup.settings
@@ -69,7 +67,13 @@ def plan_backups(requested: Sequence[RequestedBackup], current: Timers) -> Plan[
             steps.append(Step("remove", item, f"remove {item}", SetTimer(backup), "its snapshots stay in the repository"))
             del settings[backup.name]
     after = replace(current, settings=settings, complete=frozenset(backup.name for backup in present), restic=True)
-    return Plan(current, after, tuple(steps), tuple(_problems(present, current)), tuple(_warnings(requested, current)))
+    problems = list(_problems(present, current))
+    faults = list(current.faults)
+    for backup in present:
+        if not backup.may_be_local and _is_on_own_disk(backup.settings.repository, current.filesystems):
+            is_old = backup.name in current.settings and current.settings[backup.name].repository == backup.settings.repository
+            (faults if is_old else problems).append(_own_disk(backup))
+    return Plan(current, after, tuple(steps), tuple(problems), tuple(_warnings(requested, current)), faults=tuple(faults))
 
 
 def _install_step(backup: RequestedBackup, action: str) -> Step:
@@ -90,30 +94,18 @@ def _problems(present: Sequence[RequestedBackup], current: Timers) -> Iterator[P
         for option, schedule in (("schedule", backup.settings.schedule), ("test_schedule", backup.settings.test_schedule)):
             if schedule in current.bad_schedules:
                 yield Problem(at(backup.where, option), current.bad_schedules[schedule], fix)
-        # in a swarm, the server can be a service that gets the new key earlier in this run
-        if backup.name in current.refused_keys and not current.is_in_swarm:
-            yield Problem(at(backup.where, "env"), f"the S3 server refuses the key: {current.refused_keys[backup.name]}", WRONG_KEY_FIX)
+
+
+def _own_disk(backup: RequestedBackup) -> Problem:
+    reason = f"its repository {backup.settings.repository} is on the disk of this host, so no other node can restore from it"
+    fix = "Mount shared storage there, or use a location such as sftp:HOST:/PATH. To accept this, set `local_repository: true`"
+    return Problem(f"backup {backup.name}", reason, fix)
 
 
 def _warnings(requested: Sequence[RequestedBackup], current: Timers) -> Iterator[str]:
     for name in sorted(current.settings.keys() - {backup.name for backup in requested}):
         left = "its credentials are on this host" if current.settings[name].restore_only else "its timer runs"
         yield f"backup {name}: {left}, but it is not in swarm_backups. To remove it, list it with `state: absent`."
-    present = [backup.settings for backup in requested if backup.is_present]
-    if present and not current.restic and current.lacks_epel:
-        yield "swarm_backups: restic comes from EPEL, which this host does not seem to have. Install epel-release, or restic itself, first."
-    for settings in present:
-        if _is_on_own_disk(settings.repository, current.filesystems):
-            yield (
-                f"backup {settings.name}: its repository {settings.repository} is on the disk of this host. "
-                "It is lost with the host, and other nodes cannot restore from it. "
-                "Mount shared storage there, or use a location such as sftp:HOST:/PATH."
-            )
-        if settings.name in current.refused_keys and current.is_in_swarm:
-            yield (
-                f"backup {settings.name}: the S3 server refuses the key: {current.refused_keys[settings.name]}. "
-                f"{WRONG_KEY_FIX}. The run fails at this backup, unless it gives the key to the server first."
-            )
     yield from current.warnings
 
 

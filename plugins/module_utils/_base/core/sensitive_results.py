@@ -38,7 +38,7 @@ FOR_LATER_TASKS = frozenset(
     {
         *("ansible_facts", "results_file", "ansible_job_id"),
         *("results", "pruned", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted", "_receipt"),
-        *("kept", "baseline", "check_results", "_release", "_unread_health", "_loose_databases", "_test", "_move"),
+        *("kept", "baseline", "check_results", "_release", "_unread_health", "_loose_databases", "_unmounted", "_test", "_move"),
     }
 )
 """What may be shown: the names, addresses and states on which later tasks act. A vault can have these, too."""

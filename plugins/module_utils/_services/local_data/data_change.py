@@ -116,6 +116,11 @@ class Change:
         return bool(self.tasks_before and self.tasks_after) and (self.replaces_all or evicted)
 
     @property
+    def never_started(self) -> bool:
+        """Whether a new service has had no container yet. Docker keeps only a few ended tasks, so its spec must be the first."""
+        return bool(self.tasks) and not self.was_updated and not started_tasks(self.tasks)
+
+    @property
     def starts_tasks(self) -> bool:
         return self.replaces_tasks or self.tasks_after > self.tasks_before
 

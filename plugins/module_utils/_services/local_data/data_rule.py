@@ -16,6 +16,7 @@ from ..._base.core.table import Document
 from ..spec.model import is_job
 from .data_change import Change
 from .lost_data import lost_data
+from .passwords import changed_passwords
 from .risks import DataReport, Risk, report
 from .writers import second_writers
 
@@ -44,3 +45,5 @@ def risks_of(change: Change) -> Iterator[Risk]:
     if not is_job({"Spec": change.after}):
         yield from lost_data(change)
         yield from second_writers(change)
+        if not change.never_started:
+            yield from changed_passwords(change)

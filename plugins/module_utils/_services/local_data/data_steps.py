@@ -13,7 +13,6 @@ from ..._base.core.formats import read_json
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import node_name
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.auto_pin import with_pin_of
@@ -22,7 +21,6 @@ from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, Storage, is_pinned, m
 from ..spec.model import is_job
 from .data_change import Change, requested_tasks
 from .data_rule import must_stop_first, risks_of, with_order
-from .database_mounts import database_mounts
 from .homes import labeled_nodes
 from .layouts import name_and_tag
 from .lost_data import lost_data, misplaced_volume
@@ -36,8 +34,8 @@ _ENV = ("TaskTemplate", "ContainerSpec", "Env")
 class Backup:
     """An entry of swarm_backups that names a service. `dump` is true if it dumps a database of this service.
 
-    `needs_site` is true if it has restore_on_create, and the run is a deploy, which does not restore.
-    `restores` is true if it has this option, and the run is site.
+    `needs_site` is true unless it has `restore_on_create: false`, if the run is a deploy, which does not open the repository.
+    `restores` is true if this option is true, and the run is site.
     """
 
     name: str
@@ -84,12 +82,11 @@ def judge_steps(
     first_starts = {name: spec for name, spec in planned.items() if name not in before or _awaits_restore(before[name])}
     risks: list[tuple[str, Risk]] = []
     flaws: list[tuple[str, Risk]] = []
-    warnings: list[str] = []
     for entry in entries:
         after = planned.get(entry.name) or before[entry.name]
         service = current.get(entry.name)
         backups = [backup for backup in facts.backups if backup.service == entry.name]
-        warnings += _unmounted_volumes(after, backups)
+        risks += [(entry.name, risk) for risk in _unsaved(before.get(entry.name), after, backups)]
         # the old tasks of a recreated service stop while its new ones start
         recreated = service is not None and entry.name in created
         tasks = facts.tasks.get(service.id, ()) if service else ()
@@ -116,7 +113,7 @@ def judge_steps(
             risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts)]
         else:
             risks += [(entry.name, risk) for risk in risks_of(change)]
-    return DataReport(report(risks, urgent).problems, tuple(warnings), report(flaws).problems)
+    return DataReport(report(risks, urgent).problems, faults=report(flaws).problems)
 
 
 def _risks_of_new_name(creation: Change, old: Item, facts: DataFacts) -> Iterator[Risk]:
@@ -143,47 +140,30 @@ def _reverts(service: Document, after: Document) -> bool:
 def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: Sequence[Item], backups: Sequence[Backup]) -> DataReport:
     """Judge the steps that start a service before its restore_on_create. `known` also has the services that the run recreates.
 
-    site restores nothing after the first start, so empty data would stay. A deploy does not open the repository,
-    which has no snapshot before the very first one. So only an incomplete restore makes the harm certain.
+    site restores nothing after the first start, so empty data would stay.
     """
     unrestored = {backup.service: backup.name for backup in backups if backup.needs_site}
     problems = []
-    warnings = []
     for step in steps:
         where = f"service {step.name}"
         own = [backup for backup in backups if backup.service == step.name]
         release = _ended_hold(known[step.name].document["Spec"], step.call.body) if step.name in known else ""
         if release and not any(backup.restores for backup in own):
             reason = "the playbook restore has stopped it, because its node lacks its data"
-            if own or database_mounts(step.call.body):
-                restore = (
-                    "Run `site --tags volume_backups`, and then restore_volume for each of its backups" if own else "Copy its data there"
-                )
-                problems.append(
-                    Problem(where, reason, f"{restore}. To start it as it is, run `docker service update {release} {step.name}`")
-                )
-            else:
-                warnings.append(f"{where}: {reason}. It now starts without this data.")
+            restore = "Run `site --tags volume_backups`, and then restore_volume for each of its backups" if own else "Copy its data there"
+            problems.append(Problem(where, reason, f"{restore}. To start it as it is, run `docker service update {release} {step.name}`"))
             continue
         if step.name not in unrestored:
             continue
         backup = unrestored[step.name]
-        homes = [node_name(node) for node in labeled_nodes(step.name, nodes)]
         if step.name in known:
             if _awaits_restore(known[step.name].document["Spec"]) and not _awaits_restore(step.call.body):
                 fix = "Run the playbook site. To continue without a restore, add --skip-tags volume_backups"
                 problems.append(Problem(where, f"it waits for the restore of backup {backup}, which site has not completed", fix))
-        elif homes and is_pinned(step.call.body):
-            warnings.append(
-                f"{where}: it returns to its data on {homes[0]}, and backup {backup} is not restored. "
-                "If that data is gone, run restore_volume."
-            )
-        else:
-            warnings.append(
-                f"{where}: it starts without its data, because only site restores backup {backup} before a first start. "
-                f"If this backup has snapshots, run `restore_volume -e restore_volume_backup={backup}`."
-            )
-    return DataReport(tuple(problems), tuple(warnings))
+        elif not (labeled_nodes(step.name, nodes) and is_pinned(step.call.body)):
+            reason = f"it would start empty, and only the playbook site can look for snapshots of backup {backup} and restore one"
+            problems.append(Problem(where, reason, "Run site. To start it empty, give the backup `restore_on_create: false`"))
+    return DataReport(tuple(problems))
 
 
 def _ended_hold(before: Document, after: Document) -> str:
@@ -220,20 +200,19 @@ def _replaces_all(service: Item, after: Document, logins: Logins) -> bool:
     return new_placement and logins.may_differ(registry_for(service, None), service)
 
 
-def _unmounted_volumes(spec: Document, backups: Sequence[Backup]) -> Iterator[str]:
-    """Warn about backups of volumes that the service does not mount.
-
-    Such a backup saves a volume that no longer changes. Of a name with a template, only the beginning is known.
-    """
+def unmounted_volumes(spec: Document, volumes: Sequence[str]) -> list[str]:
+    """List the volumes that a service does not mount. Of a name with a template, only the beginning is known."""
     sources = [str(mount.get("Source") or "") for mount in mounts_of(spec)]
     beginnings = tuple(source.partition("{{")[0] for source in sources if "{{" in source)
-    for backup in backups:
-        for volume in backup.volumes:
-            if volume not in sources and not volume.startswith(beginnings):
-                yield (
-                    f"service {backup.service}: it does not mount volume {volume}, which backup {backup.name} saves. "
-                    "Correct `volumes` of the backup, or the mounts of the service."
-                )
+    return [volume for volume in volumes if volume not in sources and not volume.startswith(beginnings)]
+
+
+def _unsaved(before: Document | None, after: Document, backups: Sequence[Backup]) -> Iterator[Risk]:
+    """Yield the risk of an update that leaves a backup with a volume that no longer changes."""
+    for backup in backups if before else ():
+        for volume in unmounted_volumes(after, backup.volumes):
+            if not unmounted_volumes(before or {}, [volume]):
+                yield Risk(f"it stops mounting volume {volume}, which backup {backup.name} saves", "Also change `volumes` of the backup")
 
 
 def correction_of_rollback(service: Document) -> Document | None:

@@ -33,7 +33,7 @@ from ..spec.local_data import (
     written_data,
 )
 from ..spec.placement import matching_nodes
-from .data_change import Change, is_global, one_task_per_node, started_tasks, suitable_nodes
+from .data_change import Change, is_global, one_task_per_node, suitable_nodes
 from .database_mounts import Files
 from .homes import labeled_nodes
 from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
@@ -42,17 +42,12 @@ from .risks import DATA, SOURCE, Risk, rescue
 
 def lost_data(change: Change) -> Iterator[Risk]:
     """Find the data that the tasks do not see after a change, or after the next one."""
-    if change.before and not _never_started(change):
+    if change.before and not change.never_started:
         yield from _other_mounts(change, change.before)
         yield from _covered_folders(change.before, change.after)
     yield from anonymous_volume(change)
     yield from other_nodes(change)
     yield from _spread(change)
-
-
-def _never_started(change: Change) -> bool:
-    """Return whether a new service has had no container yet. Docker keeps only a few ended tasks, so its spec must be the first."""
-    return bool(change.tasks) and not change.was_updated and not started_tasks(change.tasks)
 
 
 def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:

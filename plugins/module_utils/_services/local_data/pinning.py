@@ -366,9 +366,15 @@ def _with(item: Item, values: Mapping[str, Any]) -> Item:
     return replace(item, values={**item.values, **values})
 
 
-def declaration_warnings(item: Item, spec: Document) -> list[str]:
-    """Warn about entries of a label that name no mount. A misspelled entry would leave the mount local data without a word."""
-    fix = "Use the name of a volume, a folder of the host or a path in the container, separated by commas."
+def declaration_problems(item: Item, spec: Document, current: Item | None) -> list[Problem]:
+    """Refuse new entries of a label that name no mount. A misspelled entry would leave the mount local data."""
+    fix = "Use the name of a volume, a folder of the host or a path in the container, separated by commas"
     # the folder of a database without a volume is no mount
     unknown = [(label, name) for label, name in unknown_declarations(spec) if name != Files(spec).folder]
-    return [about(item.where, f"the label {label} has {name!r}, which is no mount of it. {fix}") for label, name in unknown]
+    before = current.document["Spec"] if current else {}
+    new = [(label, name) for label, name in unknown if name not in label_entries(before, label)]
+    return [Problem(item.where, f"the label {label} has {name!r}, which is no mount of it", fix) for label, name in new]
+
+
+def declaration_warnings(item: Item, spec: Document) -> list[str]:
+    return [str(problem) for problem in declaration_problems(item, spec, None)]

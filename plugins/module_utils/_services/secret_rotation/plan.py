@@ -77,10 +77,8 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
             _plan_present(draft, item, objects, requested)
     after = tuple(plan_removals(draft, _plan_moves(draft), requested))
     moved = {step.name for step in draft.moves}
-    specs = [service["Spec"] for service in found.services if service["Spec"]["Name"] in moved]
-    data_report = judge(*(Change(spec, spec, found.nodes, pins_database=True) for spec in specs))
-    draft.problems += data_report.problems
-    draft.warnings += data_report.warnings
+    specs = [(old["Spec"], new["Spec"]) for old, new in zip(found.services, after) if old["Spec"]["Name"] in moved]
+    draft.problems += judge(*(Change(old, new, found.nodes) for old, new in specs)).problems
     steps = (*draft.creations, *draft.labels, *draft.waits, *draft.moves, *draft.removals)
     return Plan(found, Contents(_in_order(draft.kept, found.items), after), steps, tuple(draft.problems), tuple(draft.warnings))
 
@@ -276,10 +274,8 @@ def _move(draft: Draft, service: Mapping[str, Any], successors: Mapping[str, str
         impact = "" if schedule_of(service) else "runs the job again"
     stack = stack_of(service)
     if stack:
-        draft.warnings.append(
-            f"service {name}: the compose file of stack {stack} still uses the old {draft.family.noun}. "
-            f"Set `name: {', '.join(successors.values())}` there before the next `docker stack deploy`."
-        )
+        note = f"a `docker stack deploy` of stack {stack} needs `name: {', '.join(successors.values())}` in its file"
+        impact = "; ".join(filter(None, (impact, note)))
     call = Move(name, str(service["ID"]), dict(successors))
     return Step("update", f"service {name}", f"update service {name}: {changes}", call, impact, name=name)
 

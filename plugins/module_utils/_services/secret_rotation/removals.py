@@ -40,10 +40,7 @@ def remove_all(draft: Draft, item: Item, objects: Sequence[Item], updated_earlie
     elif returning:
         reason = f"the update of {services_text(returning)} has not ended and could roll back to this {noun}"
         draft.problems.append(Problem(item.where, reason, "run again after the update"))
-    draft.removals += [removal(draft.family, content) for content in objects]
-    if not using and not returning:
-        for content in objects:
-            _warn_of_lost_rollback(draft, content, draft.services)
+    draft.removals += [_removal(draft, content, draft.services) for content in objects]
 
 
 def _completed(service: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -75,12 +72,10 @@ def plan_removals(draft: Draft, services: Sequence[Mapping[str, Any]], requested
         if needed_by:
             draft.kept.append(old)
             if requested.whole_run:
-                draft.warnings.append(f"{draft.named(old)}: if the release fails, it is not removed, and services can continue to use it.")
                 impact = f"after the update of {services_text(needed_by)}, which then cannot roll back"
                 draft.removals.append(replace(removal(draft.family, old), call=Wait("the updates have ended"), impact=impact))
             continue
-        draft.removals.append(removal(draft.family, old))
-        _warn_of_lost_rollback(draft, old, services)
+        draft.removals.append(_removal(draft, old, services))
     if awaited:
         description = f"wait until the update of {services_text(awaited)} has ended"
         wait = Step("wait", draft.family.plural, description, Wait("the updates have ended"), awaits=f"{ENDED}:{' '.join(sorted(awaited))}")
@@ -101,12 +96,10 @@ def _stays_for_rollback(draft: Draft, old: Item, newest: Item, services: Sequenc
     return bool(using) and not any(move.name in using for move in draft.moves)
 
 
-def _warn_of_lost_rollback(draft: Draft, content: Item, services: Sequence[Mapping[str, Any]]) -> None:
+def _removal(draft: Draft, content: Item, services: Sequence[Mapping[str, Any]]) -> Step:
+    step = removal(draft.family, content)
     names = [service["Spec"]["Name"] for service in previous_users(services, draft.family.noun, content.id)]
-    if names:
-        draft.warnings.append(
-            f"{draft.named(content)}: after its removal, {services_text(names)} cannot roll back to the previous version."
-        )
+    return replace(step, impact=f"{services_text(names)} cannot roll back to the previous version") if names else step
 
 
 def _can_roll_back_to(services: Iterable[Mapping[str, Any]], noun: str, identity: str, states: Iterable[str]) -> list[str]:

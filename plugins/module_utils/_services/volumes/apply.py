@@ -19,7 +19,9 @@ from ..._base.core.table import argument_spec, show
 from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
+from ..._base.system.host import Host
 from ..._cluster.membership.apply_manager import apply_call
+from ..spec.local_data import is_within
 from .model import FOLDER, VOLUME, parse_users, parse_volumes
 from .plan import DEFAULT_MODE, RequestedVolumes, SetFolder, Volumes, plan_volumes
 from .read import read_holders, read_volume_users, read_volumes, users_here
@@ -37,7 +39,7 @@ class VolumesWork(Reconciliation[Volumes]):
         self._installed = "ID" in info or "Name" in info
         users = users_here(parse_users(site.get("users", ())), info, site.get("node", {}))
         earlier = frozenset(site.get("changed_earlier", ()))
-        self.requested = RequestedVolumes(volumes, folders, users, earlier, bool(site.get("needs_services")), site.get("source_fixes", {}))
+        self.requested = RequestedVolumes(volumes, folders, users, earlier, bool(site.get("needs_services")))
         self._site, self._info = site, info
 
     def read(self) -> Volumes:
@@ -81,10 +83,16 @@ class VolumesWork(Reconciliation[Volumes]):
         for name, shown in self.show(state).items():
             key = "path" if name.startswith("/") else "name"
             listed.append({key: name, **shown})
-        loose = self._loose_databases() if self.requested.users else []
-        if loose:
-            return {"volumes": listed, "_loose_databases": loose}
-        return {"volumes": listed}
+        found = {"_loose_databases": self._loose_databases(), "_unmounted": self._unmounted()} if self.requested.users else {}
+        return {"volumes": listed, **{name: entries for name, entries in found.items() if entries}}
+
+    def _unmounted(self) -> dict[str, str]:
+        """Return the share of each service or container that would write to the folder below its mount point."""
+        from ..._hosts.daemon.read_start_order import read_start_order
+
+        sources = list(self.requested.sources()) if self.engine.on_this_host else []
+        shares = read_start_order(Host(), ["mounts"], {"sources": [path for _name, path in sources]}, "").mounts if sources else ()
+        return {name: share.point for name, path in sources for share in shares or () if share.occupied and is_within(path, share.point)}
 
     def _loose_databases(self) -> list[dict[str, Any]]:
         """Return the databases of this host that miss their volume. The manager that plans the services cannot read their images."""

@@ -86,8 +86,6 @@ class RequestedVolumes:
     users: tuple[User, ...] = ()
     changed_earlier: frozenset[str] = frozenset()
     needs_services: bool = False
-    source_fixes: Mapping[str, str] = field(default_factory=dict)
-    """The fix for each source of a bind mount that the user has probably not meant."""
 
     def mounts(self, kind: str) -> Iterator[tuple[User, Mapping[str, Any]]]:
         """Yield the mounts of this type with a source. Docker fills in the templates in a source for each task."""
@@ -120,16 +118,14 @@ def plan_volumes(requested: RequestedVolumes, found: Volumes) -> Plan[Volumes]:
         if item.state == "absent":
             problems += _removal_problems(item, requested, found)
             if existing:
-                steps.append(_remove(after.pop(item.name)))
+                steps.append(_remove(after.pop(item.name), found.services is None))
         elif existing:
             problems += _difference(item.where, item.name, item.values, existing)
         else:
             steps.append(_create(item))
             after[item.name] = replace(read_volume(write(VOLUME, item.values, {"Name": item.name})), where=item.where)
-    unseen = "a worker cannot see whether a service without a running task mounts this volume. `site` asks a manager."
-    warnings = [f"{step.item}: {unseen}" for step in steps if step.action == "remove" and found.services is None]
     problems += [*_mount_problems(requested, after), *_source_problems(requested, found)]
-    return Plan(found, replace(found, items=after, paths=paths), tuple(steps), tuple(dict.fromkeys(problems)), tuple(warnings))
+    return Plan(found, replace(found, items=after, paths=paths), tuple(steps), tuple(dict.fromkeys(problems)))
 
 
 def _folder_problems(item: Item, found: Volumes) -> list[Problem]:
@@ -170,9 +166,10 @@ def _create(item: Item) -> Step:
     return Step("create", f"volume {item.name}", f"create volume {item.name}, {', '.join(details)}", call, name=item.name)
 
 
-def _remove(item: Item) -> Step:
+def _remove(item: Item, is_blind: bool) -> Step:
     kept = item.values["driver"] == "local" and not is_local(item.values)
     impact = "what it mounts stays" if kept else "its data is lost"
+    impact += "; a worker cannot see whether a service without a running task mounts it" if is_blind else ""
     return Step(
         "remove", f"volume {item.name}", f"remove volume {item.name}", Call("DELETE", f"/volumes/{item.name}"), impact, name=item.name
     )
@@ -224,5 +221,5 @@ def _source_problems(requested: RequestedVolumes, found: Volumes) -> Iterator[Pr
         planned = any(f"{item.name}/".startswith(f"{path}/") for item in requested.folders)
         if path in found.paths and found.paths[path] is None and not planned:
             other = ", or keep the service off this node with placement.constraints" if name.startswith("service ") else ""
-            fix = requested.source_fixes.get(path, f"Add `{{path: {path}}}` to swarm_volumes{other}")
+            fix = f"Add `{{path: {path}}}` to swarm_volumes{other}"
             yield Problem(name, f"the bind source {path} does not exist", fix)

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from ....module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, ROLE
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import labels
+from ....module_utils._services.spec.local_data import LocalData
 from ..._members.placement import may_run
 from ..._model.run import Run
 from ..._model.tasks import module_task
@@ -47,7 +48,6 @@ def judge_joins(run: Run, roles: dict[str, str]) -> tuple[list[str], list[str]]:
     """Return the problems and the warnings of the hosts that join with these `roles`."""
     waiting = waiting_services(run, run.live_manager)
     problems = []
-    warnings = []
     for host, role in roles.items():
         own = run.site[host]
         machine = own.result(CLUSTER_MACHINE).get("_machine")
@@ -56,35 +56,25 @@ def judge_joins(run: Run, roles: dict[str, str]) -> tuple[list[str], list[str]]:
         node = {"hostname": machine["hostname"], "role": role, "labels": labels(own.nodes_labels)}
         accepted = run.site[run.hosts.manager].value("nodes_accept_data_loss")
         for service in waiting:
-            lacking = [source for source in service["sources"] if source in machine["empty"]]
+            lacking = [source for source in service["sources"] if source in machine["empty"] and _has_state(source)]
             if not lacking or not _suits(service, node) or service["name"] in accepted:
                 continue
-            if _loses_database(service, lacking):
+            # one of several replicas can get its data from the others
+            if service["had_node"] and service["replicas"] == 1:
                 problems.append(_problem(host, service["name"], lacking))
-            else:
-                warnings.append(_warning(host, service["name"], lacking))
-    return problems, warnings
+    return problems, []
 
 
-def _loses_database(service: Json, lacking: Sequence[str]) -> bool:
-    """Return whether the service would start without its database. One of several replicas can get its data from the others."""
-    lacks_database = any(source in service["databases"] for source in lacking)
-    return bool(lacks_database and service["had_node"] and service["replicas"] == 1)
+def _has_state(source: str) -> bool:
+    return LocalData("folder" if source.startswith("/") else "volume", source, "").has_state
 
 
 def _problem(host: str, service: str, lacking: Sequence[str]) -> str:
     return (
-        f"{host}: after its join, service {service} would start there with an empty database, because the host has no data in "
+        f"{host}: after its join, service {service} would start there empty, because the host has no data in "
         f"{', '.join(lacking)}. If the data is on a share, mount it first. Otherwise restore it on another node: "
         "`restore_volume -e restore_volume_backup=BACKUP -e restore_volume_node=NODE`. "
         f"To start without the data, add {service} to nodes_accept_data_loss."
-    )
-
-
-def _warning(host: str, service: str, lacking: Sequence[str]) -> str:
-    return (
-        f"{host}: service {service} waits for such a node, and the host has no data in {', '.join(lacking)}. "
-        "If the service has had data on a lost node, run restore_volume."
     )
 
 

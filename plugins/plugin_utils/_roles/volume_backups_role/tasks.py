@@ -19,12 +19,17 @@ from ..entries import absent, present
 from ..firewall_role.limit_verdict import failed_node_problems
 from ..services_role.options import services_options
 from ..services_role.options import stacks_options as services_stacks
+from .backup_problems import backup_problems
+from .service_backups import undecided
 
 
-@module_task()
+@module_task(problems=backup_problems)
 def install_backup_timers(run: Run) -> Json | None:
-    """Return the backups of the host."""
-    return {"backups": run.own.volume_backups_list} if run.own.volume_backups_list else None
+    """Return the backups of the host. The only node of a swarm can have the repository on its own disk."""
+    backups = run.own.volume_backups_list
+    if len(run.site.groups.hosts) < 2:
+        backups = [{**entry, "local_repository": True} for entry in backups]
+    return {"backups": backups} if backups else None
 
 
 def registries(run: Run) -> Json:
@@ -68,7 +73,23 @@ def find_first_starts(run: Run) -> Json | None:
     for entry in _restored_on_create(run):
         if entry["service"] in _selected_services(run):
             backups[entry["name"]] = entry["service"]
-    return {"backups": backups} if backups else None
+    unset = {entry["name"]: entry["service"] for entry in _undecided(run) if entry["service"] in _selected_services(run)}
+    return {"backups": backups, "undecided": unset} if backups or unset else None
+
+
+def _undecided(run: Run) -> list[Json]:
+    return [] if run.selection else undecided(run.own.volume_backups_list)
+
+
+def unrestored_problems(run: Run) -> list[str]:
+    """Refuse the first start of a service beside snapshots that the user has not decided on."""
+    saved = run.result(VOLUME_BACKUPS_SNAPSHOTS).get("saved", ())
+    return [
+        f"swarm_backups ({entry['name']}): service {entry['service']} would start empty, and the repository has snapshots of its data. "
+        "To restore the latest one first, set `restore_on_create: true`. To start without it, set `restore_on_create: false`."
+        for entry in _undecided(run)
+        if entry["name"] in saved
+    ]
 
 
 @module_task(on_manager=True)
@@ -122,7 +143,7 @@ def _stack_options(run: Run, module: str) -> Json | None:
     return None
 
 
-@module_task(on_manager=True)
+@module_task(problems=unrestored_problems, on_manager=True)
 def create_awaiting_networks(run: Run) -> Json | None:
     """Return the networks of these stacks. A service needs them also without replicas."""
     return _stack_options(run, "networks")

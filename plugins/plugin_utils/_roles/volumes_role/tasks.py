@@ -6,13 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from ....module_utils._base.core.plan import Problem
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import labels
 from ....module_utils._services.local_data.risks import LooseDatabase, rescue
-from ....module_utils._services.spec.local_data import ABANDON_LABEL, label_entries
+from ....module_utils._services.spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, label_entries
 from ....module_utils._services.volumes.model import service_user
 from ..._inventory.variables import parse_variable
 from ..._model.run import Run
@@ -63,9 +63,6 @@ def create_volumes(run: Run) -> Json | None:
     users = _users("service", mounting_services(run.site[run.hosts.manager])) if deploys else []
     users += _users("container", present(own.containers_list))
     site: Json = {"users": users, "node": _node(run)} if users else {}
-    stacks = run.site[run.hosts.manager].stacks if deploys else ()
-    if fixes := {source: fix for stack in stacks for source, fix in stack.source_fixes.items()}:
-        site["source_fixes"] = fixes
     return _options(run, entries, site)
 
 
@@ -109,13 +106,15 @@ def _changed_earlier(run: Run) -> list[str]:
         found += [f"service {name}" for name in decided(acting.services_list)]
     if run.changes_swarm and run.selects("stacks"):
         found += [f"service {name}" for stack in acting.stacks for name in names(stack.services)]
-        found += [f"stack {entry['name']}" for entry in acting.stacks_list if entry.get("prune") or entry.get("state") == "absent"]
+        found += [
+            f"stack {entry['name']}" for entry in acting.stacks_list if entry.get("prune") is not False or entry.get("state") == "absent"
+        ]
     return found
 
 
 def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[str, list[str]]:
-    """Return the problems and warnings for databases that miss their volume, as only the hosts of their tasks can see."""
-    found: dict[str, list[str]] = {"problems": [], "warnings": []}
+    """Return the problems and faults of services that miss their volume or their share, as only the hosts of their tasks can see."""
+    found: dict[str, list[str]] = {"problems": list(_unmounted_shares(plans, run.hosts.manager)), "faults": []}
     manager = run.hosts.manager
     reports = [own.get("volumes", {}).get("results", {}) for host, own in plans.items() if host != manager]
     databases = {entry["service"]: LooseDatabase(**entry) for report in reports for entry in report.get("_loose_databases", ())}
@@ -126,7 +125,8 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
     acting = run.site[manager]
     for service in present([*acting.services_list, *acting.stack_services]):
         database = databases.get(service["name"])
-        if not database or database.folder in label_entries({"Labels": labels(service.get("labels") or {})}, ABANDON_LABEL):
+        spec = {"Labels": labels(service.get("labels") or {})}
+        if not database or any(database.folder in label_entries(spec, label) for label in (ABANDON_LABEL, DISPOSABLE_LABEL)):
             continue
         where = f"service {database.service}"
         reason = (
@@ -134,9 +134,20 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
             "Each new task starts with an empty database"
         )
         problem = Problem(where, reason, rescue(database.folder, database.target))
-        kind = "problems" if where in replaced else "warnings"
+        kind = "problems" if where in replaced else "faults"
         found[kind].append(str(problem))
     return found
+
+
+def _unmounted_shares(plans: Mapping[str, Mapping[str, Json]], manager: str) -> Iterator[str]:
+    """Refuse the steps that start a service or a container below a share that is not mounted."""
+    for host, own in plans.items():
+        for user, point in own.get("volumes", {}).get("results", {}).get("_unmounted", {}).items():
+            acting = plans.get(manager, {}) if user.startswith("service ") else own
+            steps = [step for plan in acting.values() for step in plan["steps"] if step["item"] == user and step["action"] != "remove"]
+            if any(step["action"] != "update" or step.get("impact") for step in steps):
+                reason = f"its share {point} is not mounted on {host}, so it would start on the files in the folder below"
+                yield str(Problem(user, reason, f"Run `mount {point}` there"))
 
 
 def removes_volumes(run: Run) -> bool:

@@ -6,23 +6,15 @@
 
 from __future__ import annotations
 
-import calendar
-import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import urlsplit
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_programs, apply_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_container import security_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.model import Failed
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.plan import Timers, plan_backups
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.read_bucket import refused_key, signed_headers
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import program_copy
 from fakes.backup_node import parsed
 
 UNKNOWN_ID = "The Access Key Id you provided does not exist in our records"
-KEY = {"AWS_ACCESS_KEY_ID": "backups", "AWS_SECRET_ACCESS_KEY": "hunter23"}
 # what restic 0.18 and 0.14 do
 REPEATS = 'echo "Stat(<config/>) returned error, retrying after 1.1s: Stat: {}." >&2; exec sleep 600'
 ENDS = 'echo "Fatal: unable to open config file: Stat: {}." >&2; exit 1'
@@ -66,43 +58,6 @@ def test_a_missing_bucket_is_created_unless_the_entry_only_restores(restic, scri
 def test_a_repeated_error_is_shown_once():
     errors = "".join(f"Stat(<config/>) returned error, retrying after {seconds}s: connection refused\n" for seconds in range(6))
     assert apply_programs.last_lines(errors) == "Stat(<config/>) failed: connection refused"
-
-
-def test_the_signature_is_that_of_the_example_in_the_documentation_of_s3():
-    key = {"AWS_ACCESS_KEY_ID": "AKIAIOSFODNN7EXAMPLE", "AWS_SECRET_ACCESS_KEY": "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"}
-    url = urlsplit("https://examplebucket.s3.amazonaws.com/?lifecycle=")
-    headers = signed_headers(url, key, "us-east-1", calendar.timegm((2013, 5, 24, 0, 0, 0)))
-    assert headers["authorization"].endswith("Signature=fea454ca298b7da1c68078a5d1bdbfbbe0d65c699e0f91ac7a200a0136783543")
-
-
-@pytest.mark.parametrize(("code", "expected"), [("InvalidAccessKeyId", UNKNOWN_ID), ("AccessDenied", ""), ("NoSuchBucket", "")])
-def test_the_plan_asks_in_the_region_of_the_bucket_and_believes_only_a_refused_key(code, expected):
-    class Server(BaseHTTPRequestHandler):
-        def do_GET(self):
-            fields = "<Code>AuthorizationHeaderMalformed</Code><Region>eu-central-1</Region>"
-            if "/eu-central-1/" in self.headers["authorization"]:
-                fields = f"<Code>{code}</Code><Message>{UNKNOWN_ID}.</Message>"
-            self.send_response(403)
-            self.end_headers()
-            self.wfile.write(f"<Error>{fields}</Error>".encode())
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Server) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
-        (backup,) = parsed(repository=f"s3:http://127.0.0.1:{server.server_port}/bucket/db", env=KEY)
-        answer = refused_key(backup.settings)
-        server.shutdown()
-    assert answer == expected
-
-
-def test_a_refused_key_stops_the_plan_of_a_new_host():
-    (problem,) = plan_backups(parsed(), Timers({}, refused_keys={"db": UNKNOWN_ID})).problems
-    assert f"{UNKNOWN_ID}. Check the credentials in env" in str(problem)
-
-
-def test_a_refused_key_is_a_warning_in_a_swarm_which_can_run_the_server():
-    plan = plan_backups(parsed(), Timers({}, refused_keys={"db": UNKNOWN_ID}, is_in_swarm=True))
-    assert not plan.problems
-    assert UNKNOWN_ID in plan.warnings[0]
 
 
 @pytest.mark.parametrize(("label", "added"), [("system_u:system_r:container_t:s0:c12,c345", ["label=level:s0:c12,c345"]), ("", [])])

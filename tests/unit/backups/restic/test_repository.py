@@ -47,7 +47,8 @@ def rows(node):
 
 
 def site_warnings(node):
-    return " ".join(apply._data_warnings([node.backup.settings], {"db": node.backup.settings}))
+    faults, warnings = apply.judge_health([apply.RequestedBackup(node.backup.settings, True, "")], {"db": node.backup.settings})
+    return " ".join(map(str, (*faults, *warnings)))
 
 
 def test_production_gets_its_own_rows_and_learns_of_staging(node):

@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backu
     create_awaiting_networks,
     create_awaiting_services,
     start_restored_services,
+    unrestored_problems,
     with_restored_pins,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
@@ -67,3 +68,10 @@ def test_a_restored_service_starts_after_its_migration(tmp_path, monkeypatch, pi
     apply_stacks(request, plan_modules(request.entries), True, succeeds)
     assert started() == ["shop_db", "shop_migrate", "shop_web"]
     assert engine.managed().tasks[-1]["NodeID"] == node
+
+
+@pytest.mark.parametrize(("option", "saved", "count"), [(None, ["db"], 1), (None, [], 0), (False, ["db"], 0), (True, ["db"], 0)])
+def test_a_first_start_beside_snapshots_needs_a_decision(option, saved, count):
+    variables = {"swarm_backups": [{**BACKUPS[0], "restore_on_create": option}], "volume_backups_snapshots": {"saved": saved}}
+    run = Run(site({"node1": variables}), host="node1", targeted=["node1"], active=["node1"])
+    assert ["shop_db would start empty" in problem for problem in unrestored_problems(run)] == [True] * count

@@ -31,7 +31,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.private 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.data_checks.checks_backups import backup_notes, check_backups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.backup_volume import choose_backups, judge_backups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import choose_snapshot_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.backup_warnings import unworkable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.backup_problems import unworkable
 from fakes.backup_node import parsed
 
 
@@ -67,10 +67,10 @@ def test_a_mistake_has_one_message(changes, message):
     assert message in str(error.value) and len(str(error.value).splitlines()) == 1
 
 
-@pytest.mark.parametrize(("repository", "warned"), [("/srv/restic", True), ("/mnt/nas/restic", False), ("sftp:store:/srv/restic", False)])
-def test_the_plan_warns_about_a_repository_on_the_disk_of_the_host(repository, warned):
+@pytest.mark.parametrize(("repository", "refused"), [("/srv/restic", True), ("/mnt/nas/restic", False), ("sftp:store:/srv/restic", False)])
+def test_the_plan_refuses_a_repository_on_the_disk_of_the_host(repository, refused):
     plan = plan_backups(parsed(repository=repository), Timers({}, filesystems={"/": "ext4", "/mnt/nas": "nfs4"}))
-    assert ["other nodes cannot restore from it" in text for text in plan.warnings] == [True] * warned
+    assert ["no other node can restore from it" in problem.reason for problem in plan.problems] == [True] * refused
 
 
 def test_the_plan_creates_updates_and_removes_and_shows_no_credentials():
@@ -96,8 +96,34 @@ def test_the_program_runs_alone_and_knows_its_format(tmp_path):
     assert VERSIONS["volume-backup"] == FORMAT_VERSION
 
 
-def test_the_plan_warns_if_restic_needs_epel():
-    assert "Install epel-release" in plan_backups(parsed(), Timers({}, restic=False, lacks_epel=True)).warnings[0]
+def test_the_plan_says_if_restic_needs_epel():
+    assert "epel-release" in plan_backups(parsed(), Timers({}, restic=False, lacks_epel=True)).steps[0].impact
+
+
+def test_a_repository_on_the_own_disk_is_refused_when_new_and_a_fault_afterwards():
+    local = parsed(repository="/srv/restic", local_repository=False)
+    assert "local_repository: true" in plan_backups(local, Timers({})).problems[0].fix
+    installed = plan_backups(local, Timers({"db": local[0].settings}))
+    assert (len(installed.problems), len(installed.faults)) == (0, 1)
+    assert not plan_backups(parsed(repository="/srv/restic", local_repository=True), Timers({})).problems
+
+
+@pytest.mark.parametrize(
+    ("backup", "text"),
+    [
+        ({"service": "db", "volumes": ["db"]}, "a snapshot can be damaged"),
+        ({"volumes": ["db"]}, "Both need `service: db`"),
+        ({"service": "db", "volumes": ["bd"], "pause": True}, "does not mount volume bd"),
+        ({"service": "db", "volumes": ["db"], "pause": True}, ""),
+        ({"service": "db", "volumes": ["db"], "restore_only": True}, ""),
+        ({"service": "db", "volumes": ["dumps"]}, ""),
+        ({"service": "of_a_pipeline", "volumes": ["files"]}, ""),
+    ],
+)
+def test_a_copy_of_files_must_give_a_usable_snapshot(backup, text):
+    mounts = [{"source": "db", "target": "/var/lib/postgresql/data"}, {"source": "dumps", "target": "/dumps"}]
+    problems = unworkable([{"name": "a", **backup}], [{"name": "db", "image": "postgres:17", "mounts": mounts}], None)
+    assert [text in problem for problem in problems] == ([True] if text else [])
 
 
 def test_at_a_timeout_the_container_can_be_ended_before_its_input(monkeypatch):

@@ -56,7 +56,7 @@ def test_doctor_names_both_paths() -> None:
 
 @pytest.mark.parametrize(
     ("impact", "labels", "kinds"),
-    [("", {}, ["warnings"]), ("replaces 1 task", {}, ["problems"]), ("replaces 1 task", {"meshwork.swarm.abandon": PGDATA}, [])],
+    [("", {}, ["faults"]), ("replaces 1 task", {}, ["problems"]), ("replaces 1 task", {"meshwork.swarm.abandon": PGDATA}, [])],
 )
 def test_site_uses_the_report_of_a_worker(impact: str, labels: dict[str, str], kinds: list[str]) -> None:
     hosts = {"m1": {"live_manager_info": report(1, "manager")}, "w1": {"live_manager_info": report(2, "worker")}}
@@ -66,3 +66,14 @@ def test_site_uses_the_report_of_a_worker(impact: str, labels: dict[str, str], k
         "w1": {"volumes": {"results": {"_loose_databases": [asdict(LOOSE)]}}},
     }
     assert [kind for kind, texts in loose_databases(run, plans).items() if texts] == kinds
+
+
+@pytest.mark.parametrize(("action", "impact", "count"), [("create", "", 1), ("update", "replaces 1 task", 1), ("update", "", 0)])
+def test_no_step_starts_a_service_below_a_share_that_is_not_mounted(action: str, impact: str, count: int) -> None:
+    hosts = {"m1": {"live_manager_info": report(1, "manager")}, "w1": {"live_manager_info": report(2, "worker")}}
+    plans: Any = {
+        "m1": {"services": {"steps": [{"item": "service web", "action": action, "impact": impact}]}},
+        "w1": {"volumes": {"results": {"_unmounted": {"service web": "/mnt/share"}}}},
+    }
+    problems = loose_databases(run_of(hosts, "m1", {}, planning=True), plans)["problems"]
+    assert ["/mnt/share is not mounted on w1" in problem for problem in problems] == [True] * count

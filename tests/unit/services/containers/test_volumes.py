@@ -204,7 +204,7 @@ def test_the_module_on_a_manager_reads_the_services(run_module: Runner) -> None:
 def test_a_worker_that_cannot_see_the_services_says_so() -> None:
     request = RequestedVolumes((Item("data", state="absent", where="volumes[0]"),))
     found = Volumes({"data": read_volume({"Name": "data"})}, services=None)
-    assert "a worker cannot see" in plan_volumes(request, found).warnings[0]
+    assert "a worker cannot see" in plan_volumes(request, found).steps[0].impact
     assert "no manager has answered" in str(plan_volumes(replace(request, needs_services=True), found).problems[0])
     waiting = replace(found, holders={"data": [Holder("id", ("service web",), ended_task=True, waiting=True)]})
     assert "in use by service web" in str(plan_volumes(request, waiting).problems[0])

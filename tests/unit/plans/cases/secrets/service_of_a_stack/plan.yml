@@ -15,14 +15,11 @@ steps:
     call: POST /services/shop_apiid/update
     successors:
       db1id: db-2
-    impact: replaces 2 tasks in a rolling update
+    impact: 'replaces 2 tasks in a rolling update; a `docker stack deploy` of stack shop needs `name: db-2` in its file'
   - action: wait
     description: wait until service shop_api runs with secret db-2
     call: wait until the updates have ended
     awaits: updated:shop_api
-warnings:
-  - 'service shop_api: the compose file of stack shop still uses the old secret. Set `name: db-2` there before the next `docker stack
-    deploy`.'
 gone: []
 after:
   db:

@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A new password in the spec of a database needs the word that its server has it."""
+
+from __future__ import annotations
+
+import pytest
+
+from .test_data_rule import FREE_DB, Swarm
+from .test_shared_volumes import POSTGRES, Stacks
+
+LABEL = "meshwork.swarm.password-changed"
+FROM_FILE = {"POSTGRES_PASSWORD_FILE": "/run/secrets/pw"}
+DB = FREE_DB | {"env": FROM_FILE, "secrets": [{"source": "pw"}, {"source": "certificate"}]}
+
+
+@pytest.fixture
+def swarm(run_module):
+    made = Swarm(run_module)
+    made.run("secrets", secrets=[{"name": "pw", "content": "one"}, {"name": "certificate", "content": "one"}])
+    return made
+
+
+def rotate(swarm, name, content):
+    return swarm.run("secrets", secrets=[{"name": name, "content": content}])
+
+
+def test_consent_counts_for_one_new_secret(swarm):
+    swarm.create(DB)
+    outcome = rotate(swarm, "pw", "two")
+    assert outcome.startswith("refused: service db: POSTGRES_PASSWORD_FILE gets a new password")
+    assert f"add pw-2 to the service label {LABEL}" in outcome
+    swarm.create(DB | {"labels": {LABEL: "pw-2"}})
+    assert rotate(swarm, "pw", "two") == "silent"
+    assert rotate(swarm, "pw", "three").startswith("refused")
+
+
+@pytest.mark.parametrize(("entry", "secret"), [(DB, "certificate"), (DB | {"image": "shop:1", "mounts": []}, "pw")])
+def test_other_secrets_and_clients_need_no_consent(swarm, entry, secret):
+    swarm.create(entry)
+    assert rotate(swarm, secret, "two") == "silent"
+
+
+def test_consent_counts_for_one_new_variable(swarm):
+    def deploy(password, **labels):
+        return swarm.deploy(FREE_DB | {"env": {"POSTGRES_PASSWORD": password}, "labels": labels})
+
+    assert deploy("first-password") == "silent"
+    outcome = deploy("second-password")
+    assert outcome.startswith("refused") and "-password" not in outcome
+    assert deploy("second-password", **{LABEL: "2027-01-05"}) == "silent"
+    assert deploy("third-password", **{LABEL: "2027-01-05"}).startswith("refused")
+
+
+def test_the_entry_of_a_stack_gives_the_consent(run_module, tmp_path):
+    swarm = Stacks(run_module, tmp_path)
+    stack = swarm.stack("shop", {"db": POSTGRES | {"environment": FROM_FILE, "secrets": ["pw"]}})
+    with (tmp_path / "shop.yml").open("a") as file:
+        file.write("secrets: {pw: {file: pw.txt}}\n")
+    (tmp_path / "pw.txt").write_text("one")
+    assert swarm.apply(stack) == "silent"
+    (tmp_path / "pw.txt").write_text("two")
+    assert "add shop_pw-2 to the service label" in swarm.apply(stack)
+    assert swarm.apply(stack | {"service_labels": {"db": {LABEL: "shop_pw-2"}}}) == "silent"
