@@ -73,7 +73,7 @@ def reconcile(work: Reconciliation[State], checking: bool, outcome: Outcome) -> 
 def _attempt(work: Reconciliation[State], checking: bool, outcome: Outcome) -> bool:
     """Read, plan, apply and verify once. Returns False if another attempt is necessary. Raises OutOfSequence and NoLeader."""
     found = work.read()
-    plan = work.plan(found)
+    plan = work.examine(work.plan(found))
     outcome.planned(work, plan)
     # the roles set these options themselves
     _check(plan.problems, names_options=checking and not HOSTS)

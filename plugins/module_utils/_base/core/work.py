@@ -53,6 +53,10 @@ class Reconciliation(ABC, Generic[State]):
     def plan(self, found: State) -> Plan[State]:
         """Plan the way to the requested state. A pure function."""
 
+    def examine(self, plan: Plan[State]) -> Plan[State]:
+        """Return the plan that the run shows and applies, with what only its steps make worth asking, such as a registry."""
+        return plan
+
     @abstractmethod
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
@@ -181,33 +180,6 @@ def expected_services(run: Run, note: CheckResults) -> CheckResults:
         return note
     defined = defined_stacks(run) if run.in_site else {}
     return replace(note, stacks={**note.stacks, **defined}, stopped=())
-
-
-def plan_warnings(run: Run) -> list[str]:
-    """Return the warnings of the plan about checks whose service or stack will not exist."""
-    entries = settings(run).value("swarm_checks") or ()
-    if not entries:
-        return []
-    stacks = {service["name"]: service.get("stack", "") for service in run.info.get("services") or ()}
-    stacks.update(defined_stacks(run))
-    for service in defined_services(run):
-        if service.get("state") == "absent":
-            stacks.pop(service["name"], None)
-    warnings = []
-    for kind, names in (("service", set(stacks)), ("stack", set(stacks.values()))):
-        warnings += unknown_services([entry[kind] for entry in entries if entry.get(kind)], names, kind)
-    return warnings
-
-
-def unknown_services(checked: Iterable[str], names: Collection[str], kind: str = "service") -> list[str]:
-    """Return a warning for each checked service or stack that is not among the names."""
-    warnings = []
-    for service in sorted(set(checked).difference(names)):
-        in_stacks = sorted(name for name in names if name.endswith(f"_{service}"))
-        meant = in_stacks or difflib.get_close_matches(service, names, 1)
-        fix = f"Did you mean {meant[0]}?" if meant else f"Deploy the {kind}, or remove the check."
-        warnings.append(f"swarm_checks: the swarm has no {kind} {service} after this run, so its check is not sent. {fix}")
-    return warnings
 
 
 def remote_check_host(run: Run, remote_check: RemoteCheck) -> str:

@@ -140,11 +140,11 @@ def test_without_the_requirement_a_dead_port_is_only_named(swarm):
 
 
 def test_all_dead_ports_share_one_wait(swarm):
-    one_target = {"name": "two", "publish": [port(8003, 8080, "host"), port(8004, 8080, "host")]}
-    result, seconds = swarm.deploy({"publish": [port(8002, 80)]}, one_target, **OPTIONAL)
+    other = {"name": "two", "publish": [port(8003, 81, "host")]}
+    result, seconds = swarm.deploy({"publish": [port(8002, 80)]}, other, **OPTIONAL)
     first, second = result[SILENT_PORTS]
     assert first.startswith(WRONG_TARGET)
-    assert second.startswith("port 8003/tcp of service two does not answer: Docker binds only one port in host mode to each target port")
+    assert second.startswith("port 8003/tcp of service two does not answer: the program listens on 8080/tcp")
     assert seconds == pytest.approx(10)
 
 
