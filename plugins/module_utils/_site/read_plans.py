@@ -181,7 +181,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         params = with_current_values({**validated.validated_parameters, **context, client.OPEN_ENGINE: engine}, build)
         work: Any = build(SimpleNamespace(params=params, check_mode=True))
         current = work.read()
-        plan = work.plan(current)
+        plan = work.examine(work.plan(current))
         outcome.planned(work, plan)
         shown.update(_digests(name, spec, options, work, plan, engine, params))
         shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)

@@ -63,6 +63,7 @@ def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str,
         planned_encryption=planned.get("_encrypted") or {},
         planned_traits=planned.get("_traits") or {},
         follows_unknown_tasks=check_mode and client.OPEN_ENGINE not in params,
+        rolls_back=any(entry["_earlier_release"] for entry in entries),
         needs_contents=any(entry["_earlier_release"] for entry in entries),
     )
 
