@@ -17,7 +17,7 @@ from ..._networks.definitions.capacity import check_capacity
 from ..._networks.definitions.traits import Traits, with_planned
 from ..endpoints.mesh_limits import with_impacts
 from ..local_data.data_steps import judge_first_starts, judge_steps
-from ..local_data.pinning import declaration_warnings
+from ..local_data.pinning import declaration_problems
 from ..secrets.model import sops_problems
 from ..spec.dead_ports import dead_alias_problems, dead_port_problems, has_route_by_port
 from ..spec.labels import label_problems
@@ -48,10 +48,10 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     waits = requested.wait_timeout is not None
     for step in steps:
         draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes))
-        draft.warnings += declaration_warnings(entries[step.name], step.call.body)
+        draft.problems += declaration_problems(entries[step.name], step.call.body, by_name.get(step.name))
         if _starts_tasks(step):
             draft.problems += monitor_problems(entries[step.name], requested.wait_timeout, requested.timeout_name)
-    of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins)
+    of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins, requested.rolls_back)
     of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
     draft.note(of_changes.problems, of_changes.warnings)
     draft.pins.faults += of_changes.faults

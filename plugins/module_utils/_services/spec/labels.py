@@ -15,12 +15,21 @@ from ..._networks.connectivity.untested_ports import parse_entries
 from ..http_checks.model import LABEL as CHECK_LABEL
 from ..http_checks.model import label_problem
 from ..secrets.model import ACCEPT_LABEL
-from .local_data import ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, KEEP_LABEL, SHARED_LABEL, label_entries
+from .local_data import (
+    ABANDON_LABEL,
+    AWAITS_LABEL,
+    CONCURRENT_LABEL,
+    DISPOSABLE_LABEL,
+    KEEP_LABEL,
+    PASSWORD_LABEL,
+    SHARED_LABEL,
+    label_entries,
+)
 from .schedule import SCHEDULE_LABEL, TIMEOUT_LABEL
 
 PREFIX = "meshwork.swarm."
 OF_JOBS = (SCHEDULE_LABEL, TIMEOUT_LABEL)
-OF_DATA = (ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, KEEP_LABEL, SHARED_LABEL)
+OF_DATA = (ABANDON_LABEL, AWAITS_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL, KEEP_LABEL, PASSWORD_LABEL, SHARED_LABEL)
 KNOWN = (ACCEPT_LABEL, CHECK_LABEL, UNTESTED_LABEL, *OF_DATA, *OF_JOBS)
 OPTIONS = ("pinned", "on_failure", "failure_timeout")
 """Options of the inventory that a user can expect to be labels."""
