@@ -123,7 +123,7 @@ def planned(name: str, folder: Path, check: bool, monkeypatch: pytest.MonkeyPatc
     assert validated.error_messages == [], "desired.yml is not valid"
     try:
         work = getattr(module, work_class)(SimpleNamespace(params={**validated.validated_parameters, **context}, check_mode=check))
-        plan = work.plan(work.read())
+        plan = work.examine(work.plan(work.read()))
     except SwarmError as error:
         _check_places(error.lines())
         return {"error": str(error)}
