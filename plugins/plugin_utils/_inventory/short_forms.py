@@ -131,7 +131,8 @@ WORDS: Mapping[str, Callable[[str], list[str]]] = {
 
 def is_pairs(option: str) -> bool:
     """Return whether an option or a variable maps names to texts. It can be a list of NAME=value, too."""
-    return option in ("env", "headers", "options", "sysctls") or option.endswith(("labels", "_opts"))
+    # service_labels has a mapping for each service
+    return option in ("env", "headers", "options", "sysctls") or (option.endswith(("labels", "_opts")) and option != "service_labels")
 
 
 def pair(option: str, text: str) -> tuple[str, str]:

@@ -175,6 +175,13 @@ def test_each_message_is_in_the_file_of_its_option() -> None:
     assert_messages([*report.problems, *report.warnings], *in_files, ("app.yml:2", "Traefik"), ("app.yml:7", "NOT_SET"))
 
 
+def test_one_line_of_the_entry_gets_an_unchanged_compose_file_through() -> None:
+    files = {"compose.yml": "services: {db: {image: 'postgres:17'}}"}
+    assert "meshwork.swarm.disposable" in str(project(STACK, files=files).problems)
+    labels = "{db: {meshwork.swarm.disposable: /var/lib/postgresql/data, tier: 1, public: false}}"
+    assert project(f"swarm_stacks: [{{name: app, files: [compose.yml], service_labels: {labels}}}]", files=files).problems == []
+
+
 def test_a_stack_above_the_limit_is_not_parsed_again(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(model, "MAX_VALUES", 5)
     monkeypatch.setattr(compose_places, "yaml_root", lambda _text: pytest.fail("parses the file again"))
