@@ -36,14 +36,14 @@ def test_a_guessed_variable_gets_the_real_name() -> None:
     assert_messages(report.warnings, *((guess, f"Use {meant}.") for guess, meant in GUESSES.items()))
 
 
-def test_a_limit_that_misses_its_port_gets_a_warning() -> None:
+def test_a_limit_that_misses_its_port_is_refused() -> None:
     report = project(
         "swarm_services: [{name: a, image: app, publish: ['15432:5432', '5353:53/udp', '80:80', '8080:80', '9091:91']}]",
         "swarm_containers: [{name: b, image: app, publish: ['16379:6379']}]",
         "swarm_published:",
         *(f"  - {{port: {port}, sources: []}}" for port in (5432, 5353, 6379, 80, 91, 9091, 7000)),
     )
-    assert_messages(report.warnings, ("swarm.yml:4", "`port: 15432`"), ("swarm.yml:5", "`protocol: udp`"), ("swarm.yml:6", "`port: 16379`"))
+    assert_messages(report.problems, ("swarm.yml:4", "`port: 15432`"), ("swarm.yml:5", "`protocol: udp`"), ("swarm.yml:6", "`port: 16379`"))
 
 
 def test_the_hosts_are_the_nodes_and_entries_must_agree() -> None:
