@@ -41,8 +41,8 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     sent = {step.name for step in steps}
     draft.warnings += requested.logins.warnings([draft.after[item.name] for item in present if item.name not in sent])
     traits = with_planned(found.traits, requested.planned_traits)
-    # only the playbook rollback needs all contents. It returns to a release with the flaws that this had
-    refuses = not requested.needs_contents
+    # a rollback returns to a release with the flaws that this had
+    refuses = not requested.rolls_back
     _check_specs(draft, present, {**requested.former, **by_name}, traits, refuses)
     entries = {item.name: item for item in present}
     waits = requested.wait_timeout is not None
@@ -72,7 +72,7 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
 def service_faults(after: Mapping[str, Item], requested: RequestedServices) -> tuple[Problem, ...]:
     """Return what does not work in the services that the entries define. An entry that scales or restarts one names no networks."""
     defined = {item.name for item in requested.items if item.name in requested.exact or "networks" in item.values}
-    return () if requested.needs_contents else tuple(unreachable_by_traefik(after, defined))
+    return () if requested.rolls_back else tuple(unreachable_by_traefik(after, defined))
 
 
 def _check_specs(draft: Draft, present: Sequence[Item], current: Mapping[str, Item], traits: Mapping[str, Traits], refuses: bool) -> None:
