@@ -289,6 +289,8 @@ def options(table: Mapping[str, Kind], required: str = "", short: Callable[[Any,
 
 
 def _unknown(name: str, table: Mapping[str, Kind]) -> str:
+    if name in ("replace", "pinned", "prune", "on_failure", "failure_timeout"):
+        return f"unknown option. Set `{name}` in the entry of this stack in swarm_stacks."
     similar = difflib.get_close_matches(name, table, 1)
     return f"unknown option. {f'Did you mean {similar[0]}?' if similar else f'Remove it, or rename it to x-{name} to ignore it.'}"
 

@@ -43,7 +43,6 @@ from .._roles.networks_role.addresses import host_addresses
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.requested import requested_local
 from .._roles.services_role.ports import listeners_option
-from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .._runtime.loaded_inventory import inventory_of_task
 from .._runtime.messages import with_variables
 from .._runtime.node_names import entries_by_name
@@ -143,7 +142,7 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     parent_problems, parent_warnings = judge_parents(run, run.host)
     report.refuse(parent_problems)
     report.refuse(check_problems(run))
-    report.warn([*backup_warnings(run), *parent_warnings])
+    report.warn(parent_warnings)
     report.counts = _counts(run, listed)
 
 

@@ -32,8 +32,8 @@ GUESSES = {
 
 def test_a_guessed_variable_gets_the_real_name() -> None:
     report = project(*(f"{guess}: a" for guess in GUESSES))
-    assert report.problems == []
-    assert_messages(report.warnings, *((guess, f"Use {meant}.") for guess, meant in GUESSES.items()))
+    assert report.warnings == []
+    assert_messages(report.problems, *((guess, f"Did you mean {meant}?") for guess, meant in GUESSES.items()))
 
 
 def test_a_limit_that_misses_its_port_is_refused() -> None:
