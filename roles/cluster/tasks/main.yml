@@ -14,3 +14,9 @@
 
 - name: Create or update the swarm, and join new hosts
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/swarm.yml"
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

@@ -29,3 +29,9 @@
 - name: Install, upgrade or restart Docker
   ansible.builtin.include_tasks: finish.yml
   when: engine_waiting.any | default(true)
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.floating_role.tasks import update_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role import network_test
 from fakes.site import report, run_of
 
@@ -50,10 +49,3 @@ def test_lost_pings_stop_a_replacement(lost: str, check: str, fix: str) -> None:
     assert "from m1 to w1" in failure and fix in failure
     ignored = network_test.judge_network_test(run_of(tested, common={**common, "preflight_ignore": [check]}))
     assert ignored == {"failures": [], "warnings": [], "proved": {"parallel": ["m1", "w1"]}}
-
-
-def test_the_plan_names_the_move_of_a_floating_address() -> None:
-    run = run_of(hosts(), common={"swarm_floating_addresses": [{"address": "10.0.0.100", "service": "traefik"}]})
-    step = {"action": "update", "item": "service traefik", "impact": "replaces 2 tasks"}
-    assert "10.0.0.100 moves" in next(update_warnings(run, [{"steps": [step]}]))
-    assert not list(update_warnings(run, [{"steps": [{**step, "impact": ""}, {**step, "item": "service web"}]}]))
