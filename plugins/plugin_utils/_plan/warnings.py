@@ -20,14 +20,12 @@ from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
 from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.jobs import omitted_timers
 from .._roles.stacks_role.one_manager import deploy_warnings
-from .._roles.volume_backups_role.backup_warnings import backup_warnings
 from .host_results import host_results
 from .scope import kept_peers
 
 
 def entry_warnings(run: Run) -> Iterator[str]:
     """Yield the warnings about the objects of the swarm. The task that plans them on the manager has parsed their entries."""
-    yield from backup_warnings(run)
     yield from omitted_timers(run)
 
 

@@ -50,6 +50,8 @@ def _backups(run: Run) -> Json:
 def volume_nodes(run: Run, entries: Sequence[Json]) -> Json:
     """Return the nodes that have the volumes of these services. The manager alone would be a part of the truth."""
     mounted = {mount.get("source") for entry in entries for mount in entry.get("mounts") or ()}
+    # site creates these on each node, so they do not show where the data is
+    mounted -= {entry.get("name") for entry in run.own.volumes_list}
     if not mounted or not all(host in run.reports for host in run.site.groups.hosts):
         return {}
     nodes: dict[str, list[str]] = {}
