@@ -103,7 +103,8 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
         return Messages()
     # it is about a deploy, and not about the inventory
     warnings = [warning for warning in result.warnings if warning != ASSUMED]
-    problems = [str(problem) for problem in result.problems if not _needs_existing(place_of(problem.item), params)]
+    # a run fails for a fault, too
+    problems = [str(problem) for problem in (*result.problems, *result.faults) if not _needs_existing(place_of(problem.item), params)]
     return Messages(problems, warnings)
 
 
