@@ -201,6 +201,9 @@ class Pins(Homes):
             if len(copies) > 1:
                 self.one_copy(service, copies)
             return NEVER, ""
+        if not self.nodes:
+            # the plan of a new swarm has no nodes yet
+            return _unchanged(service, bound) if service.current else (AUTO, "")
         copies = self._copies(service, bound)
         node = self._choose(service, copies, bound)
         if (copies and not node) or (self.settles and service.current and not bound and not service.starts):
@@ -221,7 +224,7 @@ class Pins(Homes):
     def _needs_pin(self, service: Subject, bound: str) -> bool:
         """Return whether Docker can start a task where the data of a service is not."""
         own = service.values[CONSTRAINTS]
-        if service.name not in self._users or not self.nodes or any(map(named_node, own)) or names_one_node(own, self.nodes):
+        if service.name not in self._users or any(map(named_node, own)) or names_one_node(own, self.nodes):
             return False
         state = state_of(service.spec, self.storage)
         if self._users[service.name].is_job:
