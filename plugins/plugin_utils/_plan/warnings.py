@@ -17,7 +17,6 @@ from .._model.without_effect import variables_without_effect
 from .._results.objects import STACKS_HOSTS
 from .._roles.firewall_role.hidden_clients import client_warnings
 from .._roles.firewall_role.unlisted_nodes import stray_warnings, unlisted_nodes
-from .._roles.floating_role.tasks import update_warnings
 from .._roles.services_role.jobs import omitted_timers
 from .._roles.stacks_role.one_manager import deploy_warnings
 from .host_results import host_results
@@ -32,7 +31,6 @@ def entry_warnings(run: Run) -> Iterator[str]:
 def site_warnings(run: Run) -> Iterator[str]:
     """Yield the warnings that need the reports or the plans of all hosts."""
     results = host_results(run)
-    plans = [plan for result in results.values() for plan in result["plans"].values()]
     for result in results.values():
         yield from result["notes"]
     if run.selection:
@@ -44,7 +42,6 @@ def site_warnings(run: Run) -> Iterator[str]:
     if run.selects("firewall") and not run.selection:
         yield from stray_warnings(run)
     yield from client_warnings(run, list(results))
-    yield from update_warnings(run, plans)
     yield from template_warnings(run)
     yield from kept_peers(run)
 
