@@ -68,13 +68,14 @@ def test_a_service_without_a_running_task_keeps_its_volume(lab: Machines, ansibl
     assert lab.shell(NODE, "docker volume ls -q --filter name=kept-") == ""
 
 
-def test_the_plan_names_the_anonymous_volume_below_a_new_mount(lab: Machines, ansible: Ansible) -> None:
+def test_the_plan_refuses_to_hide_the_anonymous_volume_below_a_new_mount(lab: Machines, ansible: Ansible) -> None:
     lab.shell(NODE, "docker import -c 'CMD [\"/serve\"]' -c 'VOLUME /imgvol' /usr/share/meshlab/container.tar kept-image:1")
     db = {**QUICK, "name": "kept-db", "image": "kept-image:1"}
     containers(ansible, db).succeeded()
     lab.shell(NODE, "docker exec kept-db sh -c 'echo kept >/imgvol/m'")
     (volume,) = (each["Name"] for each in lab.inspect("container", "kept-db", NODE)["Mounts"])
-    assert site(ansible, "containers", {**db, "mounts": ["kept-data:/imgvol"]}).succeeded().shows(f"in the anonymous volume {volume}")
+    refused = site(ansible, "containers", {**db, "mounts": ["kept-data:/imgvol"]})
+    assert refused.returncode and refused.shows(f"in the anonymous volume {volume}")
     containers(ansible, {**db, "mounts": [{"source": volume, "target": "/imgvol"}]}).succeeded()
     assert lab.shell(NODE, "docker exec kept-db cat /imgvol/m") == "kept\n"
 

@@ -175,12 +175,15 @@ def _load_files(
     stack = convert_project(project, sources.content, entry.get("ignore") or ())
     references = {normalized(image): reference for image, reference in image_references.items()}
     references.update(image_references)
-    team = {"team": entry["team"]} if entry.get("team") else {}
+    shared = {"team": entry["team"]} if entry.get("team") else {}
+    # only a stack without `prune` must remember which services its files have had
+    if entry.get("prune") is None:
+        shared["_defined_by"] = STACK
     stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
     if not entry["keep_previous"]:
         secrets = _with_option(stack.secrets, entry, "keep_previous")
         stack = replace(stack, secrets=secrets, configs=_with_option(stack.configs, entry, "keep_previous"), keep_previous=False)
-    services = with_references([{**service, **team, "_defined_by": STACK} for service in stack.services], references)
+    services = with_references([{**service, **shared} for service in stack.services], references)
     return replace(
         stack,
         networks=_with_option(stack.networks, entry, "replace"),

@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, ROLES, Variables, role_variables
 from fakes.site import site
 
-WEB, API = ([{"name": name, "image": "shop:1"}] for name in ("web", "api"))
+WEB, API = ([{"name": name, "replicas": 2}] for name in ("web", "api"))
 
 
 @pytest.fixture
