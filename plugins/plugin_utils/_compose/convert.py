@@ -54,8 +54,6 @@ class Stack:
     """Whether `prune` leaves what a rollback of a service needs."""
     inactive: tuple[str, ...] = ()
     """The services that no active profile has."""
-    source_fixes: Mapping[str, str] = field(default_factory=dict)
-    """The fix for each source of a bind mount that the user has probably not meant."""
 
 
 def convert_project(project: Project, read: ReadContent, ignored: Collection[str] = ()) -> Stack:

@@ -51,6 +51,8 @@ class Report(Registered, total=False):
     _listeners: Json
     _releases: Json
     _volumes: list[str]
+    _assumed: bool
+    """validate assumes a new host, and does not know what else the real swarm has."""
     _python: str
     _lost: bool
     _updates: list[str]

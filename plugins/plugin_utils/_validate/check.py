@@ -307,7 +307,7 @@ def _new_host() -> Json:
     """Return the result of cluster_info for a host of which nothing is known."""
     membership = show_membership(Membership(state="inactive"))
     host = dict.fromkeys(HOST_KEYS)
-    return {"membership": membership, "host": host, "nodes": [], "_listeners": None}
+    return {"membership": membership, "host": host, "nodes": [], "_listeners": None, "_assumed": True}
 
 
 def _compared(run: Run, report: Report) -> Mapping[str, Any]:

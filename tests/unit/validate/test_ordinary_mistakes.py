@@ -39,7 +39,7 @@ def test_a_guessed_variable_gets_the_real_name() -> None:
 def test_a_limit_that_misses_its_port_is_refused() -> None:
     report = project(
         "swarm_services: [{name: a, image: app, publish: ['15432:5432', '5353:53/udp', '80:80', '8080:80', '9091:91']}]",
-        "swarm_containers: [{name: b, image: app, publish: ['16379:6379']}]",
+        "swarm_containers: [{name: bb, image: app, publish: ['16379:6379']}]",
         "swarm_published:",
         *(f"  - {{port: {port}, sources: []}}" for port in (5432, 5353, 6379, 80, 91, 9091, 7000)),
     )
@@ -180,6 +180,13 @@ def test_one_line_of_the_entry_gets_an_unchanged_compose_file_through() -> None:
     assert "meshwork.swarm.disposable" in str(project(STACK, files=files).problems)
     labels = "{db: {meshwork.swarm.disposable: /var/lib/postgresql/data, tier: 1, public: false}}"
     assert project(f"swarm_stacks: [{{name: app, files: [compose.yml], service_labels: {labels}}}]", files=files).problems == []
+
+
+def test_a_check_or_a_backup_can_be_for_a_service_of_another_play() -> None:
+    backup = "{name: night, service: blog, volumes: [blog], repository: 's3:https://s3.example.org/a', password: long-enough}"
+    assert project("swarm_checks: [{service: blog, port: 80}]", f"swarm_backups: [{backup}]").problems == []
+    (problem,) = project(STACK, "swarm_checks: [{service: web, port: 80}]", files={"compose.yml": WEB}).problems
+    assert "_web" in problem
 
 
 def test_a_stack_above_the_limit_is_not_parsed_again(monkeypatch: pytest.MonkeyPatch) -> None:
