@@ -37,8 +37,8 @@ PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
 FAULTS = "faults"
 """What is wrong although all steps are applied. The result of a task has them under this name, too."""
-DEFERS_FAULTS, HAS_FAULTS = "__defers_faults", "__has_faults"
-"""A task with the first variable leaves its faults to a later one. The fact says that there are some."""
+HAS_FAULTS = "__has_faults"
+"""The fact that tells the last task of a role that there are some."""
 REPORTING_ROLES = (
     *("cluster", "containers", "engine", "firewall", "host", "ingress"),
     *("networks", "prune", "readdress", "services", "stacks", "volume_backups"),
@@ -88,7 +88,7 @@ def _judge_faults(task: Any, result: Json, variables: Json) -> Json:
     faults = [censored_message(fault) for fault in result.get(FAULTS, ())]
     if not faults or result.get("failed"):
         return result
-    if not (in_our_playbook(variables) or DEFERS_FAULTS in variables or any(role in REPORTING_ROLES for role in our_roles(variables)[-1:])):
+    if not (in_our_playbook(variables) or any(role in REPORTING_ROLES for role in our_roles(variables)[-1:])):
         return {**result, FAULTS: faults, "failed": True, "msg": "\n".join(faults)}
     # the plan has the same text after the names of its hosts
     known = recall(FAULTS)

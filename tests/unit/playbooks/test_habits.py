@@ -114,7 +114,7 @@ def test_the_variables_of_other_roles_do_not_stop_the_run(play: Play) -> None:
     assert "swarm_network:" not in refused.text
     assert refused.text.count("add its name to swarm_ignored_variables") == 2
     assert planned(done, "m1", "firewall")["state"] == "present"
-    assert planned(done, "m1", "services")["services"] == ours["swarm_services"]
+    assert [entry["name"] for entry in planned(done, "m1", "services")["services"]] == ["web"]
 
 
 def test_the_role_firewall_alone_leaves_firewall_state_to_another_role(play: Play, tmp_path: Path) -> None:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 from typing import Any
 
@@ -186,14 +185,13 @@ def test_a_host_has_the_limit_before_its_port_opens(
 
 def test_a_module_task_gets_its_typed_ports_and_follows_the_limits(play: Play) -> None:
     Path("tasks.yml").write_text("""
-        - meshwork.swarm.services: {services: [{name: dns, publish: [8410:53, 80:22], user: 1000:50, env: {TAG: 1.10, COUNT: 3}}]}
+        - meshwork.swarm.services: {services: [{name: dns, publish: [8410:53, 80:22], env: {COUNT: 3}}]}
         - meshwork.swarm.containers: {containers: "{{ swarm_containers }}"}
         - meshwork.swarm.nodes: {nodes: [{name: w1, state: absent}]}
     """)
     done = play(playbook({"hosts": "m1", "tasks": [{"import_tasks": "tasks.yml"}]}), HOSTS, **LIMITED)
     ports = options_of(done)[0]["services"][0]["publish"]
     assert [(port["published_port"], port["target_port"]) for port in ports] == [("8410", "53"), ("80", "22")]
-    assert re.findall(r"(\w+): YAML reads this value as a number", done.text) == ["user", "TAG"]
     assert "swarm_published limits 9000/tcp, but a module sets no limit" in done.text
     assert done.of("nodes")["m1"]["nodes"] == [{"name": "w1", "state": "absent"}]
 

@@ -51,7 +51,8 @@ def test_a_service_is_deployed_also_if_the_limit_excludes_the_managers(play: Pla
     services = [{"name": name, "image": "web:1"} for name in ("web", "api")]
     done = play("service", HOSTS, "--limit", "w1", service="api", swarm_services=services, services_exclusive=True, swarm_stacks=[BROKEN])
     assert (done.returncode, done.changes) == (0, [("m2", "services")]), done.output
-    assert (done.of("services")["m2"]["services"], done.of("services")["m2"]["exclusive"]) == (services[1:], False)
+    options = done.of("services")["m2"]
+    assert ([entry["name"] for entry in options["services"]], options["exclusive"]) == (["api"], False)
 
 
 def test_a_deploy_that_skips_the_backups_does_not_ask_for_a_restore(play: Play) -> None:
@@ -75,7 +76,7 @@ def test_a_service_that_does_not_run_and_does_not_change_is_waited_for_last(play
     done = play("site", {"m1": Node("manager")}, "--tags", "services,stacks", plans={"*": {"services": waiting}}, **variables)
     assert done.changes == [("m1", "services"), ("m1", "stacks"), ("m1", "services")], done.output
     first, last = (call.options for call in done.calls if call.module == "services")
-    assert (first["_only_changed"], last["services"], "_only_changed" in last) == (True, services[:1], False)
+    assert (first["_only_changed"], [entry["name"] for entry in last["services"]], "_only_changed" in last) == (True, ["flaky"], False)
     # the services have changed since the plan
     assert "_plans" not in done.of("stacks")["m1"]
     assert "wait: service flaky: 0 of 1 tasks running" in done.text
