@@ -85,7 +85,8 @@ def tasks(machines: Machines) -> set[str]:
 
 
 def changes(played: Run) -> list[str]:
-    return [change["description"] for change in played.plan["changes"] if change["role"] not in OF_HOSTS]
+    """The changes of the swarm. The record of the takeover changes no object."""
+    return [each["description"] for each in played.plan["changes"] if each["role"] not in OF_HOSTS and each["action"] != "record"]
 
 
 def test_the_services_use_every_option_of_the_docker_cli(swarm: Machines) -> None:

@@ -98,7 +98,7 @@ def test_the_first_site_changes_only_the_hosts(swarm, no_loss):
         variables.update(swarm_unlock_key=swarm.docker("swarm unlock-key -q"), swarm_wait_timeout=SECONDS)
     before = swarm.containers()
     played = swarm.play("site")
-    assert {change["role"] for change in played.plan["changes"]} <= {"engine", "host", "firewall"}
+    assert {change["role"] for change in played.plan["changes"] if change["action"] != "record"} <= {"engine", "host", "firewall"}
     assert all(played.shows(f"removal_node={node}") for node in swarm.down_nodes().values())
     assert swarm.containers() == before
 

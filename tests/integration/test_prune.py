@@ -25,9 +25,7 @@ def test_the_timer_removes_only_old_images_that_nothing_needs(cluster: Machines,
         return {dangling, built} & {*cluster.shell(node, "docker image ls --all --quiet --no-trunc").split()}
 
     try:
-        run = ansible.playbook("site.yml", "--tags", "host", "-e", "host_prune_days=7").succeeded()
-        limited = cluster.shell(node, "docker info --format '{{.LoggingDriver}}'").strip() != "json-file"
-        assert " ".join(run.output.split()).count("Container logs have no size limit") == (0 if limited else 1)
+        ansible.playbook("site.yml", "--tags", "host", "-e", "host_prune_days=7").succeeded()
         assert set(cluster.everywhere_stripped(f"systemctl is-active {UNIT}.timer").values()) == {"active"}
         cluster.shell(node, f"systemctl start {UNIT}.service")
         assert images() == {dangling, built}

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 from pathlib import Path
 
@@ -36,7 +35,7 @@ WORK = {
     "_upgrade": {"work": "reboot", "action": "", "engine_version": "", "restart_containerd": False},
     "backup": {"manifest": {"cluster_id": "swarm1", "created": "2026-01-01T00:00:00Z", "hostname": "m1", "autolock": False}},
     "slurp": {"encoding": "base64", "content": "", "source": "archive"},
-    "stat": {"stat": {"exists": False, "checksum": hashlib.sha256().hexdigest()}},
+    "stat": {"stat": {"exists": False}},
 }
 """The results with which the work of an operation succeeds."""
 

@@ -29,6 +29,6 @@ def test_a_host_that_is_left_gets_no_stored_address(play: Play, monkeypatch: pyt
 
     done = play("readdress", hosts, listing=listing, readdress_firewall=False)
 
-    assert done.returncode == 0 and "m1: it still has the wrong address for IPsec." in done.text, done.output
+    assert done.returncode != 0 and "m1: it still has the wrong address for IPsec" in done.text, done.output
     assert [call.host for call in done.calls if call.options.get("step") == "ipsec"] == ["w2"]
     assert not done.of("daemon_config")

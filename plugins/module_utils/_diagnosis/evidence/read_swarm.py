@@ -32,7 +32,7 @@ from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
 from ..._services.spec.completion import completed_tasks
 from ..._services.spec.dead_ports import dead_ports, without_bound
-from ..._services.spec.local_data import ABANDON_LABEL, AWAITS_LABEL, HOLD_LABEL, STOPPED_LABEL, label_entries, local_data
+from ..._services.spec.local_data import ABANDON_LABEL, AWAITS_LABEL, DISPOSABLE_LABEL, HOLD_LABEL, STOPPED_LABEL, label_entries, local_data
 from ..._services.spec.model import named_networks
 from ..._services.spec.names import aliases_of
 from ..._services.spec.placement import meets
@@ -171,7 +171,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "checks": checks,
         "held": HOLD_LABEL in (spec.get("Labels") or {}),
         "data": [volume.target for volume in local_data(spec) if volume.kind == "volume"],
-        "abandoned": label_entries(spec, ABANDON_LABEL),
+        "abandoned": [*label_entries(spec, ABANDON_LABEL), *label_entries(spec, DISPOSABLE_LABEL)],
         "restore": restore_labels(spec),
         "cutover": IS_STOPPED in without_stops(document),
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),

@@ -30,7 +30,7 @@ from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
 from .image_store import read_choice
 from .model import effects, known_keys, merge, render, same_settings
-from .own_keys import RECORD_FILE, Record, missing_keys, read_record, record_of, record_text, role_settings
+from .own_keys import RECORD_FILE, Record, read_record, record_text, role_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import certificate_files, follow_swarm, plan_role, role_results, starts_engine
@@ -259,14 +259,12 @@ class DaemonWork(Reconciliation[Daemon]):
 
     def _write_record(self, old: Record, new: Record) -> None:
         if old != new:
-            self._host.write(WriteFile(RECORD_FILE, record_text(new)), 0o600)
+            self._host.write(WriteFile(RECORD_FILE, record_text(new, old)), 0o600)
 
     def _record_restored(self) -> None:
         """Record the keys that a rollback has brought back, so that the next run removes them again."""
-        state, path = self._planned.after, self.requested.path
-        restored = record_of(read_settings(self._host.read(path), path) or {})
-        if self._host.exists(RECORD_FILE):
-            self._write_record(state.record, merge(missing_keys(restored, record_of(state.settings or {})), state.record))
+        text = self._host.read(RECORD_FILE)
+        self._write_record(read_record(text), merge(read_record(text), read_record(text, "previous")))
 
     def _lost(self) -> str:
         """Name what the node had before the restart, and lacks now."""

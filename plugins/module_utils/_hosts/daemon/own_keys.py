@@ -33,27 +33,18 @@ def _digest(value: Any) -> str:
     return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:8]
 
 
-def read_record(text: str | None) -> Record:
-    """Parse the file. A damaged one names no key. Raises SwarmError for a newer format."""
+def read_record(text: str | None, part: str = "keys") -> Record:
+    """Return the `keys` or the `previous` ones in the file. A damaged one names no key. Raises SwarmError for a newer format."""
     try:
-        keys = read_json("daemon-keys", text or "{}", RECORD_FILE).get("keys")
+        keys = read_json("daemon-keys", text or "{}", RECORD_FILE).get(part)
     except ValueError:
         return {}
     return keys if isinstance(keys, dict) else {}
 
 
-def record_text(record: Record) -> str:
-    """Return the content of the file."""
-    return write_json("daemon-keys", {"keys": record}) + "\n"
-
-
-def missing_keys(record: Record, other: Record) -> dict[str, Any]:
-    """Return the part of a record whose keys the `other` one lacks."""
-    missing = {name: value for name, value in record.items() if name not in other}
-    for name, value in record.items():
-        if isinstance(value, Mapping) and isinstance(other.get(name), Mapping) and (nested := missing_keys(value, other[name])):
-            missing[name] = nested
-    return missing
+def record_text(record: Record, previous: Record) -> str:
+    """Return the content of the file. A rollback of the settings needs the `previous` record."""
+    return write_json("daemon-keys", {"keys": record, "previous": previous}) + "\n"
 
 
 def own_settings(current: Settings, record: Record) -> dict[str, Any]:

@@ -6,13 +6,16 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_start import RolledBack
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import merge
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import (
     LOG_LIMIT,
-    missing_keys,
     read_record,
     record_of,
     record_text,
@@ -35,7 +38,7 @@ class File:
         for _each in ("run", "second run"):
             record = read_record(self.text)
             requested, _limit = role_settings(given, self.settings, record, self.arguments, is_whole=is_whole, is_new=is_new)
-            self.settings, self.text = merge(self.settings, requested), record_text(record_of(requested))
+            self.settings, self.text = merge(self.settings, requested), record_text(record_of(requested), {})
             states.append((self.settings, self.text))
         assert states[0] == states[1]
         return self.settings
@@ -94,8 +97,18 @@ def test_a_docker_in_use_does_not_restart_for_the_limit(later, restart):
     assert (plan.after.settings, plan.after.restart) == (LIMITED, restart)
 
 
-def test_the_keys_that_a_rollback_brings_back():
-    assert missing_keys({"a": "1", "b": {"c": "2", "d": "3"}, "e": "4"}, {"b": {"c": "5"}, "e": "4"}) == {"a": "1", "b": {"d": "3"}}
+def test_after_a_rollback_a_dropped_key_is_ours_again(tmp_path, monkeypatch):
+    record = tmp_path / "daemon-keys.json"
+    record.write_text(record_text(record_of({"debug": True}), record_of({"mtu": 1400})))
+    monkeypatch.setattr(apply, "RECORD_FILE", str(record))
+    monkeypatch.setattr(apply, "restart_or_roll_back", Mock(side_effect=RolledBack("Docker runs again")))
+    options = {name: spec["default"] for name, spec in apply.options().items()}
+    work = apply.DaemonWork(SimpleNamespace(params={**options, "restart": True}, check_mode=False))
+    with pytest.raises(RolledBack):
+        work.apply(work.plan(MEMBER).steps[-1])
+    file = File({"mtu": 1400, "dns": ["192.0.2.53"]})
+    file.text = record.read_text()
+    assert file.run({}) == {"dns": ["192.0.2.53"]}
 
 
 def test_iptables_false_is_refused_and_an_existing_one_is_a_fault_until_it_is_removed():
