@@ -22,8 +22,7 @@ description:
     nothing.
   - Waits until all tasks of the services run. If a service has C(depends_on) with the condition C(service_healthy) or
     C(service_completed_successfully), it starts and changes only after the service on which it depends.
-  - Options that Docker Swarm does not support are ignored, with a warning. If it is dangerous to ignore an option, the module fails. See
-    O(stacks[].ignore).
+  - The module refuses a variable that is not set, and what Docker Swarm would ignore or read as something else. See O(stacks[].ignore).
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:

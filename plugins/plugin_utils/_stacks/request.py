@@ -62,7 +62,6 @@ class StackRequest:
     stacks: tuple[Stack, ...]
     entries: tuple[dict[str, Any], ...]
     problems: tuple[Message, ...]
-    warnings: tuple[Message, ...]
 
 
 def load_stacks(options: Mapping[str, Any], template: Template | None = None, files: StackFiles | None = None) -> StackRequest:
@@ -90,8 +89,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
             unasked[stack.name] = [*stack.inactive]
     entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
     with_common = tuple(_with_common_options(_with_unasked(entry, unasked), options) for entry in entries)
-    warnings = tuple(warning for stack in stacks for warning in stack.warnings)
-    return StackRequest(tuple(stacks), with_common, tuple(problems), warnings)
+    return StackRequest(tuple(stacks), with_common, tuple(problems))
 
 
 def _with_unasked(entry: Json, unasked: Mapping[str, Sequence[str]]) -> Json:
@@ -124,7 +122,7 @@ def apply_stacks(
     With `run_all`, only the modules after a failure need `run_module`.
     """
     services_plan = plans.get(f"{PREFIX}services", {})
-    deploy = StackDeploy(request.stacks, [*map(str, request.warnings)], services_plan, run_module)
+    deploy = StackDeploy(request.stacks, (), services_plan, run_module)
     stacks = waits_last(periodic_jobs_last(request.stacks, services_plan), services_plan, waits)
     runs = [(module, options) for module, options in module_runs(stacks, request.entries, plans) if options[module]]
     runs = as_one_release(runs, stacks, services_plan)
