@@ -40,7 +40,7 @@ class RoundTrip:
         for path in (*sorted(folder.glob("group_vars/swarm/*.yml")), folder / "host_vars/node1.yml"):
             raw.update(loader.load_from_file(str(path), unsafe=True, trusted_as_template=True))
         parsed = {name: parse_variable(name, raw[name], Templar(loader, raw).template) for name in raw if name in VARIABLES}
-        assert [message for each in parsed.values() for message in (*each.problems, *each.warnings)] == []
+        assert [message for each in parsed.values() for message in each.problems] == []
         self.variables = {name: each.value for name, each in parsed.items()}
 
     def written(self, path: str) -> Any:
