@@ -33,6 +33,9 @@ breaking_changes:
   - >-
     With ``engine_source: auto``, a new host is refused if the AppArmor profile of Debian's ``docker.io`` would deny Unix sockets in its containers.
     Write ``engine_source: docker``, or ``distribution`` to accept this.
+  - >-
+    A run fails at its end if it leaves routes of the edge outdated on a host that it has read, for example because the configuration of HAProxy was
+    edited. Run the playbook ``edge``.
 bugfixes:
   - >-
     No run reloads a Docker that has ``--authorization-plugin`` on its command line, because the reload turned the plugin off. The run refuses, and

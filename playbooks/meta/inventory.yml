@@ -122,3 +122,7 @@ options:
       Allow work during which the swarm has no majority, as with one or two managers, changes of publishing modes that stop all tasks of a service,
       and the replacement of a full overlay network.
       It is the default of each C(*_allow_interruption).
+  swarm_exclusive:
+    description: Remove the services and networks that the collection created and that have no entry. It is the default of each C(*_exclusive).
+  swarm_prune_follows:
+    description: Set it if the role C(prune) ends your own plays. The other roles then leave their removals to it.

@@ -58,4 +58,4 @@ def _report(hosts: EdgeHosts) -> dict[str, Any]:
     # only the last report of a run counts
     take(FOLLOWING)
     remember(FOLLOWING, map(censored_message, report.following))
-    return {"serving": hosts.serving()}
+    return {"serving": hosts.serving(), "faults": report.faults}

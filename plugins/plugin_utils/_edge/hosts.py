@@ -41,10 +41,11 @@ def error_of(result: Document) -> str:
 
 @dataclass
 class Report:
-    """The `lines` about updated hosts, the `warnings`, and the commands that the user must run next."""
+    """The `lines` about updated hosts, the `warnings` and `faults`, and the commands that the user must run next."""
 
     lines: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    faults: list[str] = field(default_factory=list)
     following: list[str] = field(default_factory=list)
 
 
@@ -156,7 +157,9 @@ class EdgeHosts:
         written = by_host(self._run.result(EDGE_WRITTEN))
         for host, reason, routes in self._left_behind(written):
             if routes:
-                report.warnings.append(not_updated(host, reason, routes))
+                # a host that is down or outside of the limit is a passing state
+                is_refused = host in self.edges and reason != OUTSIDE_OF_LIMIT and not written.get(host, {}).get("unreachable")
+                (report.faults if is_refused and not self._prepares else report.warnings).append(not_updated(host, reason, routes))
                 report.following.append(f"Update the routes that can fail on {host} ({routes}): {RUN_EDGE}")
         for host, edge in self.edges.items():
             if written.get(host, {}).get("changed"):

@@ -82,7 +82,7 @@ def test_a_new_image_needs_no_edge_host(run):
 )
 def test_the_last_line_names_the_routes_of_a_host_that_was_not_updated(run, arguments, edge, reason):
     done = run("site", *arguments, edge=edge, state=swarm(API, MOVED_WIKI))
-    assert done.returncode == 0 and f"e1: HAProxy does not follow this run ({reason})" in done.text, done.output
+    assert (done.returncode == 0) == bool(arguments) and f"e1: HAProxy does not follow this run ({reason})" in done.text, done.output
     assert "Next: Update the routes that can fail on e1 (api.test, wiki.test): ansible-playbook" in done.text, done.output
     assert bool(done.of("_edge_reload")) != bool(arguments)
 

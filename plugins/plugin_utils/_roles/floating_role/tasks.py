@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ....module_utils._base.core.errors import SwarmError
@@ -192,16 +192,3 @@ def check_floating_holders(run: Run) -> Json:
             fix = f"Correct this, and a host takes the address. See `journalctl -u {UNIT}`."
             found[kind].append(f"Floating address {address} is on no host ({reasons or 'keepalived has not taken it'}). {fix}")
     return found
-
-
-def update_warnings(run: Run, plans: Iterable[Json]) -> Iterator[str]:
-    """Name the gap for each address whose service gets new tasks in these plans."""
-    replaced = {step.get("item") for plan in plans for step in plan["steps"] if step["action"] == "update" and step.get("impact")}
-    for address, shared in run.hosts.floating.get("shared", {}).items():
-        first_host, *_others = shared["hosts"]
-        for entry in _entries(run, first_host):
-            if entry["address"] == address and f"service {entry.get('service')}" in replaced:
-                yield (
-                    f"Floating address {address} moves when the task of service {entry['service']} stops on its node. Open connections "
-                    "break, and new ones wait for up to 3 s. If the task closes its ports within 5 s of the stop signal, some are refused."
-                )
