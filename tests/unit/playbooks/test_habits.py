@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import without_record
 
 from .conftest import CHANGED, Node, Play, Played
 
@@ -60,7 +61,9 @@ def test_facts_work_in_the_address_and_in_labels(play: Play, tmp_path: Path) -> 
     labels = {"host": "{{ ansible_hostname }}", "arch": "{{ ansible_facts.architecture }}"}
     done = play("site", with_facts(tmp_path, **ADDRESS, swarm_labels=labels), "--check", plans=NOTHING)
     assert planned(done, "w1", "firewall")["peers"] == ["10.97.0.11", "10.97.0.12"]
-    assert [node["labels"] for node in planned(done, "m1", "nodes")["nodes"]] == [{"host": f"vm{n}", "arch": "x86_64"} for n in (11, 12)]
+    assert [without_record(node["labels"]) for node in planned(done, "m1", "nodes")["nodes"]] == [
+        {"host": f"vm{n}", "arch": "x86_64"} for n in (11, 12)
+    ]
     assert gathered(tmp_path) == ["m1", "w1"]
 
 
