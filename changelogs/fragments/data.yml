@@ -39,6 +39,7 @@ breaking_changes:
     ``nodes_accept_data_loss: [NAME]``. A step that starts a service or a container below a share that is not mounted is refused. Mount it.
   - >-
     A new label ``meshwork.swarm.disposable``, ``shared`` or ``concurrent`` that names no mount of its service is refused. Correct the name.
+  - The playbooks ``drill`` and ``undo_restore`` refuse an extra variable that only another playbook reads. Remove it from the command.
 minor_changes:
   - A wrong key for S3 is reported by restic when the backup is installed, and not by the plan.
   - The entry of a stack has ``service_labels`` and ``unpinned``, so that a Compose file of others needs no change.

@@ -44,7 +44,7 @@ class Ledger:
         backup = {"name": "ledger", "service": f"{self.name}_db", "database": "postgres", "restore_on_create": True}
         variables = {
             "swarm_stacks": [*self.removed, {"name": self.name, "files": [str(compose)], "pinned": list(services)}],
-            "swarm_backups": [{**backup, "repository": REPOSITORY, "password": "password-of-the-repository"}],
+            "swarm_backups": [{**backup, "repository": REPOSITORY, "local_repository": True, "password": "password-of-the-repository"}],
         }
         (self._folder / "vars.json").write_text(json.dumps(variables))
         return self._ansible.playbook(f"{playbook}.yml", "-e", f"@{self._folder}/vars.json", *words, timeout=900)
@@ -97,7 +97,14 @@ def remove(cluster):
 
 
 def test_database_beside_its_volume(ledger):
-    assert ledger.deploy().succeeded().shows(f"mounted at {HOME}, but the database is in {HOME}/data")
+    misplaced = f"mounted at {HOME}, but the database is in {HOME}/data"
+    run = ledger.site()
+    assert run.refused() and run.shows(misplaced)
+    ledger.db["deploy"] = {"labels": {"meshwork.swarm.disposable": f"{HOME}/data"}}
+    ledger.site().succeeded()
+    del ledger.db["deploy"]
+    run = ledger.site()
+    assert run.returncode and run.shows(misplaced)
     assert ledger.play("doctor").shows(f"its database in {HOME}/data is on no named volume")
     ledger.db["volumes"] = [f"db:{HOME}/data"]
     run = ledger.deploy()

@@ -62,6 +62,7 @@ class Shop:
         (folder / "compose.yml").write_text(COMPOSE)
         (folder / "db.sh").write_text(DATABASE)
         backup = {"name": "db", "service": "shop_db", "volumes": ["shop_rows"], "repository": REPOSITORY, "password": PASSWORD}
+        backup["local_repository"] = True
         variables = {
             "swarm_stacks": [{"name": "shop", "files": [str(folder / "compose.yml")], "on_failure": "rollback", "failure_timeout": 10}],
             "swarm_checks": [{"service": "shop_web", "port": PORT, "path": "/cgi-bin/app"}],

@@ -64,6 +64,7 @@ def test_a_task_finds_its_files_on_another_node(swarm: Machines, ansible: Ansibl
 
 def test_a_share_is_restored_and_the_restore_is_undone(swarm: Machines, ansible: Ansible) -> None:
     backup = {"name": "uploads", "service": "uploads", "volumes": ["uploads"], "repository": "/var/tmp/uploads", "password": "example"}
+    backup["local_repository"] = True
     installed = ("-e", json.dumps({"swarm_backups": [backup]}))
     words = (*installed, "-e", "restore_volume_backup=uploads")
     node, _container = swarm.container("uploads")

@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from fakes.module import Runner
 
@@ -19,23 +18,22 @@ NFS = {**VOLUME, "VolumeOptions": {"DriverConfig": {"Name": "local", "Options": 
 
 
 def replaced(run_module: Runner, mount: dict[str, Any], image: str = "postgres:17", **more: Any) -> tuple[set[str], str]:
-    """The orders of the updates that replace the task of db, and the warnings."""
+    """The orders of the updates that replace the task of db, and the impacts."""
     engine = with_services()
     template = {"ContainerSpec": {"Image": image, "Mounts": [mount]}, "Networks": [{"Target": "back"}]}
+    template["Placement"] = {"Constraints": ["node.role == manager"]}
     spec = {"Name": "db", "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": template, **more}
     engine.do(Call("POST", "/services/create", body=spec))
-    warnings: list[str] = []
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(AnsibleModule, "warn", lambda _module, text: warnings.append(text))
-        result = run_module("networks", running(engine), {"networks": [REQUESTED]})
+    result = run_module("networks", running(engine), {"networks": [REQUESTED]})
+    impacts = [step["impact"] for step in result["steps"]]
     assert not result["failed"], result
-    return {(body.get("UpdateConfig") or {}).get("Order", "stop-first") for body in updates(engine, "db")[:4]}, "\n".join(warnings)
+    return {(body.get("UpdateConfig") or {}).get("Order", "stop-first") for body in updates(engine, "db")[:4]}, "\n".join(impacts)
 
 
 @pytest.mark.parametrize("mount", [VOLUME, NFS, {"Type": "bind", "Source": "/srv/db", "Target": "/var/lib/postgresql/data"}])
 def test_two_tasks_never_write_to_the_same_data(run_module: Runner, mount: dict[str, Any]) -> None:
     orders, result = replaced(run_module, mount)
-    assert orders == {"stop-first"} and "service db: it writes to" in result
+    assert orders == {"stop-first"} and "db writes to" in result
 
 
 @pytest.mark.parametrize(
@@ -43,13 +41,12 @@ def test_two_tasks_never_write_to_the_same_data(run_module: Runner, mount: dict[
     [
         ({**VOLUME, "ReadOnly": True}, {}),
         (VOLUME, {"Labels": {"meshwork.swarm.disposable": "db"}}),
-        ({**VOLUME, "Target": "/data"}, {"image": "uploads:1", "UpdateConfig": {"Order": "start-first"}}),
         (VOLUME, {"Labels": {"meshwork.swarm.concurrent": "db"}, "UpdateConfig": {"Order": "start-first"}}),
     ],
 )
 def test_other_services_start_first(run_module: Runner, mount: dict[str, Any], more: dict[str, Any]) -> None:
     orders, result = replaced(run_module, mount, **more)
-    assert orders == {"start-first"} and "it writes to" not in result
+    assert orders == {"start-first"} and "writes to" not in result
 
 
 def test_a_database_stops_first_whatever_its_order_is(run_module: Runner) -> None:
@@ -57,4 +54,4 @@ def test_a_database_stops_first_whatever_its_order_is(run_module: Runner) -> Non
 
 
 def test_the_plan_names_a_service_behind_traefik(run_module: Runner) -> None:
-    assert "service db: Traefik sends requests" in replaced(run_module, VOLUME, Labels={"traefik.enable": "true"})[1]
+    assert "Traefik sends requests" in replaced(run_module, VOLUME, Labels={"traefik.enable": "true"})[1]

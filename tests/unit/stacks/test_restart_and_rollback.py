@@ -365,6 +365,7 @@ def test_a_rollback_does_not_return_to_the_old_password_in_a_variable(app):
     app.services["db"]["environment"] = {"POSTGRES_PASSWORD": "planted-first"}
     app.deploy()
     app.services["db"]["environment"] = {"POSTGRES_PASSWORD": "planted-second"}
+    app.services["db"]["labels"] = {"meshwork.swarm.password-changed": "2027-01-05"}
     app.deploy()
     message = app.rollback()["msg"]
     assert "has changed the password of a database in env.POSTGRES_PASSWORD" in message

@@ -32,12 +32,12 @@ class Deploy:
 @pytest.mark.parametrize(
     ("image", "endpoint_mode", "pinned", "last_update"),
     [
-        (GOOD, "dnsrr", False, "completed"),
+        (GOOD, "dnsrr", None, "completed"),
         slow(GOOD, "dnsrr", True, "paused"),
-        slow(GOOD, "vip", False, "paused"),
-        slow(BAD, "dnsrr", False, "completed"),
+        slow(GOOD, "vip", None, "paused"),
+        slow(BAD, "dnsrr", None, "completed"),
         slow(BAD, "dnsrr", True, "completed"),
-        slow(BAD, "vip", False, "paused"),
+        slow(BAD, "vip", None, "paused"),
     ],
 )
 def test_the_database_stays_on_its_node(complete, image, endpoint_mode, pinned, last_update):

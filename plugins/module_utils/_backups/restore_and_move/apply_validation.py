@@ -52,7 +52,7 @@ def validate(module: Any) -> Json:
     if plan.carries_settings and _carry_settings(builder, sources) and _is_of_current_data(builder, job):
         lines.append("PostgreSQL keeps its settings and its pg_hba.conf.")
     elif plan.carries_settings and job.snapshot.database == "postgres":
-        module.warn(DEFAULT_SETTINGS)
+        lines.append(DEFAULT_SETTINGS)
     _mark(builder, job, sources)
     if job.method == INTO_SERVICE and not switch.moves:
         return {"is_restored": True, "lines": lines}

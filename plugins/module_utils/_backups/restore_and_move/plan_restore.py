@@ -64,18 +64,19 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
         return RestorePlan(job, switch, needs_task=needs_task, lines=lines, warnings=tuple(warnings), after_failure=after_failure)
     if job.method != FILES:
         job = _with_method(job, request, location, target)
+    impacts = []
     if job.method == INTO_SERVICE:
         reason = _obstacle(job, location, target)
-        warnings.append(f"Service {location.service} loads the dump while clients can reach it: {reason}.")
+        impacts.append(f"Service {location.service} loads the dump while clients can reach it: {reason}.")
         job = replace(job, parts=())
-    warnings += _only_this_dump(request, location, job, target)
+    impacts += _only_this_dump(request, location, job, target)
     switch = plan_switch(job, location, target, Cause(job.purpose, job.backup, job.snapshot.short_id, location.target.host))
     if switch.moves and location.source.host and not location.source.is_ready:
         warnings.append(f"{location.source.host} is down for the swarm. Make sure that it is off, so that no client writes to its data.")
-    warnings += _left_behind(request, location, target, switch)
+    impacts += _left_behind(request, location, target, switch)
     carries_settings = job.method == INTO_EMPTY and not (location.moves or location.awaits_restore or request.empty)
     if job.snapshot.database == "postgres" and not carries_settings:
-        warnings.append(DEFAULT_SETTINGS)
+        impacts.append(DEFAULT_SETTINGS)
     return RestorePlan(
         job=job,
         carries_settings=carries_settings,
@@ -84,14 +85,14 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
         creates_volumes=any(mount.has_options and mount.source in target.missing_volumes for mount in location.mounts),
         needs_task=job.method in (INTO_EMPTY, INTO_COPY),
         loads_into_service=job.method == INTO_SERVICE,
-        lines=tuple(_lines(job, location, switch)),
+        lines=(*_lines(job, location, switch), *impacts),
         warnings=tuple(warnings),
         after_failure=_after_failure(request, job, location),
     )
 
 
 def _only_this_dump(request: RestoreRequest, location: Location, job: Job, target: Target) -> list[str]:
-    """Warn if the service gets less than all its data."""
+    """Say if the service gets less than all its data."""
     if request.keeps_data and request.other_backups:
         names = ", ".join(request.other_backups)
         return [
@@ -99,15 +100,15 @@ def _only_this_dump(request: RestoreRequest, location: Location, job: Job, targe
         ]
     if job.method != INTO_EMPTY or job.snapshot.database:
         return []
-    warnings = []
+    impacts = []
     if target.sizes and not (location.moves or location.is_stopped or request.empty):
-        warnings.append(f"Service {location.service} does not run, so its data is set aside. It will have only what the dump has.")
+        impacts.append(f"Service {location.service} does not run, so its data is set aside. It will have only what the dump has.")
     if request.other_dumps:
-        warnings.append(
+        impacts.append(
             f"The dump goes into empty storage, so service {location.service} will lack the data of backup "
             f"{', '.join(request.other_dumps)}. Restore that next, without restore_volume_empty."
         )
-    return warnings
+    return impacts
 
 
 def _obstacle(job: Job, location: Location, target: Target) -> str:
@@ -205,7 +206,7 @@ def _check_users(job: Job, location: Location, target: Target, switch: Switch) -
 
 
 def _left_behind(request: RestoreRequest, location: Location, target: Target, switch: Switch) -> list[str]:
-    """Warn about data that does not follow the service. Raises Failed if a move could still take it along."""
+    """Name the data that does not follow the service. Raises Failed if a move could still take it along."""
     left = []
     for source in location.local:
         is_restored = any(within(source, restored) or within(restored, source) for restored in switch.sources)

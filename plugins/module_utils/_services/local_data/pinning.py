@@ -377,7 +377,3 @@ def declaration_problems(item: Item, spec: Document, current: Item | None) -> li
     before = current.document["Spec"] if current else {}
     new = [(label, name) for label, name in unknown if name not in label_entries(before, label)]
     return [Problem(item.where, f"the label {label} has {name!r}, which is no mount of it", fix) for label, name in new]
-
-
-def declaration_warnings(item: Item, spec: Document) -> list[str]:
-    return [str(problem) for problem in declaration_problems(item, spec, None)]

@@ -41,8 +41,8 @@ def begin_restore(run: Run) -> DataOperation:
 def begin_drill(run: Run) -> DataOperation:
     """Check the variables of a drill. None of them makes it a restore. Raises SwarmError."""
     test = run.own.value("restore_volume_test_command")
-    decision = _restore(run, _request(run, DRILL), run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
-    return {**decision, "warnings": _ignored("a drill", "undo_restore", "replaced")}
+    _refuse_variables("a drill", "undo_restore", "replaced")
+    return _restore(run, _request(run, DRILL), run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
 
 
 @decision()
@@ -56,14 +56,15 @@ def begin_undo(run: Run) -> DataOperation:
     host = run.own.value("restore_volume_node")
     if host and not replaced:
         raise SwarmError("restore_volume_node: an undo finds the node of the earlier data. Remove it, or also set restore_volume_replaced.")
-    decision = _restore(run, replace(_request(run, UNDO), replaced=replaced), host, [])
-    return {**decision, "warnings": _ignored("an undo", "restore_volume", "snapshot", "empty", "leave_data")}
+    _refuse_variables("an undo", "restore_volume", "snapshot", "empty", "leave_data")
+    return _restore(run, replace(_request(run, UNDO), replaced=replaced), host, [])
 
 
-def _ignored(work: str, playbook: str, *options: str) -> list[str]:
-    """Warn about the extra variables of the role restore_volume that only another `playbook` reads."""
-    typed = [f"restore_volume_{option}" for option in options if f"restore_volume_{option}" in extra_variables()]
-    return [f"{variable}: {work} ignores this variable. Remove it, or use the playbook {playbook}." for variable in typed]
+def _refuse_variables(work: str, playbook: str, *options: str) -> None:
+    """Raises SwarmError for an extra variable of the role restore_volume that only another `playbook` reads."""
+    for variable in (f"restore_volume_{option}" for option in options):
+        if variable in extra_variables():
+            raise SwarmError(f"{variable}: {work} would ignore this variable. Remove it, or use the playbook {playbook}.")
 
 
 def _request(run: Run, purpose: str) -> RestoreRequest:
@@ -124,10 +125,7 @@ def choose_snapshot_hosts(run: Run) -> Json:
         _check_name(wanted, sorted({name for name, _repository in seen}))
     if not backups:
         raise SwarmError("swarm_backups: no host of this run has a backup. Add one, and run the playbook site.")
-    warnings = _ignored("the list of snapshots", "restore_volume", "snapshot", "node", "empty", "leave_data")
-    warnings += _ignored("the list of snapshots", "drill", "test", "test_command")
-    warnings += _ignored("the list of snapshots", "undo_restore", "replaced")
-    return {"backups": backups, "warnings": warnings}
+    return {"backups": backups}
 
 
 def _check_name(name: str, known: list[str]) -> None:

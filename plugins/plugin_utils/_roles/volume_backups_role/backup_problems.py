@@ -29,7 +29,7 @@ def backup_problems(run: Run) -> list[str]:
     backups = present(run.own.volume_backups_list)
     if run.selection or not backups or run.host != (run.hosts.manager or run.host):
         return []
-    knows_swarm = run.planning and run.reports and not run.own_play
+    knows_swarm = run.planning and run.reports and not run.own_play and not run.info.get("_assumed")
     running = [service["name"] for service in run.info.get("services") or ()] if knows_swarm else None
     return list(unworkable(backups, defined_services(run), running))
 

@@ -76,7 +76,7 @@ def planned(job, location=IN_PLACE, target=RUNNING, **request):
 def test_where_a_dump_is_loaded(job, location, target, method):
     plan = planned(job, location, target)
     assert plan.job.method == method
-    assert any("while clients can reach it" in warning for warning in plan.warnings) == (method == "service")
+    assert any("while clients can reach it" in line for line in plan.lines) == (method == "service")
 
 
 def test_a_failed_load_names_the_node_with_the_data_and_the_other_way():
@@ -111,7 +111,7 @@ def test_data_stays_behind_with_consent_or_on_a_lost_node():
     location = replace(ELSEWHERE, local=("db", "logs"))
     lost = replace(location, source=replace(ONE, is_ready=False))
     for plan in (planned(FILES, location, Target(), leave_data=True), planned(FILES, lost, Target())):
-        assert "without the files of logs" in plan.warnings[-1]
+        assert "without the files of logs" in plan.lines[-1]
 
 
 def test_a_missing_volume_is_created_with_the_options_of_its_mount():
@@ -140,8 +140,8 @@ def test_a_restore_is_due_until_the_service_has_started():
 
 
 def test_the_plan_warns_if_the_settings_of_postgresql_do_not_follow():
-    assert planned(DATABASE).carries_settings and not planned(DATABASE).warnings
-    assert "pg_hba.conf" in planned(DATABASE, ELSEWHERE, Target()).warnings[0]
+    assert planned(DATABASE).carries_settings and "pg_hba.conf" not in " ".join(planned(DATABASE).lines)
+    assert "pg_hba.conf" in planned(DATABASE, ELSEWHERE, Target()).lines[-1]
 
 
 def test_only_a_share_is_restored_through_any_node():

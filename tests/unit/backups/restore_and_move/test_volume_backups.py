@@ -236,7 +236,7 @@ def test_each_host_lists_a_repository_that_is_a_path():
     entries = [{"name": "near", "repository": "/srv/restic"}, {"name": "far", "repository": "sftp:store:/restic"}]
     variables = SimpleNamespace(volume_backups_list=entries, value=lambda _name: "")
     run = SimpleNamespace(own=variables, active=["node1", "node2"], site={"node1": variables, "node2": variables})
-    assert choose_snapshot_hosts(run) == {"backups": {"node1": ["near", "far"], "node2": ["near"]}, "warnings": []}
+    assert choose_snapshot_hosts(run) == {"backups": {"node1": ["near", "far"], "node2": ["near"]}}
 
 
 @pytest.mark.parametrize(
