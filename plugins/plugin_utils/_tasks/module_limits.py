@@ -18,6 +18,7 @@ from ...module_utils._firewall.limits import is_enforced
 from ...module_utils._firewall.rules.model import Published, parse_published
 from ...module_utils._services.spec.ports import Port
 from .._roles.firewall_role.limits import WAY_AROUND, cut_to, down_problems, requested_limits
+from .._roles.firewall_role.missed_ports import moved_containers, moved_services
 from .._roles.services_role.ports import container_ports, listening_ports, ports_of
 from .._runtime.ansible_internals import COLLECTION
 from .task import current_run
@@ -57,7 +58,7 @@ def limit_problems(action: Any, variables: Mapping[str, Any], entries: Sequence[
     run = current_run(action, variables)
     limits = requested_limits(run.site[run.caller])
     ports = _valid_ports(entries, role)
-    if "firewall" in run.skipped_tags or not cut_to(limits, list(ports.values())):
+    if "firewall" in run.skipped_tags or not (limits and ports):
         return []
     engine = {name: value for name, value in action._task.args.items() if name in ("docker_host", "timeout")}
 
@@ -69,6 +70,9 @@ def limit_problems(action: Any, variables: Mapping[str, Any], entries: Sequence[
         return report.get("_limits") is not None and not run.check_mode
 
     report = look_until(read, lambda found: not (is_certain(found) and _lacking(limits, ports, found, role)), GUARD_SECONDS)
+    find_moved = moved_containers if role == "containers" else moved_services
+    if problems := list(find_moved(run.site[run.caller], report, [entry for entry in entries if "name" in entry])):
+        return problems
     if role != "containers" and (problems := down_problems(run, report, limits, _new_ports(ports, report, role), entries)):
         return problems
     lacking = _lacking(limits, ports, report, role)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ....module_utils._base.core.table import Json, Unfit
+from ....module_utils._base.core.table import Document, Json, Unfit
 from ....module_utils._firewall.limits import ANY_CLIENT, limit_of, named_ports, without
 from ....module_utils._firewall.rules.model import Published, parse_published, port_range
 from ....module_utils._services.spec.ports import Port, parse_ports
@@ -66,9 +66,7 @@ def judge_ports(run: Run, manager: str) -> Verdict:
     elif sets_limits and _idle_limits(run, manager, manager):
         services = listed_services(run.site[manager])
     if deploys_services(run):
-        for service in present(services):
-            before = run.info_of(manager).get("_service_ports", {}).get(service["name"], ())
-            found.problems.extend(_moves(run, manager, f"service {service['name']}", before, _all_ports(service)))
+        found.problems.extend(moved_services(run.site[manager], run.info_of(manager), services))
     for host in limited:
         containers = listed_containers(run.site[host]) if sets_limits or _applies(run, "containers") else []
         _judge_host(found, run, manager, host, Scope(services, containers, sets_limits))
@@ -90,16 +88,17 @@ def _applies(run: Run, role: str) -> bool:
 def _judge_host(found: Verdict, run: Run, manager: str, host: str, scope: Scope) -> None:
     report = run.info_of(host)
     if _applies(run, "containers"):
-        holders = (report.get("_listeners") or {}).get("containers", {})
-        for container in present(scope.containers):
-            before = named_ports(port for port, holder in holders.items() if holder == container["name"])
-            found.problems.extend(_moves(run, host, f"container {container['name']}", before, list(container_ports([container]).values())))
+        found.problems.extend(moved_containers(run.site[host], report, scope.containers))
     ports = {**ports_of(scope.services), **container_ports(scope.containers)}
     existing = {*run.info_of(manager).get("_published", ()), *(listening_ports(report) if report.get("_listeners") else ())}
     in_force = parse_published(report.get("_limits") or ())
+    limits = requested_limits(run.site[host])
+    unlimited = [port for port in ports.values() if not limits_for(limits, [port])]
     for limit in _idle_limits(run, manager, host):
+        if limits_for([limit], list(ports.values())):
+            continue
         is_new = scope.sets_limits and bool(without([limit], in_force))
-        for name, text in _missed(run.site[host], limit, list(ports.values())):
+        for name, text in _missed(run.site[host], limit, unlimited):
             (found.faults if name in existing and not is_new else found.problems).append(text)
 
 
@@ -112,12 +111,8 @@ def _idle_limits(run: Run, manager: str, host: str) -> list[Published]:
     return [limit for limit in limits if not limits_for([limit], in_use)]
 
 
-def _missed(own: Variables, limit: Published, ports: Sequence[Port]) -> Iterator[tuple[str, str]]:
+def _missed(own: Variables, limit: Published, unlimited: Sequence[Port]) -> Iterator[tuple[str, str]]:
     """Yield each open port whose target or number an idle limit has, with the message."""
-    if limits_for([limit], ports):
-        return
-    limits = requested_limits(own)
-    unlimited = [port for port in ports if not limits_for(limits, [port])]
     # a wide range that is reserved for later services has some target port by chance
     names_targets = {port.target for port in unlimited}.issuperset(limit.ports)
     source = own.source("firewall_published")
@@ -140,10 +135,27 @@ def _missed(own: Variables, limit: Published, ports: Sequence[Port]) -> Iterator
         yield name, located(where(own.raw, source, index), f"{source}: {reason} {fix} {accept}")
 
 
-def _moves(run: Run, host: str, subject: str, before: Sequence[Json], after: Sequence[Port]) -> Iterator[str]:
+def moved_services(own: Variables, report: Document, services: Sequence[Json]) -> Iterator[str]:
+    """Yield a problem for each port of these services that leaves its limit. `report` is that of a manager."""
+    limits = requested_limits(own), parse_published(report.get("_limits") or ())
+    for service in present(services):
+        before = report.get("_service_ports", {}).get(service["name"], ())
+        yield from _moves(own, *limits, f"service {service['name']}", before, _all_ports(service))
+
+
+def moved_containers(own: Variables, report: Document, containers: Sequence[Json]) -> Iterator[str]:
+    """Yield a problem for each port of these containers that leaves its limit. `report` is that of their host."""
+    limits = requested_limits(own), parse_published(report.get("_limits") or ())
+    holders = (report.get("_listeners") or {}).get("containers", {})
+    for container in present(containers):
+        before = named_ports(port for port, holder in holders.items() if holder == container["name"])
+        yield from _moves(own, *limits, f"container {container['name']}", before, list(container_ports([container]).values()))
+
+
+def _moves(
+    own: Variables, listed: Sequence[Published], in_force: Sequence[Published], subject: str, before: Sequence[Json], after: Sequence[Port]
+) -> Iterator[str]:
     """Yield a problem for each new port without a limit that replaces a limited one."""
-    own = run.site[host]
-    listed, in_force = requested_limits(own), parse_published(run.info_of(host).get("_limits") or ())
     later = listed if own.source("firewall_published") else in_force
     kept = {(port.published, port.protocol) for port in after}
     existing = {(old["port"], old["protocol"]) for old in before}

@@ -239,3 +239,13 @@ def test_a_new_service_on_a_port_that_the_host_closes_gets_a_warning(service: An
     plans = {"services": {"phase": "services", "steps": [{"action": "create"}]}, "firewall": {"results": result}}
     assert moved_ports.plan_limits(run, {"m1": plans})["warnings"] == [f"m1: IPv{family}" for family in families]
     assert after_firewall(run, {**result, "changed": True})["notes"] == [f"IPv{family}" for family in families]
+
+
+@pytest.mark.parametrize(("publish", "is_refused"), [(["9002:80"], True), (["9000:80", "9002:81"], False)])
+def test_a_module_moves_no_port_away_from_its_limit(monkeypatch: pytest.MonkeyPatch, publish: list[str], is_refused: bool) -> None:
+    run = run_with({}, {"swarm_services": [{"name": "admin", "publish": publish}]}, caller="m1")
+    found = {**OPEN, "_limits": [LIMIT], "_service_ports": {"admin": [{"port": 9000, "protocol": "tcp", "target": 80}]}}
+    action = SimpleNamespace(_task=SimpleNamespace(args={}), _execute_module=lambda *_call, **_named: found)
+    monkeypatch.setattr(module_limits, "current_run", lambda *_task: run)
+    problems = module_limits.limit_problems(action, INVENTORY, run.own.services_list)
+    assert ["it moves from the limited port 9000/tcp to 9002/tcp" in text for text in problems] == [True] * is_refused
