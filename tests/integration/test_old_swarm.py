@@ -130,7 +130,7 @@ def test_the_other_playbooks_that_only_read(swarm, no_loss):
 
 def test_the_team_adds_a_floating_address_a_backup_a_job_and_a_limit(swarm, no_loss):
     with swarm.editing() as variables:
-        variables.update(swarm_floating_addresses=[FLOATING], swarm_backups=[BACKUP])
+        variables.update(swarm_floating_addresses=[FLOATING], swarm_backups=[{**BACKUP, "local_repository": True}])
         variables["swarm_published"] = [{"port": 8082, "sources": ["peers"]}]
         if JOB not in variables["swarm_services"]:
             variables["swarm_services"].append(JOB)

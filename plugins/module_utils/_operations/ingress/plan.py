@@ -351,7 +351,7 @@ def _lost_options(requested: Item, existing: Item) -> list[str]:
 def _data_verdict(services: Sequence[Item], current: Ingress) -> DataReport:
     """Judge the risk for local data. Docker replaces the tasks of a service when its ports are suspended, and when they are restored."""
     specs = [service.document["Spec"] for service in services]
-    return judge(*(Change(spec, spec, current.nodes, pins_database=True) for spec in specs))
+    return judge(*(Change(spec, spec, current.nodes) for spec in specs))
 
 
 def _costs(current: Ingress) -> Iterator[str]:
@@ -363,7 +363,7 @@ def _costs(current: Ingress) -> Iterator[str]:
 
 
 def _warnings(current: Ingress) -> list[str]:
-    warnings = list(_data_verdict(current.services, current).warnings)
+    warnings = []
     down = _nodes_down(current)
     if down:
         warnings.append(f"{down} is down. If published ports do not answer there after its start, restart Docker on it.")

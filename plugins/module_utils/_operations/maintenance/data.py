@@ -196,4 +196,4 @@ def with_evictions(plan: Plan[Nodes], services: Sequence[Service], away: Away, a
             spec = with_order(service.spec, "stop-first")
             changes.append(Change(spec, spec, nodes, service.tasks, storage, replaces_all=False, changes_nodes=True))
     verdict = judge(*changes)
-    return replace(plan, problems=(*plan.problems, *verdict.problems), warnings=(*plan.warnings, *verdict.warnings))
+    return replace(plan, problems=(*plan.problems, *verdict.problems))

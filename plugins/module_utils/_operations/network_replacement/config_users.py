@@ -88,9 +88,9 @@ def plan_stop(configs: Sequence[Config], removals: Removals, current: ConfigUser
             elif not _is_stopped(service) and replicas_of(spec) != 0:
                 steps[name] = Step("update", item, f"stop {item} {reason}", write_service(service, stopped(spec)), DOWNTIME, name=name)
                 if not removals.includes(service):
-                    changes[name] = Change(spec, with_order(spec, "stop-first"), current.nodes, pins_database=True)
+                    changes[name] = Change(spec, with_order(spec, "stop-first"), current.nodes)
     verdict = judge(*changes.values())
-    return Plan(current, current, () if problems else tuple(steps.values()), (*problems, *verdict.problems), tuple(verdict.warnings))
+    return Plan(current, current, () if problems else tuple(steps.values()), (*problems, *verdict.problems))
 
 
 def _problems(config: Config, removals: Removals, current: ConfigUsers) -> list[Problem]:

@@ -136,7 +136,7 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
     problems = problems or capacity_problems(replacement, stage, current, parallel, new_network)
     steps = [] if problems else _steps(stage, replacement, parallel, new_network, current)
     steps = with_costs(steps, lost_requests(stage, current))
-    return Plan(current, after, tuple(steps), tuple(problems), (*verdict.warnings, *container_warnings(replacement, stage, current)))
+    return Plan(current, after, tuple(steps), tuple(problems), tuple(container_warnings(replacement, stage, current)))
 
 
 def _steps(stage: Stage, replacement: Replacement, parallel: Item | None, new_network: Item, current: UsedNetworks) -> list[Step]:

@@ -135,5 +135,5 @@ def data_verdict(stage: Stage, current: UsedNetworks) -> DataReport:
     for service in stage.services:
         spec = current.services[service.name].spec
         order = "stop-first" if current.services[service.name].stops_first else "start-first"
-        changes.append(Change(spec, with_order(spec, order), current.all_nodes, pins_database=True))
+        changes.append(Change(spec, with_order(spec, order), current.all_nodes))
     return judge(*changes)

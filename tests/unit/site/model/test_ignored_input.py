@@ -11,7 +11,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volu
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_volume_role.tasks import (
     begin_drill,
     begin_undo,
-    choose_snapshot_hosts,
 )
 from fakes.site import report, run_of
 
@@ -31,15 +30,12 @@ def decided(monkeypatch, decision, **typed):
         (begin_undo, "restore_volume_empty", True, "restore_volume"),
         (begin_undo, "restore_volume_leave_data", True, "restore_volume"),
         (begin_drill, "restore_volume_replaced", "20260102T030405Z", "undo_restore"),
-        (choose_snapshot_hosts, "restore_volume_snapshot", "1a2b3c4d", "restore_volume"),
-        (choose_snapshot_hosts, "restore_volume_test", True, "drill"),
     ],
 )
-def test_a_variable_of_a_related_playbook_gets_a_warning(monkeypatch, decision, variable, value, playbook):
-    (warning,) = decided(monkeypatch, decision, **{variable: value})["warnings"]
-    assert warning.startswith(f"{variable}: ")
-    assert warning.endswith(f"ignores this variable. Remove it, or use the playbook {playbook}.")
-    assert decided(monkeypatch, decision)["warnings"] == []
+def test_a_variable_of_a_related_playbook_is_refused(monkeypatch, decision, variable, value, playbook):
+    with pytest.raises(SwarmError, match=f"{variable}: .* would ignore this variable. Remove it, or use the playbook {playbook}."):
+        decided(monkeypatch, decision, **{variable: value})
+    assert decided(monkeypatch, decision)
 
 
 def test_an_undo_to_a_snapshot_is_refused(monkeypatch):
