@@ -25,7 +25,7 @@ def test_only_the_plan_of_a_failed_check_for_drift_is_applied(play: Play, tmp_pa
         "outcome": "not_applied",
         "changes": [{"role": "host", "where": ["m1"], "action": "update", "description": "apply what the inventory defines"}],
         "roles": ["host"],
-        **{name: [] for name in ("problems", "warnings", "unplanned", "unlisted")},
+        **{name: [] for name in ("problems", "faults", "warnings", "unplanned", "unlisted")},
     }
     assert "! m1: apply what the inventory defines" in (tmp_path / "plan.md").read_text()
     stale = play("site", SITE, plans={"*": {**PLANS["*"], "firewall": CHANGED}}, site_approved_plan="plan.json")

@@ -24,7 +24,7 @@ SERVICES = [
     {"name": "old", "state": "absent"},
 ]
 SECRETS = [{"name": "db", "content": "new"}]
-FIRST = 'secrets secrets=[{"name": "db", "content": "new"}] services_updated_later=["api", "old"]'
+FIRST = 'secrets secrets=[{"name": "db", "content": "new"}] services_updated_later=["api", "old", "web"]'
 PLANNED = '"secrets": ["db"], "configs": [], "newest_secrets": {"db": "db-2"}, "newest_configs": {}'
 LAST = 'secrets secrets=[{"name": "db", "state": "present"}]'
 
