@@ -19,7 +19,6 @@ swarm:
       - name: encrypted-overlay
         attachable: true
         encrypted: true
-    swarm_require_answer: true
     swarm_services:
       - name: nginx
         image: nginx:1.27

@@ -16,7 +16,6 @@ swarm:
         subnet: 10.0.9.0/24
       - name: secure-overlay
         encrypted: true
-    swarm_require_answer: true
     swarm_services:
       - name: web
         image: "{{ web_image }}"

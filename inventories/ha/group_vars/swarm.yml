@@ -2,9 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# This driver limits the size of container logs.
-engine_daemon: {log-driver: local}
-
 swarm_settings:
   default_addr_pool: [10.30.0.0/16]
   subnet_size: 24
@@ -64,6 +61,3 @@ swarm_services:
       order: start-first
     placement:
       constraints: [node.role == worker]
-
-# A run fails if a port that it has published does not answer.
-swarm_require_answer: true

@@ -52,6 +52,3 @@ swarm_services:
         mode: host
     placement:
       constraints: [node.role == worker]
-
-# A run fails if a port that it has published does not answer.
-swarm_require_answer: true

@@ -15,7 +15,6 @@ swarm_stacks:
       DB_PASSWORD: "{{ vault_db_password }}"
     # The image is that of the last deploy, unless the run has -e app_image=.
     keep_env: [APP_IMAGE]
-    pinned: [db]
     on_failure: rollback_all
 
 swarm_checks:
@@ -49,9 +48,4 @@ swarm_backups:
 swarm_settings:
   default_addr_pool: [10.230.0.0/16]
 
-# This driver keeps at most 100 MB of logs for each container.
-engine_daemon: {log-driver: local}
 host_prune_days: 14
-
-# A run fails if a port that it has published does not answer.
-swarm_require_answer: true

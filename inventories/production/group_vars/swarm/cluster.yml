@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 engine_daemon:
-  # This driver limits the size of container logs.
-  log-driver: local
   metrics-addr: 0.0.0.0:9323
   registry-mirrors: "{{ registry_mirrors }}"
 
@@ -70,6 +68,3 @@ swarm_backups:
     schedule: "04:00"
     test_schedule: Sun 06:00
     keep: *keep
-
-# A run fails if a port that it has published does not answer.
-swarm_require_answer: true

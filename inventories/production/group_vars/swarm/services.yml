@@ -5,9 +5,6 @@
 # start_interval needs Engine 25.0.
 check_timing: &timing {interval: 30s, timeout: 20s, start_period: 5m, start_interval: 3s}
 
-# Without digests, a node pulls the tag again for each task, and a reboot can change a version.
-swarm_images: {digests: true}
-
 # A new Traefik waits for its certificate.
 services_wait_timeout: 600
 
@@ -66,7 +63,6 @@ swarm_services:
   # If yours stores no files, remove this service and the backup uploads.
   - name: files
     image: "{{ app_image }}"
-    pinned: true
     networks: [front, back]
     env: {PGHOST: db, PGUSER: postgres}
     secrets: [db_password, token]
@@ -88,7 +84,6 @@ swarm_services:
   - name: db
     # Another release of Debian can sort text differently, which damages indexes.
     image: postgres:17-trixie
-    pinned: true
     # A virtual IP resets connections that were idle for 15 minutes.
     endpoint_mode: dnsrr
     networks: [back]
