@@ -47,7 +47,7 @@ def test_consent_counts_for_one_new_variable(swarm):
     def deploy(password, **labels):
         return swarm.deploy(FREE_DB | {"env": {"POSTGRES_PASSWORD": password}, "labels": labels})
 
-    assert deploy("first-password") == "silent"
+    assert deploy("") == deploy("first-password") == "silent"
     outcome = deploy("second-password")
     assert outcome.startswith("refused") and "-password" not in outcome
     assert deploy("second-password", **{LABEL: "2027-01-05"}) == "silent"

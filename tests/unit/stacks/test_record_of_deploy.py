@@ -269,6 +269,7 @@ def test_a_client_does_not_return_to_the_old_password_of_its_database(run_module
     app.services["db"]["environment"] = {"POSTGRES_PASSWORD": "${PW}"}
     app.services["web"].update(client)
     succeeded(app.deploy(PW="planted-first"))
+    app.services["db"]["labels"] = {"meshwork.swarm.password-changed": "2027-01-05"}
     succeeded(app.deploy(PW="planted-second"))
     message = refusal(app, app.rollback, "app_web")
     assert "the password of a database" in message

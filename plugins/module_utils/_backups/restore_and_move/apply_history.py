@@ -13,14 +13,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
+from ..._base.old_formats.restores import LAST_SWITCH, OPEN_SWITCH, entries_of_backup
 from ..restic import apply_state as state
 from ..restic.records import read_record
-from .history import entries_of_backup, in_order, last_stamp, next_stamp
+from .history import in_order, last_stamp, next_stamp
 from .model import OPEN, VOID, Journal, Switch
 
 HISTORY = ".history.json"
-OLD_JOURNAL = ".switch.json"
-"""Versions 1.4.0 and 1.5.0 stored the open switch of a service in a file of its own."""
 MAX_ENTRIES = 100
 
 
@@ -33,7 +32,8 @@ class History:
 
 def _files_of_backups() -> dict[str, list[Journal]]:
     """Read the last switch of each backup, as version 1.5.0 stored it, by path."""
-    return {path: entries_of_backup(state.load(path) or {}) for path in glob.glob(f"{state.STATE}/*/switch.json")}
+    files = {path: entries_of_backup(state.load(path) or {}, next_stamp) for path in glob.glob(f"{state.STATE}/*/{LAST_SWITCH}")}
+    return {path: [read_record(Journal, entry) for entry in entries] for path, entries in files.items()}
 
 
 def _old_files(name: str) -> dict[str, list[Journal]]:
@@ -42,7 +42,7 @@ def _old_files(name: str) -> dict[str, list[Journal]]:
     for path, entries in _files_of_backups().items():
         if entries and entries[0].switch.name == name:
             files[path] = entries
-    journal_path = f"{state.STATE}/{name}{OLD_JOURNAL}"
+    journal_path = f"{state.STATE}/{name}{OPEN_SWITCH}"
     document = state.load(journal_path)
     if not document:
         return files
@@ -67,7 +67,7 @@ def read_history(name: str) -> tuple[Journal, ...]:
 def read_histories() -> dict[str, tuple[Journal, ...]]:
     """Read the entries of all services, by name. Raises Failed."""
     names: set[str] = set()
-    for suffix in (HISTORY, OLD_JOURNAL):
+    for suffix in (HISTORY, OPEN_SWITCH):
         names.update(path.name.removesuffix(suffix) for path in Path(state.STATE).glob(f"*{suffix}"))
     for entries in _files_of_backups().values():
         names.update(entry.switch.name for entry in entries)

@@ -9,14 +9,10 @@ The node that got the data stores the entry. Stamps grow from entry to entry, wh
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from collections.abc import Iterable
 from datetime import datetime, timezone
-from typing import Any
 
-from ..restic.job import RESTORE
-from ..restic.records import read_record
-from .model import KEPT, VOID, Journal
+from .model import KEPT, Journal
 
 STAMP = "%Y%m%dT%H%M%SZ"
 
@@ -42,15 +38,3 @@ def last_stamp(entries: Iterable[Journal]) -> str:
 def kept_entries(entries: Iterable[Journal]) -> list[Journal]:
     """List the entries whose data the service has kept."""
     return [entry for entry in entries if entry.outcome == KEPT]
-
-
-def entries_of_backup(document: Mapping[str, Any]) -> list[Journal]:
-    """Convert the last switch of a backup, as version 1.5.0 stored it. `is_followed` marked a later restore that replaced no data."""
-    journal = read_record(Journal, document)
-    entries = []
-    if journal.stamp:
-        entries.append(replace(journal, outcome=KEPT))
-    if document.get("is_followed"):
-        switch = replace(journal.switch, cause=replace(journal.switch.cause, purpose=RESTORE, replaced=""))
-        entries.append(Journal(stamp=next_stamp(journal.time, journal.stamp), switch=switch, time=journal.time, outcome=VOID))
-    return entries

@@ -32,7 +32,8 @@ def changed_passwords(change: Change) -> Iterator[Risk]:
             was, secret = _secret_at(old.spec, before[name]), _secret_at(new.spec, after[name])
             if was and secret and was != secret and secret not in consents:
                 yield _risk(name, secret)
-        elif before[name] != after[name] and set(consents) <= set(label_entries(old.spec, PASSWORD_LABEL)):
+        # the images create no database with an empty password
+        elif before[name] not in ("", after[name]) and set(consents) <= set(label_entries(old.spec, PASSWORD_LABEL)):
             yield _risk(name, "TODAYS_DATE")
 
 
