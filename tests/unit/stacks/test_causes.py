@@ -97,7 +97,8 @@ def test_the_same_command_succeeds_after_the_dns_record_is_corrected(shop: Shop,
     shop.entry = {"on_failure": policy}
     assert shop.apply()["failed"]
     health.failing, health.age = False, 10
-    assert "service shop_proxy: no task has passed its health check in 10 s, so this run replaces the tasks." in shop.plan().warnings
+    assert shop.plan().changes
+    assert "because no task has passed its health check in 10 s" in shop.plans["stack_services"]["steps"][0]["impact"]
     assert shop.deploy() == ["force an update of service shop_proxy"]
 
 

@@ -27,16 +27,6 @@ def connect(name: str, port: int, seconds: float) -> socket.socket:
     return socket.create_connection((name, port), seconds)
 
 
-def resolve(name: str, seconds: float) -> set[str]:
-    """Return the addresses of a name, and none if it does not resolve. `seconds` limits the program that macOS needs for it."""
-    try:
-        if sys.platform == "darwin":
-            return set(_addresses(name, seconds))
-        return {str(found[4][0]) for found in socket.getaddrinfo(name, None)}
-    except (OSError, ValueError):
-        return set()
-
-
 def connect_without_resolver(name: str, port: int, seconds: float) -> socket.socket:
     """Return a connection, without a call of getaddrinfo in this process. Raises OSError."""
     failure = OSError(socket.EAI_NONAME, "the name has no address")

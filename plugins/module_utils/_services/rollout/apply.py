@@ -10,7 +10,7 @@ import secrets
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
-from functools import cache, cached_property, partial
+from functools import cache, partial
 from threading import Lock
 from time import monotonic
 from typing import Any
@@ -54,11 +54,13 @@ from .other_clients import OtherClients
 from .plan import find_removed, plan_services
 from .read import ServiceList
 from .read_history import Records
+from .read_images import Images
 from .read_options import failure_timeouts, options, requested_services
 from .release import Release
 from .rollback_all import mixed_releases
 from .service_progress import Progress, not_started, unfinished
-from .stuck import overdue_warning
+from .state import RunState
+from .stuck import with_overdue
 from .unverified import CHECK, was_rolled_back
 
 __all__ = ["ServicesWork", "options"]
@@ -77,36 +79,30 @@ class ServicesWork(ManagerWork[Services]):
         self._module = module
         self._context = ServicesContext.of(module.params)
         self.watch = Watch.read(self._context.progress)
-        kept = self.watch.kept if self.watch else {}
-        self._continue(kept)
-        self.requested = replace(requested_services(module.params, entries, module.check_mode), force=self.counts)
+        self._state = RunState.of(self.watch)
+        self.requested = replace(requested_services(module.params, entries, module.check_mode), force=self._state.forced)
         items = self.requested.items
-        self.waiting = Waiting(kept, failure_timeouts(items, entries), bool(module.params["logs"]), self._context)
+        self.waiting = Waiting(self._state, failure_timeouts(items, entries), bool(module.params["logs"]), self._context)
         self.waits = bool(module.params["wait"])
         self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
-        continued = bool(self.watch and self.watch.until is not None)
         # after the removal of a service, the module must create it again
         self.uninterruptible = bool(self.requested.recreate)
-        # a run that continues a wait does not force another update
-        self.forced = frozenset(entry["name"] for entry in entries if entry["force"] and not continued)
-        self._looks_for_overdue = self.waits and not continued
+        # only the first read forces updates, and no run that continues a wait
+        continued = bool(self.watch and self.watch.until is not None)
+        self._to_force = None if continued else [entry["name"] for entry in entries if entry["force"]]
         self._overdue: list[str] = []
         self._must_stay = False
         self._announced: dict[str, Sequence[str] | None] = {}
-        self._specs: dict[str, Document] = {}
         self._broken: frozenset[str] = frozenset()
-        self._tests_images = not (self.watch and self.watch.applied)
-        self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
-        # a deploy follows tags, and so does a forced update
-        following = [entry for entry in entries if entry["image"] and (self._context.compare_tags or entry["force"])]
-        self._following = {entry["name"] for entry in following} - self._untested
         super().__init__(module, "services")
-        self.listed = ServiceList(self.engine, has_swarm=False)
-        self._cutovers = Cutovers(self.engine, module.params, kept)
-        self._listeners = cache(partial(known_listeners, self.engine, self._context.listeners))
         self.timeout_name = self._context.timeout_name
-        self._verification = Verification(module.params, items, kept, self._progress)
-        self._history = Recording(entries, module.params, kept)
+        self.listed = ServiceList(self.engine, has_swarm=False)
+        self._others = OtherClients(self._state.others)
+        self._images = Images(entries, self._context.compare_tags, bool(self.watch and self.watch.applied), self._pull_tests)
+        self._cutovers = Cutovers(self.engine, module.params, self._state.cutovers)
+        self._listeners = cache(partial(known_listeners, self.engine, self._context.listeners))
+        self._verification = Verification(module.params, items, self._state.taken, self._progress)
+        self._history = Recording(entries, module.params, self._state.deployed)
         self._unrecorded: Sequence[Step] = ()
         self._recording = Lock()
         self._data = DataReader(self.engine, self._context.backups)
@@ -115,17 +111,8 @@ class ServicesWork(ManagerWork[Services]):
         for item in items:
             check_api(SERVICE, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, api, item.where)
 
-    def _continue(self, kept: dict[str, Any]) -> None:
-        """Restore the state that the runs of one wait share."""
-        self._others = OtherClients(kept.setdefault("others", {}))
-        self.updated: list[str] = kept.setdefault("updated", [])
-        self.created: list[str] = kept.setdefault("created", [])
-        # the unverified releases of earlier runs that this run cannot roll back. The others count as updated
-        self.resumed: list[str] = kept.setdefault("resumed", [])
-        self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
-        self.release = Release(**kept.setdefault("release", asdict(Release())))
-        self.rolled_back: list[str] = kept.setdefault("rolled_back", [])
-        self.counts: dict[str, int] = kept.setdefault("forced", {})
+    def _pull_tests(self) -> PullTests:
+        return PullTests(self.engine, lambda: self.listed.candidates, self.requested.logins, self.here)
 
     def read(self) -> Services:
         if not self.on_manager():
@@ -134,7 +121,6 @@ class ServicesWork(ManagerWork[Services]):
         self.listed = ServiceList(self.engine)
         self._records = Records(self.engine, self.listed, self.clock)
         self.requested, services = self._history.read(self.listed, self._records, self.requested)
-        self._specs = {item.name: item.document["Spec"] for item in services.items}
         self._broken = services.broken
         services = replace(services, spaces=with_planned_subnets(services.spaces, self._context.subnets))
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
@@ -142,77 +128,71 @@ class ServicesWork(ManagerWork[Services]):
         logins = self.requested.logins.with_labels(present, {item.name: item for item in services.items}, secrets.token_bytes(SALT_BYTES))
         self.requested = replace(self.requested, former={**self.requested.former, **former}, logins=logins)
         # an entry that only scales a service, or waits for it, replaces no task
-        defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(self.updated, self.created)
-        if self._looks_for_overdue:
-            self._looks_for_overdue = False
-            self._overdue = self.listed.overdue(defined, self.clock, self.requested.wait_timeout or 0)
-            self.forced = self.forced.union(self._overdue)
-        if self.forced:
-            self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
-            self.forced = frozenset()
+        defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(
+            self._state.updated, self._state.created
+        )
+        if self._to_force is not None:
+            self._overdue = self.listed.overdue(defined, self.clock, self.requested.wait_timeout or 0) if self.waits else []
+            forced, self._to_force = {*self._to_force, *self._overdue}, None
+            self._state.forced.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in forced})
         removed, _unlisted = find_removed(self.requested, services)
-        settles = bool(self.updated or self.created or self.waiting.removed)
+        settles = bool(self._state.updated or self._state.created or self._state.removed)
         services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed], settles))
-        if self._tests_images and self._following:
-            items = self._pulls.with_moved_tags(self.requested.items, self._following, services.items, services.data.storage)
-            self.requested = replace(self.requested, items=tuple(items))
+        self.requested = self._images.with_moved_tags(self.requested, services)
         self._verification.read(self._records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
         services = replace(services, stuck=stuck, unverified=self._verification.recorded)
-        return services if self.watch and self.watch.applied else replace(services, stale=self.listed.stale(defined, self._announced))
-
-    def plan(self, found: Services) -> Plan[Services]:
-        self.requested = self._history.with_reruns(self.requested, found)
-        plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        if not (self.watch and self.watch.applied):
+            services = replace(services, stale=self.listed.stale(defined, self._announced))
+        self.requested = self._history.with_reruns(self.requested, services)
         # a run without steps plans again during its wait
         if self._others.has_looked:
-            self._look_for_others(found)
+            self._look_for_others(services)
+        return services
+
+    def plan(self, found: Services) -> Plan[Services]:
+        plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
         if not self.assumed:
             mixed = mixed_releases(plan, self.on_failure, self.requested.stacks, self._records.comparable)
             plan = self._cutovers.planned(replace(plan, problems=(*plan.problems, *mixed)), self.listed)
-        plan = self._history.explained(plan, found, has_begun=bool(self.updated))
-        overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
-        warnings = (*plan.warnings, *overdue)
+        plan = self._history.explained(plan, found, has_begun=bool(self._state.updated))
         # the plan of the whole stack has the faults, which a later wave can mend
-        plan = plan if self._context.continued is None else replace(plan, faults=())
-        plan = replace(plan, warnings=() if self._context.warned else warnings, faults=(*plan.faults, *self._failing_checks.values()))
-        plan = replace(plan, steps=tuple(map(self._verification.with_way_back, plan.steps)))
+        faults = (*(plan.faults if self._context.continued is None else ()), *self._failing_checks.values())
+        plan = replace(plan, warnings=() if self._context.warned else plan.warnings, faults=faults)
         plan = with_taken_ports(plan, self.requested.items, self._listeners)
-        if self._tests_images and not plan.problems and not self.assumed:
-            plan = self._with_tested_images(plan)
-        changed = {step.name for step in plan.steps}
-        changed.update(self.updated, self.created, self.rolled_back)
+        steps = [self._verification.with_way_back(with_overdue(step, self._overdue, self.requested.wait_timeout)) for step in plan.steps]
+        steps += self._planned_rollbacks(found, {step.name for step in steps})
+        released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
+        checks = self._verification.steps([*released, *self._state.rolled_back])
+        return replace(plan, steps=self._others.without_changed([*steps, *checks]))
+
+    def _planned_rollbacks(self, found: Services, changing: set[str]) -> list[Step]:
+        """Return the rollbacks that the controller has requested, and those of the updates that Docker paused before this run."""
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
-        names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] in ROLLBACKS]
-        requested = [name for name in self._context.roll_back if name not in self.rolled_back]
+        paused -= changing | self._state.changed
+        names = [name for name in self.awaited if name in paused and self.on_failure[name] in ROLLBACKS]
+        requested = [name for name in self._context.roll_back if name not in self._state.rolled_back]
         ways_back = self._verification.ways_back([*names, *requested])
         rollbacks = found_paused(found.items, self._progress(names), ways_back)
         rollbacks += requested_rollbacks(found.items, self._progress(requested), requested, ways_back)
-        steps = (*plan.steps, *self._cutovers.rollbacks(rollbacks, self.listed))
-        released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
-        checks = self._verification.steps([*released, *self.rolled_back])
+        return self._cutovers.rollbacks(rollbacks, self.listed)
+
+    def examine(self, plan: Plan[Services]) -> Plan[Services]:
+        if not self.assumed:
+            plan = self._images.tested(self.requested, plan)
+            self._cutovers.note_old_tasks(plan.steps, self.listed)
         if self._checking and not plan.problems:
             for step in plan.steps:
-                self.release.note(step)
-        self._unrecorded = (*plan.steps, *checks)
-        return replace(plan, steps=self._others.without_changed([*steps, *checks]))
+                self._state.release.note(step)
+        self._unrecorded = plan.steps
+        return plan
 
     @property
     def _failing_checks(self) -> dict[str, Problem]:
         """The services whose checks failed before their update, too. A comparison at the end of the run would judge them itself."""
         failing = {} if self._verification.is_compared else self.waiting.checks.still_failing
         return {name: Problem(f"service {name}", text, "correct the service or its check") for name, text in failing.items()}
-
-    @cached_property
-    def _pulls(self) -> PullTests:
-        return PullTests(self.engine, lambda: self.listed.candidates, self.requested.logins, self.here)
-
-    def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
-        """Return the plan with what the registries say about its images and credentials."""
-        entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
-        problems, warnings = self._pulls.test(entries, plan.steps, plan.before.items, plan.after.items)
-        return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
         return [
@@ -229,7 +209,7 @@ class ServicesWork(ManagerWork[Services]):
         """Return what a playbook needs of the plan besides its steps."""
         awaited = [service.name for service in self.waiting.found if not service.done]
         unverified = self._verification.unverified()
-        periodic = [name for name, spec in self._specs.items() if is_periodic(spec)]
+        periodic = [name for name, service in self.listed.by_name.items() if is_periodic(service["Spec"])]
         return {"awaited": awaited, "periodic": periodic, "unproved": {name: record.before for name, record in unverified.items()}}
 
     def apply(self, step: Step) -> None:
@@ -250,7 +230,7 @@ class ServicesWork(ManagerWork[Services]):
             self._resume(step)
             return
         step = self._labeled(step)
-        if step.action == "rollback" and step.name not in (*self.updated, *self._context.roll_back):
+        if step.action == "rollback" and step.name not in (*self._state.updated, *self._context.roll_back):
             self.waiting.note_paused(self._progress([step.name])[0])
         prepared = with_safe_previous(self.engine, step, self.listed, self.requested.logins, step.name in self._broken)
         prepared = with_credentials(self._before_new_ports(prepared), self.requested.logins)
@@ -263,14 +243,14 @@ class ServicesWork(ManagerWork[Services]):
 
     def _resume(self, step: Step) -> None:
         """Take over the unverified release of an earlier run."""
-        self._verification.taken.append(step.name)
+        self._state.taken.append(step.name)
         if step.impact:
-            self.updated.append(step.name)
-            self.release.updated.append(step.name)
+            self._state.updated.append(step.name)
+            self._state.release.updated.append(step.name)
         elif not was_rolled_back(self.listed.by_name[step.name]):
-            self.resumed.append(step.name)
+            self._state.resumed.append(step.name)
             if step.name in self._verification.recorded:
-                self.release.resumed.append(step.name)
+                self._state.release.resumed.append(step.name)
 
     def _note_checks(self) -> list[Answer]:
         """Return the answers of the checks before the first step."""
@@ -284,28 +264,28 @@ class ServicesWork(ManagerWork[Services]):
         steps = [self._labeled(step) for step in self._unrecorded if _changes_service(step)]
         if not steps:
             return
-        self._tests_images = False
+        self._images.asks = False
         unverified = self._verification.releases_of(steps, self._note_checks())
         self._history.write(steps, unverified)
-        self._verification.taken.extend(step.name for step in steps if step.name in unverified and step.action != CHECK)
+        self._state.taken.extend(step.name for step in steps if step.name in unverified and step.action != CHECK)
         self._unrecorded = ()
 
     def _labeled(self, step: Step) -> Step:
         """Return a step that creates or updates a service with our labels, such as the digest of its image."""
         if step.action not in ("create", "update") or not step.name:
             return step
-        return self._pulls.with_digest(self._history.labeled(step))
+        return self._images.with_digest(self._history.labeled(step))
 
     def _note_applied(self, step: Step) -> None:
         if step.action == "rollback":
-            self.rolled_back.append(step.name)
+            self._state.rolled_back.append(step.name)
         if step.action == "remove" and step.name in self.listed.by_name:
-            self.waiting.removed[self.listed.by_name[step.name]["ID"]] = step.name
+            self._state.removed[self.listed.by_name[step.name]["ID"]] = step.name
         if step.action == "update" and step.impact and self.waits:
-            self.replacing[step.name] = None
+            self._state.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
-            (self.updated if step.action == "update" else self.created).append(step.name)
-        self.release.note(step)
+            (self._state.updated if step.action == "update" else self._state.created).append(step.name)
+        self._state.release.note(step)
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
@@ -336,30 +316,30 @@ class ServicesWork(ManagerWork[Services]):
 
     def pending(self, found: Services) -> Sequence[str]:
         self._look_for_others(found)
-        stopping = self.waiting.removed_tasks(self.engine, self.deadline, monotonic()) if self.waiting.removed and self.waits else ()
+        stopping = self.waiting.removed_tasks(self.engine, self.deadline, monotonic()) if self._state.removed and self.waits else ()
         if stopping:
             return stopping
-        changed = {*self.updated, *self.created, *self.rolled_back}
+        changed = self._state.changed
         names = [name for name in self.awaited if name in changed or not self._context.only_changed]
         # an old release that fails its checks must not stop the later changes of a playbook
-        resumed = () if self._verification.is_compared else self.resumed
-        checked = () if self._context.skip_checks else (*self.updated, *self.created, *resumed)
-        protected = [name for name in self.updated if self.on_failure.get(name) in ROLLBACKS]
+        resumed = () if self._verification.is_compared else self._state.resumed
+        checked = () if self._context.skip_checks else (*self._state.updated, *self._state.created, *resumed)
+        protected = [name for name in self._state.updated if self.on_failure.get(name) in ROLLBACKS]
         progress = self._others.judged(self._progress(names), protected)
-        progress = [self._continued(service) if service.name in self.updated else service for service in progress]
+        progress = [self._continued(service) if service.name in self._state.updated else service for service in progress]
         # in a plan, this failure would stop all other work
         progress = progress if self._checking else list(map(self.listed.with_dead_nodes, progress))
         self.waiting.look(self.engine, self.listed, progress, checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
         self.waiting.read_port_causes(self.engine, self.here)
-        self.replacing.update({name: self.clock for name, seen in self.replacing.items() if seen is None})
+        self._state.replacing.update({name: self.clock for name, seen in self._state.replacing.items() if seen is None})
         try:
-            left = unfinished(self.waiting.found, self._released)
+            left = unfinished(self.waiting.found, self._state.released)
         except NotReady:
             if not self._checking:
                 self.waiting.find_causes(self.engine, self.listed)
-            left = unfinished(self.waiting.found, self._released)
-        left += not_started(found.items, self.replacing, self.clock)
+            left = unfinished(self.waiting.found, self._state.released)
+        left += not_started(found.items, self._state.replacing, self.clock)
         if not left and not self._checking:
             harm = self._cutovers.harm(self.listed)
             self._cutovers.complete(self.listed)
@@ -376,9 +356,9 @@ class ServicesWork(ManagerWork[Services]):
             updates = [step for step in steps if step.action == "update" and _changes_service(step)]
             return {step.name: self._records.comparable(step.call.body) for step in updates}
 
-        names = [name for name in self.awaited if name not in self.rolled_back]
+        names = [name for name in self.awaited if name not in self._state.rolled_back]
         if names and not self._checking and not self.assumed:
-            self._others.look(names, {*self.updated, *self.created}, self._records.services, requested)
+            self._others.look(names, {*self._state.updated, *self._state.created}, self._records.services, requested)
 
     @property
     def _overruled(self) -> list[str]:
@@ -390,13 +370,9 @@ class ServicesWork(ManagerWork[Services]):
             return found
         progress, has_continued = continue_update(self, self.listed.by_name[found.name], found)
         if has_continued:
-            self.replacing[found.name] = None
+            self._state.replacing[found.name] = None
             self._module.warn(continued_warning(found.name))
         return progress
-
-    @property
-    def _released(self) -> list[str]:
-        return [*self.updated, *self.resumed]
 
     def unchanged(self) -> bool:
         # the monitor time of a task ends without a change of the task
@@ -412,8 +388,8 @@ class ServicesWork(ManagerWork[Services]):
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
         policies = self._cutovers.policies(self.on_failure)
         own = [service for service in self.waiting.found if not service.overruled]
-        updated = [name for name in self.updated if name not in self._overruled]
-        steps, additions = plan_rollback(found.items, own, policies, updated, self.created, self._verification.ways_back(updated))
+        updated = [name for name in self._state.updated if name not in self._overruled]
+        steps, additions = plan_rollback(found.items, own, policies, updated, self._state.created, self._verification.ways_back(updated))
         steps = self._cutovers.rollbacks(steps, self.listed, updated)
         if self._overruled:
             additions.append("The run leaves this change in place. To keep it, put it into the inventory, which the next run applies")
@@ -430,14 +406,14 @@ class ServicesWork(ManagerWork[Services]):
         rolled_back = {}
         # the Engine can be the reason for the failure
         with suppress(SwarmError):
-            rolled_back = {service.name: service for service in self._progress(self.rolled_back)}
-        results = self.waiting.results(self.engine, self.here, self._released, rolled_back, self._verification.is_cli_rollback_safe)
-        undone = self.waiting.undone(self._released)
+            rolled_back = {service.name: service for service in self._progress(self._state.rolled_back)}
+        results = self.waiting.results(self.engine, self.here, self._state.released, rolled_back, self._verification.is_cli_rollback_safe)
+        undone = self.waiting.undone(self._state.released)
         returned = [service.name for service in undone if service.updating.startswith("rollback")]
         failed = [service.name for service in undone]
-        release = replace(self.release, returned=[*returned, *self.rolled_back], failed=failed, overruled=self._overruled)
+        release = replace(self._state.release, returned=[*returned, *self._state.rolled_back], failed=failed, overruled=self._overruled)
         records = self._verification.records
-        release.unverified = sorted(records.keys() & self._verification.taken)
+        release.unverified = sorted(records.keys() & self._state.taken)
         release.baselines = [{"service": name, "before": dict(records[name].before)} for name in release.unverified]
         return results if release == Release() else {**results, "_release": asdict(release)}
 

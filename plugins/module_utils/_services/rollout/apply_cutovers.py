@@ -34,15 +34,14 @@ from .unverified import was_rolled_back
 
 
 class Cutovers:
-    """The cutovers of a run. `kept` is what the runs of one wait share, as JSON."""
+    """The cutovers of a run. `applied` is `RunState.cutovers`."""
 
-    def __init__(self, engine: Engine, params: Mapping[str, Any], kept: dict[str, Any]) -> None:
+    def __init__(self, engine: Engine, params: Mapping[str, Any], applied: dict[str, bool]) -> None:
         self._engine = engine
         self._allowed = bool(params["allow_interruption"])
         self._checks = ServicesContext.of(params).checks
         self._seconds = float(params["wait_timeout"])
-        self._applied: dict[str, bool] = kept.setdefault("cutovers", {})
-        """The services that this run has started, and whether a failure rolls them back."""
+        self._applied = applied
         self._old_tasks: dict[str, list[Document]] = {}
 
     def planned(self, plan: Plan[Services], listed: ServiceList) -> Plan[Services]:
@@ -50,8 +49,6 @@ class Cutovers:
         if not plan.steps:
             return plan
         checks = collect_checks(self._checks, check_labels(item.document for item in plan.after.items))
-        releases = [step.call for step in plan.steps if isinstance(step.call, PortRelease)]
-        self._old_tasks = listed.tasks([service for release in releases for service in release.services])
         updates = _updates(plan.steps, "update", listed)
         # the correction of a failed release that answers on no port interrupts no client
         failed = [] if self._allowed else sorted(plan.before.unverified.intersection(updates))
@@ -70,6 +67,11 @@ class Cutovers:
         """Return the `on_failure` of each service, with the rollbacks that Docker does not make after a cutover."""
         returning = [name for name, rolls_back in self._applied.items() if rolls_back and on_failure[name] == "fail"]
         return {**on_failure, **dict.fromkeys(returning, "rollback")}
+
+    def note_old_tasks(self, steps: Sequence[Step], listed: ServiceList) -> None:
+        """Read the tasks whose ports the steps wait for, before the first step stops them."""
+        releases = [step.call for step in steps if isinstance(step.call, PortRelease)]
+        self._old_tasks = listed.tasks([service for release in releases for service in release.services])
 
     def await_release(self, release: PortRelease) -> None:
         tasks = {task["ID"] for service in release.services for task in self._old_tasks[service]}

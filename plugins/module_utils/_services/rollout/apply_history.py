@@ -29,14 +29,13 @@ from .unverified import CHECK, Unverified, was_rolled_back
 
 
 class Recording:
-    """The deploys of the services in the options of the module."""
+    """The deploys of the services in the options of the module. `deployed` is that of `RunState`."""
 
     _records: Records
     _listed: ServiceList
 
-    def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any], kept: dict[str, Any]) -> None:
-        self._deployed: list[str] = kept.setdefault("deployed", [])
-        """The subjects for which this run has recorded a deploy."""
+    def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any], deployed: list[str]) -> None:
+        self._deployed = deployed
         self._context = ServicesContext.of(params)
         self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
         self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]

@@ -48,11 +48,11 @@ ORPHAN_SECONDS = 600
 
 
 class Verification:
-    """The unverified releases of the services in the options of the module. `kept` is what the runs of one wait share, as JSON."""
+    """The unverified releases of the services in the options of the module. `taken` is that of `RunState`."""
 
     _swarm: Records
 
-    def __init__(self, params: Mapping[str, Any], items: Sequence[Item], kept: dict[str, Any], progress: ReadProgress) -> None:
+    def __init__(self, params: Mapping[str, Any], items: Sequence[Item], taken: list[str], progress: ReadProgress) -> None:
         self._progress = progress
         self._context = ServicesContext.of(params)
         self._policies = {entry["name"]: entry["on_failure"] for entry in params["services"]}
@@ -63,8 +63,7 @@ class Verification:
         self.is_compared = self._context.noted is not None
         """Whether the comparison at the end of the playbook follows."""
         self._is_deferred = self.is_compared or self._context.keep_unproved
-        self.taken: list[str] = kept.setdefault("taken", [])
-        """The services whose record this run has written or taken over."""
+        self.taken = taken
         self.records: dict[str, Unverified] = {}
         """The unverified releases that count."""
         self._stale: dict[str, str] = {}

@@ -31,6 +31,7 @@ from .failures import DELETED, can_be_unhealthy, failure_report, restart_warning
 from .read import ServiceList
 from .read_silent_ports import ports_to_explain
 from .service_progress import Progress, with_attempts
+from .state import RunState
 
 SHOWN_FAILURES = 5
 """For how many services the module reads a log and returns a report."""
@@ -44,19 +45,15 @@ UNSTARTED_SECONDS = 10.0
 
 
 class Waiting:
-    """What one wait has seen. `kept` is the part that its runs share, as JSON. `timeouts` has the `failure_timeout` of each service."""
+    """What one wait has seen. `timeouts` has the `failure_timeout` of each service."""
 
-    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int | None], logs: bool, context: ServicesContext) -> None:
+    def __init__(self, state: RunState, timeouts: Mapping[str, int | None], logs: bool, context: ServicesContext) -> None:
         self._timeouts, self._shows_logs = timeouts, logs
-        self._attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
-        self._history: dict[str, Any] = kept.setdefault("history", {})
-        self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
-        self.ports = PortTests(kept.setdefault("ports", {}), context.noted is not None, not context.skip_checks)
-        self.checks = CheckTests(kept.setdefault("checks", {}), context.checks)
+        self._attempts, self._history, self.paused, self._removed = state.attempts, state.failures, state.paused, state.removed
+        self.ports = PortTests(state.ports, context.noted is not None, not context.skip_checks)
+        self.checks = CheckTests(state.checks, context.checks)
         self._unread_ports: dict[str, list[SilentPort]] = {}
         self.found: list[Progress] = []
-        self.removed: dict[str, str] = kept.setdefault("removed", {})
-        """The names of the services that the run has removed, by ID."""
         self._stopping = ""
         self._never_started = ""
         self._logs: dict[str, list[str]] = {}
@@ -91,11 +88,11 @@ class Waiting:
     def removed_tasks(self, engine: Engine, deadline: float, now: float) -> list[str]:
         """Describe the tasks of removed services that the wait is for. Docker can leave one that never started, so that is a warning."""
         # the API cannot filter by a removed service
-        tasks, nodes = tasks_held(engine, [task for task in engine.get("/tasks") or () if task.get("ServiceID") in self.removed])
+        tasks, nodes = tasks_held(engine, [task for task in engine.get("/tasks") or () if task.get("ServiceID") in self._removed])
         is_late = now - self._history.setdefault("removed_at", now) >= min(UNSTARTED_SECONDS, deadline / 2)
         excused = [task for task in tasks if is_late and task["Status"]["State"] not in STARTED_STATES]
-        self._never_started = describe_tasks(excused, self.removed, nodes)
-        self._stopping = describe_tasks([task for task in tasks if task not in excused], self.removed, nodes)
+        self._never_started = describe_tasks(excused, self._removed, nodes)
+        self._stopping = describe_tasks([task for task in tasks if task not in excused], self._removed, nodes)
         return [f"tasks of removed services have not stopped: {self._stopping}"] if self._stopping else []
 
     def read_health_checks(self, engine: Engine, here: str) -> None:

@@ -220,7 +220,7 @@ class ServiceList(ServiceDocuments):
 
     def with_dead_nodes(self, found: Progress) -> Progress:
         """Return the progress, `ended` if the placement of a service allows only nodes that are down."""
-        values = {} if found.done else read(PLACEMENT, self.by_name[found.name])
+        values = {} if found.done or found.overruled else read(PLACEMENT, self.by_name[found.name])
         nodes = self.candidates.suitable(values) if values.get("placement.constraints") else ()
         if not nodes or any(dig(node.document, ("Status", "State")) != "down" for node in nodes):
             return found

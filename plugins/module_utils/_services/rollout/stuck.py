@@ -6,8 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 
+from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._cluster.membership.model import instant
 from ..spec.local_data import written_data
@@ -60,6 +62,8 @@ def is_overdue(service: Document, tasks: Sequence[Document], clock: float | None
     return 0 < wait_timeout <= clock - max(starts)
 
 
-def overdue_warning(name: str, wait_timeout: float) -> str:
-    """Return why the plan updates a service that has not changed."""
-    return f"service {name}: no task has passed its health check in {wait_timeout:g} s, so this run replaces the tasks."
+def with_overdue(step: Step, overdue: Collection[str], wait_timeout: float | None) -> Step:
+    """Return the step, with the reason why it updates a service that has not changed."""
+    if step.action != "update" or step.name not in overdue:
+        return step
+    return replace(step, impact=f"{step.impact}, because no task has passed its health check in {wait_timeout or 0:g} s")

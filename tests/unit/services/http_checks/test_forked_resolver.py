@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins import plugin_utils
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.connections import connect, resolve
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.connections import connect
 
 
 @pytest.fixture
@@ -31,12 +31,6 @@ def test_another_process_resolves_the_name(server, name):
 def test_an_invalid_name_is_an_error_of_the_connection(server):
     with pytest.raises(OSError, match="the name has no address"):
         connect("a..b", server.getsockname()[1], 60)
-
-
-@pytest.mark.usefixtures("server")
-def test_another_process_finds_the_addresses_for_the_plan():
-    assert "127.0.0.1" in resolve("localhost", 60)
-    assert resolve("a..b", 60) == set()
 
 
 def test_no_code_of_the_controller_calls_the_resolver():
