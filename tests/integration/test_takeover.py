@@ -49,7 +49,9 @@ VARIABLES = {
     "swarm_stacks": [{**STACK, "env": {"MESSAGE": "{{ message | default('first') }}"}}],
     "swarm_secrets": [{"name": "password", "content": "password-of-the-database"}],
     "swarm_checks": [{"service": "shop", "port": PORT, "contains": "good"}],
-    "swarm_backups": [{"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "password": PASSWORD}],
+    "swarm_backups": [
+        {"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "local_repository": True, "password": PASSWORD},
+    ],
 }
 
 pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has no commit {RELEASE}")
