@@ -51,8 +51,6 @@ class Change:
     """Whether the step returns to the image from before a failed update."""
     was_updated: bool = True
     """False if the service still has the spec of its creation."""
-    pins_database: bool = False
-    """Whether the module pins a database with one task before this step."""
 
     @cached_property
     def old(self) -> Files:
