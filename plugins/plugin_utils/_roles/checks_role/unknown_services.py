@@ -33,7 +33,8 @@ def check_problems(run: Run) -> list[str]:
     stacks = {entry["stack"] for entry in entries if entry.get("stack")}.difference(own.values(), existing.values(), unread)
     if whole.problems:
         return []
-    knows_swarm = "services" in run.info or bool(run.info.get("membership") and not run.live_manager)
+    is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
+    knows_swarm = "services" in run.info or is_new
     problems = []
     for kind, unknown, known in (("service", services, set(own)), ("stack", stacks, set(own.values()))):
         for name in sorted(unknown):
