@@ -192,7 +192,9 @@ class ServicesWork(ManagerWork[Services]):
     def _failing_checks(self) -> dict[str, Problem]:
         """The services whose checks failed before their update, too. A comparison at the end of the run would judge them itself."""
         failing = {} if self._verification.is_compared else self.waiting.checks.still_failing
-        return {name: Problem(f"service {name}", text, "correct the service or its check") for name, text in failing.items()}
+        # a scale in an incident does not fail for the release
+        names = sorted(self._verification.judged.intersection(failing))
+        return {name: Problem(f"service {name}", failing[name], "correct the service or its check") for name in names}
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
         return [

@@ -57,7 +57,7 @@ class Verification:
         self._context = ServicesContext.of(params)
         self._policies = {entry["name"]: entry["on_failure"] for entry in params["services"]}
         # an entry that only scales a service, or waits for it, does not know its checks and its on_failure
-        self._judged = {item.name for item in items if params["wait"] and item.state == "present" and set(item.values) - {"replicas"}}
+        self.judged = {item.name for item in items if params["wait"] and item.state == "present" and set(item.values) - {"replicas"}}
         self._noted = read_answers(self._context.noted or ())
         self._baseline = Baseline(self._noted)
         self.is_compared = self._context.noted is not None
@@ -78,7 +78,7 @@ class Verification:
         self._services = swarm.services
         self.records = {}
         self._stale = {}
-        for name in {*self._judged, *self._context.roll_back}.intersection(self._services):
+        for name in {*self.judged, *self._context.roll_back}.intersection(self._services):
             history = swarm.of_service(name)
             release = history.record.unverified.get(name)
             if release is None:
@@ -117,7 +117,7 @@ class Verification:
     def steps(self, changed: Collection[str]) -> list[Step]:
         """Return the steps for the unverified releases that the run does not change."""
         steps = []
-        for name in sorted(self._judged.intersection(self.recorded).difference(changed, self.taken)):
+        for name in sorted(self.judged.intersection(self.recorded).difference(changed, self.taken)):
             time = self._stored(name).time
             target = "" if was_rolled_back(self._services.get(name)) else self._target(name)
             steps.append(check_step(name, time, self._stale.get(name, ""), target))
@@ -125,7 +125,7 @@ class Verification:
 
     def with_way_back(self, step: Step) -> Step:
         """Return the step, with the release to which its rollback can return if that is not the current one."""
-        is_judged = step.action == "update" and step.name in self._judged and step.name not in self.taken
+        is_judged = step.action == "update" and step.name in self.judged and step.name not in self.taken
         if not (is_judged and step.impact and self._target(step.name)):
             return step
         way_back = f"if it fails like the unverified current release, rolls it back to {self._target(step.name)}"
@@ -151,7 +151,7 @@ class Verification:
         name = step.name
         if step.action == CHECK:
             return self._stored(name).without_way_back() if name in self._stale else self.records.get(name)
-        if step.action not in ("create", "update") or name not in self._judged or is_job({"Spec": step.call.body}):
+        if step.action not in ("create", "update") or name not in self.judged or is_job({"Spec": step.call.body}):
             return None
         spec = self._swarm.comparable(step.call.body)
         service = self._services[name] if step.action == "update" else {}
@@ -233,7 +233,7 @@ class Verification:
 
         The unfinished update of another client has no record. It counts if it has left no task, so that this outage excuses no check.
         """
-        unfinished = [name for name in self._judged.difference(self.records) if is_unfinished(self._services.get(name, {}))]
+        unfinished = [name for name in self.judged.difference(self.records) if is_unfinished(self._services.get(name, {}))]
         down = {service.name: Unverified() for service in self._progress(unfinished) if not service.running and not service.old}
         return {**down, **self.records}
 
