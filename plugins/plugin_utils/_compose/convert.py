@@ -46,7 +46,6 @@ class Stack:
     configs: tuple[Json, ...] = ()
     services: tuple[Json, ...] = ()
     waves: tuple[tuple[str, ...], ...] = ()
-    warnings: tuple[Message, ...] = ()
     problems: tuple[Message, ...] = ()
     dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """The services that must be healthy or completed before each service starts."""
