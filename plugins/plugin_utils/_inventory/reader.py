@@ -84,7 +84,6 @@ class Reader:
     def __init__(self, template: Callable[[Any], Any], family: Family | None, only: Collection[str] | None = None) -> None:
         self._only = only
         self.problems: list[str] = []
-        self.warnings: list[str] = []
         self._sources = Sources()
         self._templates = Templates(template, self._sources)
         self._family = family
