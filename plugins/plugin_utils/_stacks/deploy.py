@@ -22,10 +22,8 @@ from .waves import changed_services, continues, independent, rolls_back_all
 class StackDeploy:
     """What the modules of one task have done so far. `errors` has the messages of those that have failed."""
 
-    def __init__(
-        self, stacks: Sequence[Stack], warnings: Sequence[str], services_plan: Mapping[str, Any], run_module: Callable[[str, Json], Json]
-    ) -> None:
-        self.result: Json = {"changed": False, "steps": [], "diff": [], "warnings": [*warnings]}
+    def __init__(self, stacks: Sequence[Stack], services_plan: Mapping[str, Any], run_module: Callable[[str, Json], Json]) -> None:
+        self.result: Json = {"changed": False, "steps": [], "diff": [], "warnings": []}
         self.errors: list[str] = []
         self._stacks = stacks
         self._run_module = run_module

@@ -122,7 +122,7 @@ def apply_stacks(
     With `run_all`, only the modules after a failure need `run_module`.
     """
     services_plan = plans.get(f"{PREFIX}services", {})
-    deploy = StackDeploy(request.stacks, (), services_plan, run_module)
+    deploy = StackDeploy(request.stacks, services_plan, run_module)
     stacks = waits_last(periodic_jobs_last(request.stacks, services_plan), services_plan, waits)
     runs = [(module, options) for module, options in module_runs(stacks, request.entries, plans) if options[module]]
     runs = as_one_release(runs, stacks, services_plan)
