@@ -21,6 +21,9 @@ options:
     description: Fail with this text or list of lines, in place of the other options.
     type: raw
     version_added: 1.6.0
+  faults:
+    description: Fail if a task of the role has reported a fault, in place of the other options.
+    type: bool
   outcome:
     description: Print what the function of this name returns, in place of the other options.
     type: str

@@ -10,6 +10,7 @@ from pathlib import Path
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.swarm import Swarm
+from jinja2.nativetypes import NativeEnvironment
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 OF_1_7 = (CHECKOUT / "tests/unit/released/edge-1.7.0.cfg").read_text()
@@ -39,9 +40,18 @@ def swarm(*services, nodes=NODES, **places):
     return Swarm(nodes, services, tasks)
 
 
-def role_plan(state, occupied=(), node_id="", configured=None, **variables):
+def with_defaults(**variables):
+    """Return the variables of the role without their prefix. One default is a template."""
     defaults = yaml.safe_load((CHECKOUT / "roles/edge/defaults/main.yml").read_text())
     variables = {name.removeprefix("edge_"): value for name, value in defaults.items()} | variables
+    if isinstance(variables["redirect_to_https"], str):
+        template = NativeEnvironment().from_string(variables["redirect_to_https"])
+        variables["redirect_to_https"] = template.render(edge_certificates=variables["certificates"])
+    return variables
+
+
+def role_plan(state, occupied=(), node_id="", configured=None, **variables):
+    variables = with_defaults(**variables)
     listed = {"membership": {"cluster_id": "swarm1"}, "nodes": state.nodes, "services": state.services, "tasks": state.tasks}
     return plan_host(variables, listed, {"membership": {"node_id": node_id}}, {"open": occupied, "configured": configured})
 

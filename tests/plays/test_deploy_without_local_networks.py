@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario
-from plays.test_plays_of_1_9 import play, role
+from plays.test_harmless_plays import play, role
 
 pytestmark = [pytest.mark.playbook, pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")]
 both = pytest.mark.parametrize("release", [LAST, TREE])

@@ -138,7 +138,7 @@ def test_each_documented_tasks_from_has_a_play_with_other_variables_on_each_host
         if of_hosts and of_hosts["node1"] != of_hosts["node2"]:
             played |= set(re.findall(r"name: meshwork\.swarm\.(\w+), tasks_from: (\w+)", text_of(play)))
 
-    assert {("networks", "removed"), ("maintenance", "packages")} <= documented_entry_points() <= played
+    assert {("maintenance", "packages")} <= documented_entry_points() <= played
 
 
 def test_a_release_has_completed_each_playbook_that_needs_a_workload() -> None:

@@ -38,7 +38,7 @@ OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
 FAULTS = "faults"
 """What is wrong although all steps are applied. The result of a task has them under this name, too."""
 HAS_FAULTS = "__has_faults"
-"""The fact that tells the last task of a role that there are some."""
+"""The fact by which the last task of a role knows that there are some."""
 REPORTING_ROLES = (
     *("cluster", "containers", "engine", "firewall", "host", "ingress"),
     *("networks", "prune", "readdress", "services", "stacks", "volume_backups"),

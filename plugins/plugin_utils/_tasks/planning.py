@@ -151,7 +151,7 @@ def plan_objects(action: Any, variables: Json) -> Json:
     The playbook site then reads and plans on one manager, as a deploy does.
     """
     # a later play of the user can need the reports of all hosts
-    if has_own_plays(action._loader):
+    if has_own_plays(action._task.get_loader()):
         return {}
     # the plan of all hosts reports an error
     with suppress(SwarmError):

@@ -195,6 +195,8 @@ BEFORE: dict[str, dict[str, Any]] = {
     # start-first conflicts with a port in host mode, a disabled health check with a test, and another mode of seccomp with a profile
     "update_config.order": {"publish": []},
     "healthcheck.disable": {"healthcheck.test": []},
+    # a service cannot leave the node of its volume
+    "placement.constraints": {"mounts": []},
     "seccomp.mode": {"seccomp.mode": "default", "seccomp.profile": None},
 }
 """Other options of a service with all options, so that this option can get its second value."""

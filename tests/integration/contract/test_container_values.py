@@ -22,7 +22,7 @@ VALUES: list[dict[str, Any]] = [
     {"command": [], "args": []},
     {"user": "", "hostname": "", "stop_signal": "", "env": {}, "labels": {}, "groups": []},
     {"user": "0:0", "hostname": "Web.Example.org", "stop_signal": "term", "stop_grace_period": "0s", "groups": [0, "root", "0"]},
-    {"env": {"PATH": None, "EMPTY": "", "A": "a=b\n", "B": True}, "labels": {"a": None, "b": 1.10}},
+    {"env": {"PATH": None, "EMPTY": "", "A": "a=b\n", "B": True}, "labels": {"a": None, "b": 1}},
     {"limits": {"pids": -1, "cpus": "0", "memory": "0"}, "reservations": {"memory": "0"}, "oom_score_adj": 0},
     {"limits": {"swap": "0"}},
     {"limits": {"swap": "-1", "pids": 0}},

@@ -54,5 +54,6 @@ def test_a_second_run_changes_nothing(example: dict[str, Any], monkeypatch: pyte
 
 
 def test_each_service_with_data_is_restored_on_new_hosts(example: dict[str, Any]) -> None:
-    pinned = {service["name"] for service in example["services"] if service.get("pinned")}
-    assert pinned == {backup["service"] for backup in example["backups"] if backup["restore_on_create"]} == {"db", "files"}
+    kept = [service for service in example["services"] if "meshwork.swarm.disposable" not in service.get("labels", {})]
+    with_data = {service["name"] for service in kept if any(mount["type"] == "volume" for mount in service.get("mounts") or ())}
+    assert with_data == {backup["service"] for backup in example["backups"] if backup["restore_on_create"]} == {"db", "files"}

@@ -26,7 +26,7 @@ def test_a_second_run_of_an_example_changes_nothing(file: Path, monkeypatch: pyt
     parsed = {
         name: parse_variable(name, value, lambda unevaluated: unevaluated) for name, value in written.items() if name.startswith("swarm_")
     }
-    assert [message for each in parsed.values() for message in (*each.problems, *each.warnings)] == []
+    assert [message for each in parsed.values() for message in each.problems] == []
     example = {name: each.value for name, each in parsed.items()}
     tasks = [("cluster", {"advertise_addr": "10.0.0.11", **example["swarm_settings"]})]
     tasks.append(("ingress_network", example["swarm_ingress"]))

@@ -57,12 +57,12 @@ def test_an_mtu_that_is_too_large_for_ipv6_is_a_problem() -> None:
     assert "up to 1520 bytes with IPv6, but the MTU of eth0 on node1 is 1500. Set `mtu: 1430`" in str(problem)
 
 
-def test_an_existing_network_stays_with_a_warning() -> None:
+def test_an_existing_network_stays_and_fails_the_run() -> None:
     document = {"Name": "e", "Id": "1", "Scope": "swarm", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "10.0.1.0/24"}]}}
     planned = plan({"replace": "rolling"}, IPV6, existing=(read_network(document),))
     assert (planned.steps, planned.problems) == ((), ())
-    (warning,) = planned.warnings
-    assert "the MTU of eth0 on node1 is 1500" in warning
+    (fault,) = planned.faults
+    assert "the MTU of eth0 on node1 is 1500" in str(fault)
 
 
 @pytest.mark.parametrize("value", [True, False, "false", "False", "no", "0", 0, "true", "Yes", " on", 1, "1", None])

@@ -71,8 +71,8 @@ def test_a_deploy_keeps_the_value_and_a_rollback_returns_it(app, sample, kept, a
     load(app, SAMPLES[sample])
     result = app.deploy()
     assert_runs(app, result, kept)
-    assert [step["action"] for step in result["steps"]] == actions
-    assert all(step["impact"] for step in result["steps"])
+    assert [step["action"] for step in result["steps"]] == ["record", *actions]
+    assert all(step["impact"] for step in result["steps"][1:])
     assert_runs(app, app.rollback(), "2")
     assert not app.deploy()["changed"]
     assert "A=" not in app.records()
@@ -87,7 +87,7 @@ def test_a_service_that_was_taken_for_a_user_of_a_variable_needs_no_step(app, ro
     app.engine.managed().services[app.service("cache")["ID"]]["Spec"]["Labels"]["io.meshwork.swarm.last-release"] = label
     if rolls_back:
         assert app.rollback()["warnings"] == []
-        assert not app.deploy()["changed"]
+        assert [step["action"] for step in app.deploy()["steps"]] == ["record"]
     assert [step["action"] for step in app.deploy(TAG="4")["steps"]] == ["update", "update"]
     assert not app.deploy()["changed"]
 

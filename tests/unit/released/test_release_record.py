@@ -33,12 +33,13 @@ def test_a_run_judges_the_release_by_the_stored_answers_and_returns_to_the_store
         shop.engine.managed().configs.clear()
         content = CONTENT.replace("SERVICE_ID", shop.document()["ID"]).replace("true", passed_before)
         store(shop, content)
-        shop.deploy("bad")
-    assert (shop.running(), shop.configs()) == ({"web": served}, ())
+        result = shop.deploy("bad")
+    assert (result["failed"], shop.running()) == (True, {"web": served})
+    assert bool(shop.configs()) == (served != "stored"), "a release that is not rolled back stays unverified"
 
 
 @pytest.mark.parametrize(("later_tags", "hours", "served"), [(["2"], 1, "stored"), (["2", "3"], 1, "3"), (["2"], 25, "2")])
-def test_a_record_without_a_digest_counts_for_one_update_and_one_day(run_module, tmp_path, later_tags, hours, served):
+def test_a_record_without_a_digest_allows_a_rollback_for_one_update_and_one_day(run_module, tmp_path, later_tags, hours, served):
     with http_server() as server:
         shop = CheckedStack(run_module, server, tmp_path)
         shop.deploy("stored")
@@ -48,5 +49,6 @@ def test_a_record_without_a_digest_counts_for_one_update_and_one_day(run_module,
         store(shop, json.dumps(content))
         shop.wait(hours=hours)
         shop.has_database = False
-        shop.deploy(later_tags[-1])
-    assert (shop.running(), shop.configs()) == ({"web": served}, ())
+        result = shop.deploy(later_tags[-1])
+    assert (result["failed"], shop.running()) == (True, {"web": served})
+    assert bool(shop.configs()) == (served != "stored"), "a release that is not rolled back stays unverified"

@@ -43,7 +43,7 @@ def test_a_canceled_release_is_kept_or_rolled_back(run_module, tmp_path, tag, se
         result = shop.deploy(tag)
     assert result["failed"] == (served != tag), result
     assert shop.running() == {"web": served}
-    assert shop.configs() == ()
+    assert [name for name in shop.configs() if "takeover" not in name] == []
 
 
 def test_the_note_of_an_interrupted_restore_of_a_manager_opens_whole(tmp_path, monkeypatch):

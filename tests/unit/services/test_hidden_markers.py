@@ -148,7 +148,7 @@ def test_a_registry_from_the_vault_allows_a_rollback_after_a_restart(run_module,
         app.deploy()
     KNOWN.clear()
     results = [app.restart("app_worker"), app.rollback(), app.records()]
-    assert app.images()["worker"] == "tide.example/worker:1", results[1]
+    assert app.images()["worker"].startswith("tide.example/worker:1@sha256:"), results[1]
     assert leaks(results) == []
 
 

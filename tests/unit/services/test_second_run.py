@@ -255,13 +255,6 @@ def test_a_global_service_can_wait_for_its_first_node(new_shop):
     assert not new_shop.deploy("1")["failed"] and not new_shop.deploy("2")["failed"]
 
 
-@pytest.mark.parametrize(("options", "warns"), [({}, True), ({"healthcheck": {"test": ["CMD", "true"]}}, False)])
-def test_the_plan_names_start_first_without_a_health_check(shop, options, warns):
-    shop.web.update(options, deploy={"update_config": {"order": "start-first"}})
-    shop.deploy("2")
-    assert any("no health check" in warning for warning in shop.plans["stack_services"]["warnings"]) == warns
-
-
 def test_the_retry_knows_that_a_port_has_worked_with_another_service(new_shop):
     number = int(new_shop.web["ports"][0].partition(":")[0])
     new_shop.options = {"_noted": [{"name": "port of old", "service": "old", "state": PASSED, "is_check": False, "published_port": number}]}

@@ -34,8 +34,10 @@ swarm_services:
     # Traefik does not repeat a failed order. Without a certificate, its node does not take the floating address,
     # and Docker replaces the task after start_period.
     healthcheck:
-      <<: *timing
+      interval: 30s
+      timeout: 20s
       start_period: 15m
+      start_interval: 3s
       test: [CMD-SHELL, "grep -qF '\"{{ public_name }}\"' /acme/acme.json && wget -q -O /dev/null http://127.0.0.1:8080/ping"]
     on_failure: rollback
 

@@ -115,7 +115,7 @@ def info_options() -> dict[str, Any]:
         "gather": {
             "type": "list",
             "elements": "str",
-            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA, PORTS, RELEASES, OWNERS],
+            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA, OWNERS, PORTS, RELEASES],
             "default": [],
         },
         "reference_clock": {"type": "float"},

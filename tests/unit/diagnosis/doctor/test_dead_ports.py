@@ -25,8 +25,12 @@ def test_a_dead_port_is_one_finding_with_its_cause(run_module, network, cause):
     engine = FakeEngine()
     engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
     run_module("networks", engine, {"networks": [{"name": "back", "internal": True}]})
-    port = {"published_port": 8003, "target_port": 8080, "mode": "host"}
-    run_module("services", engine, {"services": [{"name": "web", "image": "app", "networks": [{"name": network}], "publish": [port]}]})
+    port = {"PublishedPort": 8003, "TargetPort": 8080, "Protocol": "tcp", "PublishMode": "host"}
+    run_module("services", engine, {"services": [{"name": "web", "image": "app", "networks": [{"name": network}]}]})
+    # the module would refuse this port
+    (service,) = engine.get("/services")
+    spec = {**service["Spec"], "EndpointSpec": {"Ports": [port]}}
+    engine.do(Call("POST", f"/services/{service['ID']}/update", query={"version": service["Version"]["Index"]}, body=spec))
     (shown,) = read_swarm(engine, 0)["services"]
     hosts = recorded()
     web = next(each for each in hosts["node1"]["swarm"]["services"] if each["name"] == "web")

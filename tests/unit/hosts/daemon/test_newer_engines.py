@@ -93,7 +93,8 @@ def test_site_also_checks_the_ports_that_it_adds():
         ({"state": "absent"}, ""),
         ({"publish": ["26:25"]}, ""),
         ({"publish": ["127.0.0.1:25:25"]}, "container relay"),
-        ({}, "container relay"),
+        ({}, ""),
+        ({"exact": False}, "container relay"),
     ],
 )
 def test_a_service_can_take_the_port_of_a_container_in_one_run(entry, user):

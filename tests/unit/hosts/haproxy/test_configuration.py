@@ -12,7 +12,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn
-from jinja2.nativetypes import NativeEnvironment
+from fakes.edge import with_defaults
 
 ROLE = Path(__file__).resolve().parents[4] / "roles" / "edge"
 NODE = {"id": "n1", "hostname": "node1", "address": "fd00::1", "state": "ready", "availability": "active"}
@@ -25,11 +25,9 @@ def service(name: str, **labels: str) -> dict[str, Any]:
 
 def planned(*services: dict[str, Any], host: Any = None, own: Any = None, **variables: Any) -> dict[str, Any]:
     """The plan with the variables that the role passes."""
-    known = {**yaml.safe_load((ROLE / "defaults" / "main.yml").read_text()), **variables}
-    if isinstance(known["edge_redirect_to_https"], str):
-        known["edge_redirect_to_https"] = NativeEnvironment().from_string(known["edge_redirect_to_https"]).render(known)
+    known = with_defaults(**{name.removeprefix("edge_"): value for name, value in variables.items()})
     passed = {
-        name: known[text.strip("{ }")]
+        name: known[text.strip("{ }").removeprefix("edge_")]
         for name, text in yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__edge_variables"].items()
     }
     return plan_host(passed, {"nodes": [NODE], "services": services, "tasks": []}, own or {}, host or {})

@@ -8,7 +8,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats import KEY
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.edge_labels import PREFIX
@@ -16,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.tasks import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import RECORD
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.tasks import combine_test_results
+from fakes.edge import with_defaults
 from fakes.site import report, run_of
 
 CHECKOUT = Path(__file__).resolve().parents[4]
@@ -72,11 +72,9 @@ def test_readdress_names_the_node_with_a_label_of_a_later_version():
 
 
 def edge_plan(nodes, addresses):
-    defaults = yaml.safe_load((CHECKOUT / "roles/edge/defaults/main.yml").read_text())
-    variables = {name.removeprefix("edge_"): value for name, value in defaults.items()}
     ports = [{"protocol": "tcp", "target_port": 80, "published_port": 8000, "mode": "ingress"}]
     swarm = {"nodes": nodes, "services": [{"name": "web", "ports": ports, "labels": {f"{PREFIX}host": "example.org"}}], "tasks": []}
-    return plan_haproxy(limited_run(nodes, __edge_variables={**variables, "addresses": addresses}, edge_swarm=swarm))
+    return plan_haproxy(limited_run(nodes, __edge_variables=with_defaults(addresses=addresses), edge_swarm=swarm))
 
 
 @pytest.mark.parametrize("key", ["w2", "ip-2"])

@@ -106,6 +106,7 @@ def test_the_plan_can_be_written_as_json() -> None:
         "outcome": "not_applied",
         "changes": [{"role": "cluster", "where": ["n1"], "action": "init", "description": "create a swarm"}],
         "problems": ["n2: too old"],
+        "faults": [],
         "warnings": [],
         "roles": ["cluster"],
         "unplanned": [],
