@@ -225,7 +225,7 @@ def test_module_waits_for_an_update_in_progress_unless_it_can_replace_it(service
         return run_module("services", service.engine, {"services": [{"name": NAME, **options}], "wait": False, "wait_timeout": 180, **more})
 
     if not isinstance(service, Real):
-        service.engine.delays.update = 12
+        service.engine.delays.update = 24
     base = {"image": IMAGE, "replicas": 1, "stop_grace_period": "1s", "update_config": {"monitor": "5s"}}
     assert not run(base)["failed"]
     service.until(lambda: service.service(NAME)["ServiceStatus"], lambda status: status["RunningTasks"] == 1)

@@ -28,7 +28,6 @@ VERSIONS: Mapping[str, int] = {
     "hold": 1,
     "job-run": 1,
     "job-timer": 1,
-    "keys": 1,
     "move": 2,
     "note": 1,
     "reboot": 1,
