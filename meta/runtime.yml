@@ -9,17 +9,16 @@ action_groups:
     - _drain_impact
     - _engine_documents
     - _exec
-    - _gossip
     - _ingress_bypass
     - _job_timers
     - _lock
     - _maintenance_host
     - _maintenance_swarm
-    - _network_test
     - _node_addresses
     - _rebalance
     - _status
-    - _wait_for_tasks
+    - _traffic
+    - _wait
     - attachments
     - backup
     - cluster
@@ -88,13 +87,11 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     volumes:
       action_plugin: meshwork.swarm.run
-    _network_test:
+    _traffic:
       action_plugin: meshwork.swarm.read
     _unrepaired:
       action_plugin: meshwork.swarm.read
     _udp_flows:
-      action_plugin: meshwork.swarm.read
-    _paths:
       action_plugin: meshwork.swarm.read
     _drain_impact:
       action_plugin: meshwork.swarm.read

@@ -14,7 +14,7 @@ description:
   - Plans what the roles of the playbook C(site) would change on a host, and changes nothing. On the manager of the run, it also plans the
     changes of the swarm.
   - The action plugin of this module takes the options from the roles. So tasks do not set any.
-  - M(meshwork.swarm._site_plan) combines the plans of all hosts.
+  - The action plugin C(_site_plan) combines the plans of all hosts.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:

@@ -22,7 +22,7 @@ def all_evidence(variables: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
 
 
 def host_evidence(result: Mapping[str, Any], counted: Mapping[str, Any], address: str = "") -> Mapping[str, Any]:
-    """Return the evidence of one host, from the results of the modules `evidence` and `_count_packets`."""
+    """Return the evidence of one host, from the results of the modules `_evidence` and `_traffic`."""
     found: Mapping[str, Any] = result.get("evidence") or {}
     if "details" in found:
         # the packets are counted right before the details are read

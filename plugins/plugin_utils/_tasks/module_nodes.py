@@ -50,8 +50,8 @@ def promotion_problems(action: Any, variables: Json) -> list[str]:
     if not workers:
         return []
     paths = [{"peer": node["address"], "port": port} for node in workers for port in (MANAGEMENT, GOSSIP_TCP)]
-    options = {"address": report["membership"]["node_addr"], "paths": paths}
-    closed = action._execute_module(f"{COLLECTION}_paths", options, task_vars=variables).get("closed", ())
+    options = {"step": "paths", "address": report["membership"]["node_addr"], "paths": paths}
+    closed = action._execute_module(f"{COLLECTION}_traffic", options, task_vars=variables).get("closed", ())
     return [
         f"node {node['hostname']}: the promotion needs {MANAGEMENT} on {node['address']}, which a firewall blocks. "
         "Run the module firewall with `role: manager` there first, or open the port for all nodes in your own firewall."

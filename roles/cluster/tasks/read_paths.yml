@@ -9,7 +9,8 @@
   run_once: true
 
 - name: Test these ports
-  meshwork.swarm._paths:
+  meshwork.swarm._traffic:
+    step: paths
     address: "{{ cluster_request.address }}"
     paths: "{{ cluster_request.paths }}"
   loop: "{{ __cluster_paths.requests[inventory_hostname] | default([]) }}"

@@ -4,7 +4,8 @@
 
 ---
 - name: Count the packets between nodes that do not reach each other
-  meshwork.swarm._count_packets:
+  meshwork.swarm._traffic:
+    step: count
     plan: "{{ doctor_diagnosis._count[inventory_hostname] }}"
   register: __doctor_counted
   when: inventory_hostname in doctor_diagnosis._count | default({})

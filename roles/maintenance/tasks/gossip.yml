@@ -8,7 +8,8 @@
   delegate_to: "{{ __maintenance_only_manager }}"
   block:
     - name: Wait until another node calls the manager
-      meshwork.swarm._gossip:
+      meshwork.swarm._wait:
+        step: gossip
       register: __maintenance_uncalled
 
     - name: Let the manager call the other nodes
@@ -20,7 +21,8 @@
       when: &uncalled __maintenance_uncalled.addresses | default([]) | length > 0
 
     - name: Test the gossip again
-      meshwork.swarm._gossip:
+      meshwork.swarm._wait:
+        step: gossip
       register: __maintenance_isolated
       when: *uncalled
 

@@ -17,7 +17,8 @@
   when: inventory_hostname in mend_plan.repairs
 
 - name: Wait until the nodes are back, and the tasks are stable
-  meshwork.swarm._wait_for_tasks:
+  meshwork.swarm._wait:
+    step: tasks
     removed: "{{ mend_plan.removed }}"
   # without a manager, the tests show the reason
   failed_when: false

@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start a temporary container on the parallel network
-  meshwork.swarm._network_test:
+  meshwork.swarm._traffic:
     _phase: run_network_test
-    stage: start
+    step: start
   register: __networks_started
 
 - name: Collect the addresses of the containers
@@ -15,16 +15,16 @@
   run_once: true
 
 - name: Ping the containers of the other nodes
-  meshwork.swarm._network_test:
+  meshwork.swarm._traffic:
     _phase: run_network_test
-    stage: ping
+    step: ping
     addresses: "{{ __networks_containers.addresses }}"
   register: __networks_pinged
 
 - name: Remove the temporary container
-  meshwork.swarm._network_test:
+  meshwork.swarm._traffic:
     _phase: run_network_test
-    stage: remove
+    step: remove
 
 - name: Compare the answers
   meshwork.swarm._decide:
@@ -37,9 +37,9 @@
   run_once: true
   block:
     - name: Remove the parallel network
-      meshwork.swarm._network_test:
+      meshwork.swarm._traffic:
         _phase: discard_parallel_network
-        stage: discard
+        step: discard
       delegate_to: "{{ networks_manager }}"
   always:
     - name: Report the lost packets

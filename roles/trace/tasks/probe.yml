@@ -12,19 +12,22 @@
   run_once: true
 
 - name: Count the packets before the test
-  meshwork.swarm._trace_probe:
+  meshwork.swarm._traffic:
+    step: trace
     counters: "{{ trace_plan.probe[inventory_hostname].counters }}"
   register: trace_before
   when: inventory_hostname in trace_plan.probe
 
 - name: Open the test connections
-  meshwork.swarm._trace_probe:
+  meshwork.swarm._traffic:
+    step: trace
     requests: "{{ trace_plan.probe[inventory_hostname].requests }}"
   register: trace_answers
   when: trace_plan.probe[inventory_hostname].requests | default([]) | length > 0
 
 - name: Count the packets after the test
-  meshwork.swarm._trace_probe:
+  meshwork.swarm._traffic:
+    step: trace
     counters: "{{ trace_plan.probe[inventory_hostname].counters }}"
   register: trace_after
   when: inventory_hostname in trace_plan.probe

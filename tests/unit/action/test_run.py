@@ -81,7 +81,7 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     changing = {name for name, text in texts.items() if "run_reading(" not in text or " run(module, " in text}
     # parallel deploys run it, so it has a lock of its own
     changing.remove("_edge_reload")
-    assert routed | own == changing
+    assert routed | (own & set(texts)) == changing
 
 
 def test_every_module_that_names_nodes_gets_the_inventory() -> None:
@@ -90,12 +90,9 @@ def test_every_module_that_names_nodes_gets_the_inventory() -> None:
     modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
     without_names = {
-        "_count_packets",
         "_engine_documents",
-        "_gossip",
         "_maintenance_host",
         "_node_state",
-        "_wait_for_tasks",
-        "_trace_probe",
+        "_wait",
     }
     assert modules - actions - set(routing) == without_names

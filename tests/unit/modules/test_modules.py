@@ -40,18 +40,10 @@ UTILITIES = "ansible_collections.meshwork.swarm.plugins.module_utils."
 ALL = sorted(path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py"))
 EACH = pytest.mark.parametrize("name", ALL)
 ON_CONTROLLER = (
-    "_adopt",
-    "_archive",
     "_decide",
-    "_edge_routes",
-    "_report",
     "_show",
-    "_validate",
     "_diagnosis",
-    "_preflight",
-    "_site_plan",
     "stacks",
-    "_trace",
 )
 """Modules whose action plugin does all the work."""
 EACH_ON_HOSTS = pytest.mark.parametrize("name", [name for name in ALL if name not in ON_CONTROLLER])
@@ -234,18 +226,17 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_answers",
         "_engine_documents",
         "_exec",
-        "_gossip",
         "_config_users",
         "_job_timers",
         "_lock",
-        "_network_test",
+        "_traffic",
         "_ingress_bypass",
         "_maintenance_host",
         "_maintenance_swarm",
         "_node_addresses",
         "_rebalance",
         "_status",
-        "_wait_for_tasks",
+        "_wait",
         "_evidence",
         "restore",
         "stacks",

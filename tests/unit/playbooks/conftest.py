@@ -25,11 +25,11 @@ STUBBED = ("_images", "stacks")
 READING = (
     "_answers",
     "_drain_impact",
-    "_gossip",
+    "_wait",
     "_maintenance_host",
     "_maintenance_swarm",
     "_node_state",
-    "_paths",
+    "_traffic",
     "_status",
     "cluster_info",
     "_host_plan",

@@ -40,7 +40,7 @@ def test_a_recovery_removes_the_named_node(play: Play) -> None:
 )
 def test_the_only_manager_calls_the_nodes_that_have_forgotten_it(play: Play, playbook: str, variables: dict[str, object]) -> None:
     rebooted = {"work": "reboot", "action": "", "engine_version": "", "restart_containerd": False}
-    hosts = {"m1": Node("manager", results={"_gossip": {"addresses": ["10.97.0.12"]}, "_upgrade": rebooted}), "w1": Node()}
+    hosts = {"m1": Node("manager", results={"_wait": {"addresses": ["10.97.0.12"]}, "_upgrade": rebooted}), "w1": Node()}
     done = play(playbook, hosts, **variables)
     assert done.of("_repair")["m1"]["repairs"][0]["commands"] == [["join-gossip", "10.97.0.12"]], done.output
     assert done.returncode != 0 and "m1: this manager is outside of the gossip" in done.text

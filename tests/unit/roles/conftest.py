@@ -118,7 +118,7 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
         logged = LOGGED_BY_MODULE.get(name, ())
         text = MODULE.format(log=str(log), name=name[13:], answer=json.dumps({**MAINTENANCE, **answer}), fails=False, logged=logged)
         (modules / f"{name}.py").write_text(text)
-    (modules / "_gossip.py").write_text(MODULE.format(log=os.devnull, name="", answer='{"addresses": []}', fails=False, logged=()))
+    (modules / "_wait.py").write_text(MODULE.format(log=os.devnull, name="", answer='{"addresses": []}', fails=False, logged=()))
     impact = json.dumps({"downtimes": [], "problems": answer.get("refusals", [])})
     (modules / "_drain_impact.py").write_text(MODULE.format(log=os.devnull, name="", answer=impact, fails=False, logged=()))
     results = json.dumps({"check_results": {"answers": [], "remote_checks": [], "fingerprints": {}, "warnings": []}})

@@ -25,7 +25,6 @@ def stable_tasks(tmp_path: Path) -> None:
     """The wait for the tasks ends at once."""
     modules = tmp_path / "ansible_collections" / "meshwork" / "swarm" / "plugins" / "modules"
     modules.mkdir(parents=True, exist_ok=True)
-    (modules / "_wait_for_tasks.py").write_text('#!/usr/bin/python\n# WANT_JSON\nprint("{}")\n')
 
 
 def answers(identity: str, may_interrupt: bool = True) -> dict[str, Any]:

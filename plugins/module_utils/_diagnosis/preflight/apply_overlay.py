@@ -33,16 +33,16 @@ GOSSIP_SECONDS, PING_SECONDS = 40.0, 5.0
 
 
 def serve_test(params: Mapping[str, Any]) -> Json:
-    """Do one stage of the test, and return the values of the module. Raises SwarmError."""
+    """Do one step of the test, and return the values of the module. Raises SwarmError."""
     engine, seconds = client.connect(params), float(params["wait_timeout"])
-    if params["stage"] == "start":
+    if params["step"] == "start":
         return _start(engine, params["network"], seconds)
-    if params["stage"] == "ping":
+    if params["step"] == "ping":
         try:
             return _ping(engine, params["addresses"])
         except (SwarmError, OSError) as error:
             return {"error": str(error)}
-    if params["stage"] == "remove":
+    if params["step"] == "remove":
         _remove(engine)
     else:
         _discard(engine, params["network"], seconds)
@@ -105,14 +105,3 @@ def _discard(engine: client.Engine, network: str, seconds: float) -> None:
 
     if not look_until(removed, bool, seconds):
         apply_call(engine, step)
-
-
-def options() -> Json:
-    """Return the argument spec."""
-    return {
-        **client.argument_spec(),
-        "stage": {"type": "str", "required": True, "choices": ["start", "ping", "remove", "discard"]},
-        "network": {"type": "str", "required": True},
-        "addresses": {"type": "list", "elements": "str", "default": []},
-        "wait_timeout": {"type": "int", "default": 120},
-    }

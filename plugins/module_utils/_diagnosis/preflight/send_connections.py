@@ -64,12 +64,6 @@ def _has_icmp_error(probe: socket.socket) -> bool:
     return True
 
 
-def options() -> Json:
-    """Return the argument spec."""
-    path = {name: {"type": "str", "required": True} for name in ("peer", "port")}
-    return {"address": {"type": "str", "required": True}, "paths": {"type": "list", "elements": "dict", "required": True, "options": path}}
-
-
 def drops_esp(params: Mapping[str, Any], host: Host) -> bool:
     """Ask for the `_untested` addresses of the module preflight_host, whose nodes send no test packet."""
     own = next(peer for peer in read_peers(params["peers"]) if peer.name == params["own"])

@@ -33,7 +33,7 @@ class Where:
 
 
 def plan_counts(cluster: Cluster, cases: Sequence[Case]) -> dict[str, dict[str, Any]]:
-    """Return the option `plan` of the module `_count_packets`, for the hosts of the first losses."""
+    """Return the option `plan` of the module `_traffic`, for the hosts of the first losses."""
     names = list(dict.fromkeys(name for case in cases if case.peers for name in (case.finding.host, *case.peers)))
     hosts = [host for host in map(cluster.by_name.__getitem__, names) if ":" not in host.address + host.vtep][:MAX_HOSTS]
     return {host.name: _plan(cluster, host, [other for other in hosts if other is not host]) for host in hosts if len(hosts) > 1}

@@ -113,7 +113,7 @@ def needed_paths(run: Run, hosts: Hosts) -> list[Path]:
 
 @decision(before_plan=True)
 def list_needed_paths(run: Run) -> Json:
-    """Return by subject the runs of the module `_paths`. So the tests of several new hosts run in parallel."""
+    """Return by subject the runs of the module `_traffic`. So the tests of several new hosts run in parallel."""
     nodes = _addresses(run, run.hosts)
     by_subject: dict[str, dict[str, Json]] = {}
     for path in needed_paths(run, run.hosts):

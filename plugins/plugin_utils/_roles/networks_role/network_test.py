@@ -37,7 +37,7 @@ def _takes_part(run: Run, host: str) -> bool:
 
 @module_task()
 def discard_parallel_network(run: Run) -> Json:
-    """Return the options that all stages of the module `_network_test` have."""
+    """Return the options that all steps of the module `_traffic` have."""
     return {"network": run.result(NETWORKS_RESULT)["_test"]["network"], **run.own.options("networks", "wait_timeout")}
 
 
