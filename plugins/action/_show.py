@@ -21,6 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
     has_later_report,
     leave_out,
     readable,
+    recall,
     show_result,
     take,
 )
@@ -54,12 +55,14 @@ class ActionModule(ActionBase):
         following = _lines(options.get("next"))
         if lines:
             Display().display("\n".join(lines))
+        # a phase of site can have a result of its own
+        is_last = (options.get("faults") and not has_later_report(task_vars or {})) or (done and SITE_PHASE.name not in (task_vars or {}))
+        if is_last and recall(FAULTS):
+            following = ["Correct the faults below, and run again."]
         if done:
             show_result(done, omitted, following)
         else:
             leave_out(omitted)
-        # a phase of site can have a result of its own
-        is_last = (options.get("faults") and not has_later_report(task_vars or {})) or (done and SITE_PHASE.name not in (task_vars or {}))
         if is_last and (faults := take(FAULTS)):
             return refusal(self, faults)
         return {"changed": False, "msg": [*lines, *done, *omitted, *following], "_ansible_verbose_override": True}

@@ -98,6 +98,10 @@ def plan_each(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], M
         plan, after = _plan(module, module_of(module), options, engine)
         if pruned:
             plan["pruned"] = pruned[module]
+            if module == "services" and pruned[module]:
+                from .read_stacks import removable_last
+
+                plan["removed_last"] = removable_last(engine, pruned[module])
         if module in NEWEST:
             objects = {content["name"]: content["object"] for content in plan["results"].get(module, ())}
             newest.setdefault(f"newest_{module}", {}).update(objects)

@@ -10,12 +10,13 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from .._base.core.item import STACK_LABEL
-from .._base.core.table import Document, Json
+from .._base.core.table import Document, Json, dig
 from .._base.engine.client import Engine
 from .._base.engine.releases import is_record
 from .._services.rollout.old_objects import needed_for_rollback
 from .._services.rollout.whole import BY_PROFILE
 from .._services.secrets.model import NAME_LABEL
+from .._services.spec.local_data import mounts_of
 
 
 def read_unlisted(
@@ -30,7 +31,7 @@ def read_unlisted(
 
     The services of the stacks change before their other objects are removed, and then no longer use them.
     The stacks in `keep_previous` also keep what a rollback of their services needs. Those in `unasked` have no `prune`, so the planner
-    judges each removal. Each of them has the services that only a profile leaves out.
+    judges each removal. Each of them has its `definer`, and the `inactive` services, which only a profile leaves out.
     """
     objects = list(_objects(engine, module, stacks))
     names = {name: stack for name, stack, _identity in objects}
@@ -47,7 +48,22 @@ def read_unlisted(
 
 def _absent_service(name: str, stack: str, unasked: Document) -> Json:
     entry = {"name": name, "state": "absent", "stack": stack}
-    return {**entry, "_unasked": BY_PROFILE if name in unasked[stack] else "files"} if stack in unasked else entry
+    if stack not in unasked:
+        return entry
+    return {**entry, "_unasked": BY_PROFILE if name in unasked[stack]["inactive"] else unasked[stack]["definer"]}
+
+
+def removable_last(engine: Engine, pruned: Collection[Json]) -> list[str]:
+    """Return the services among these that have no port, mount or alias which another service can need."""
+    names = {entry["name"] for entry in pruned if entry.get("_unasked")}
+    removable = []
+    for service in engine.get("/services") if names else ():
+        spec = service["Spec"]
+        aliases = [alias for network in dig(spec, ("TaskTemplate", "Networks")) or () for alias in network.get("Aliases") or ()]
+        has_aliases = any(not spec["Name"].endswith(f"_{alias}") for alias in aliases)
+        if spec["Name"] in names and not (dig(spec, ("EndpointSpec", "Ports")) or mounts_of(spec) or has_aliases):
+            removable.append(spec["Name"])
+    return removable
 
 
 def _objects(engine: Engine, kind: str, stacks: Collection[str]) -> Iterator[tuple[str, str, str]]:

@@ -79,7 +79,7 @@ def module_runs(stacks: Sequence[Stack], entries: Sequence[Json], plans: Mapping
             # a wave does not see the services of the others, with which it can share a volume
             if plans[entry["name"]].get("_pins"):
                 options["_pins"] = plans[entry["name"]]["_pins"]
-            yield from (("services", {**options, "services": wave}) for wave in _waves(stacks, plans[entry["name"]].get("pruned") or ()))
+            yield from (("services", {**options, "services": wave}) for wave in _waves(stacks, plans[entry["name"]]))
             yield from old_objects(stacks, plans)
         elif "prune" in entry:
             yield entry["module"], {entry["module"]: plans[entry["name"]]["pruned"]}
@@ -87,14 +87,20 @@ def module_runs(stacks: Sequence[Stack], entries: Sequence[Json], plans: Mapping
             yield entry["module"], entry["options"]
 
 
-def _waves(stacks: Sequence[Stack], pruned: Sequence[Json]) -> Iterator[list[Json]]:
-    """Yield the services of each wave. The first one also removes services, since others can need their ports."""
+def _waves(stacks: Sequence[Stack], plan: Mapping[str, Any]) -> Iterator[list[Json]]:
+    """Yield the services of each wave. The first one also removes services, since others can need their ports.
+
+    No rollback brings a removed service back, so the others of a stack without `prune` go only after all waves have passed.
+    """
+    last = [entry for entry in plan.get("pruned") or () if entry["name"] in plan.get("removed_last", ())]
+    pruned = [entry for entry in plan.get("pruned") or () if entry not in last]
     services = {service["name"]: service for stack in stacks for service in stack.services}
     waves = itertools.zip_longest(*(stack.waves for stack in stacks), fillvalue=())
     named = [[services[name] for wave in group for name in wave] for group in waves]
     first, *later = named or [[]]
     yield [*pruned, *first]
     yield from later
+    yield last
 
 
 def old_objects(stacks: Sequence[Stack], plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:

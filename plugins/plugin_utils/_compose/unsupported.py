@@ -34,6 +34,8 @@ DANGEROUS = {
     "use_api_socket": "the containers would have no access to the Docker API",
 }
 """Options that are dangerous to ignore, with what would happen."""
+OF_SWARM = {"ipc": "private", "cgroup": "private", "runtime": "runc"}
+"""The values that a task has anyway."""
 DANGEROUS_VALUES = {
     "network_mode": "the containers would be on another network",
     "security_opt": "the containers would be less isolated",
@@ -64,7 +66,7 @@ def find_unsupported(project: Project, jobs: Collection[str]) -> Iterator[Messag
 
 def _dangerous_options(service: Mapping[str, Any], job: bool) -> Iterator[tuple[str, str]]:
     """Yield the dangerous options of a service, each with its value if that helps to find it."""
-    yield from ((option, "") for option in DANGEROUS if service.get(option))
+    yield from ((option, "") for option in DANGEROUS if service.get(option) and service[option] != OF_SWARM.get(option))
     deploy = service.get("deploy") or {}
     if service.get("restart") == "no" and not (job or deploy.get("mode") in JOBS or deploy.get("restart_policy")):
         yield "restart", "no"

@@ -89,6 +89,10 @@ class OwnPlay:
     limit: Collection[str] | None = None
     runs_role: Callable[[str], bool] = lambda _host: True
     """Returns whether the conditions of the role are true for a host of another batch."""
+    inventory_of: Callable[[str], Mapping[str, Any]] = lambda _host: {}
+    """Returns the variables of a host without those of plays and tasks."""
+    name: Callable[[], str] = lambda: "play"
+    """Returns the names of the play, and of the user's roles and tasks that lead to the call."""
 
     def allows(self, host: str) -> bool:
         """Return whether the run may change a host."""

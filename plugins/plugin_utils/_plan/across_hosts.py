@@ -35,6 +35,8 @@ from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.tasks import judge_local_networks, uses_local_networks
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
 from .._roles.preflight_role.tasks import REGISTERED, collect_preflight_messages
+from .._roles.stacks_role.renamed import renamed_stacks
+from .._roles.volumes_role.folders import empty_folders
 from .._roles.volumes_role.tasks import loose_databases
 from .combined import SitePlan, plan_site
 from .host_results import host_results
@@ -57,6 +59,7 @@ def whole_plan(run: Run) -> SitePlan:
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
         faults += found.get("faults", ())
+    problems += [*empty_folders(run, plans), *renamed_stacks(run, plans)]
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
         compared = judge_local_networks(run, LIVE_MANAGER_INFO)
@@ -70,9 +73,19 @@ def whole_plan(run: Run) -> SitePlan:
         problems += restarts["problems"]
         warnings += restarts["warnings"]
     warnings += preflight_warnings
+    _judge_backups_later(plans, manager)
     plan = plan_site(plans, _other_phases(run), problems, warnings, faults)
     assumed = not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active)
     return replace(plan, assumed=assumed)
+
+
+def _judge_backups_later(plans: Plans, manager: str) -> None:
+    """Leave the faults of the backups to their module if the run first changes services, since that can mend them."""
+    if not any(plan["steps"] for plan in plans.get(manager, {}).values() if plan.get("phase") in ("services", "stacks")):
+        return
+    for own in plans.values():
+        if own.get("volume_backups", {}).get("faults"):
+            own["volume_backups"] = {**own["volume_backups"], "faults": [], "pending": ["test the backups again after the deploy"]}
 
 
 def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]]) -> list[str]:

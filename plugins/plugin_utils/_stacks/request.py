@@ -34,12 +34,14 @@ from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept
 from .waves import as_one_release, periodic_jobs_last, waits_last, with_replaced_secret
 
+DEFINER = "_definer"
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
 FOR_SERVICES = (
     "_backups",
     "_listeners",
     "_volume_nodes",
+    "_shared_volumes",
     "_checks",
     "_skip_checks",
     "_requires_answer",
@@ -77,6 +79,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
         try:
             entry = _validated({name: value for name, value in given.items() if name != LAST_DEPLOY})
             entry[LAST_DEPLOY] = given.get(LAST_DEPLOY)
+            entry[DEFINER] = _definer(entry, ServicesContext.of(options).definer)
             stack = _load(entry, options.get("image_references") or {}, tally, sources)
         except SwarmError as error:
             problems += [*messages_of(error), *tally.unset]
@@ -86,14 +89,20 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
         if entry.get("prune") or entry.get("state") == "absent":
             pruned.append(stack.name)
         elif entry.get("prune") is None:
-            unasked[stack.name] = [*stack.inactive]
+            unasked[stack.name] = {"inactive": [*stack.inactive], "definer": entry[DEFINER]}
     entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
     with_common = tuple(_with_common_options(_with_unasked(entry, unasked), options) for entry in entries)
     return StackRequest(tuple(stacks), with_common, tuple(problems))
 
 
-def _with_unasked(entry: Json, unasked: Mapping[str, Sequence[str]]) -> Json:
-    """Return an entry of the plan in which the stacks without `prune` remove services, too. Each has those of its inactive profiles."""
+def _definer(entry: Mapping[str, Any], call: str) -> str:
+    """Name the definition of a stack. Another first file, or another play, can have only a part of it."""
+    first = os.path.basename(next(iter(entry.get("files") or ()), ""))
+    return " / ".join(filter(None, (f"{STACK} {first}", call)))
+
+
+def _with_unasked(entry: Json, unasked: Mapping[str, Json]) -> Json:
+    """Return an entry of the plan in which the stacks without `prune` remove services, too."""
     if entry["module"] == "services" and unasked:
         return {**entry, "prune": [*entry["prune"], *unasked], "unasked": unasked}
     return entry
@@ -174,9 +183,9 @@ def _load_files(
     references = {normalized(image): reference for image, reference in image_references.items()}
     references.update(image_references)
     shared = {"team": entry["team"]} if entry.get("team") else {}
-    # only a stack without `prune` must remember which services its files have had
-    if entry.get("prune") is None:
-        shared["_defined_by"] = STACK
+    # `prune: true` consents to each removal, so such a stack need not remember what its files have had
+    if not entry.get("prune"):
+        shared["_defined_by"] = entry[DEFINER]
     stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
     if not entry["keep_previous"]:
         secrets = _with_option(stack.secrets, entry, "keep_previous")

@@ -68,6 +68,7 @@ def as_one_release(runs: Sequence[tuple[str, Json]], stacks: Sequence[Stack], pl
     waves = [options for module, options in joined if module == "services"]
     changed = changed_services(plan)
     stack_of = {service["name"]: stack.name for stack in stacks for service in stack.services}
+    stack_of.update({service["name"]: service["stack"] for service in plan.get("pruned") or ()})
     for number, wave in enumerate(waves[:-1], 1):
         later = [service["name"] for other in waves[number:] for service in other["services"]]
         wave["_continued"] = sorted({stack_of[name] for name in changed.intersection(later)})

@@ -100,9 +100,11 @@ def _left_out_by_limit(name: str, variables: Mapping[str, Any], loader: Any, hos
 def _left_out_by_tags(name: str, loader: Any) -> str:
     """The plan of `site` judges its own tags. Those of an import inside of another import are not known."""
     imports = [play for play in command_plays(loader) if our_playbook(play) == name]
+    chosen, skipped = context.CLIARGS.get("tags") or ("all",), context.CLIARGS.get("skip_tags") or ()
+    if name in ("site", "validate") and "always" in skipped:
+        return f"--skip-tags always skips all tasks of the playbook {name}. Run it without this tag."
     if name in ("site", "validate") or not imports:
         return ""
-    chosen, skipped = context.CLIARGS.get("tags") or ("all",), context.CLIARGS.get("skip_tags") or ()
     for play in imports:
         given = play.get("tags") or []
         tags = set(given if isinstance(given, list) else map(str.strip, str(given).split(","))) | {name}.intersection(TAGGED)

@@ -13,6 +13,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.template import Templar
+from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
 from .._model.call_variables import hidden_entries
@@ -21,9 +22,9 @@ from .._model.tasks import ModuleTask
 from .._model.without_effect import variables_without_effect
 from .._plan.phases import PHASES
 from .._results.common import LIVE_MANAGER_HOSTS
-from .._roles.exclusive import exclusive_problems
+from .._roles.exclusive import ROLES, exclusive_problems, prune_follows
 from .._roles.prune_role.calls import record_role
-from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, inventory_variables, role_of
 from .._runtime.output import in_our_playbook, our_roles
 from .loaded_limits import loaded_limit_problems
 from .unknown_names import name_problems
@@ -58,7 +59,20 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     runs_role = cache(partial(meets_conditions, task, variables=variables))
     # a role behaves the same if the role prune calls it
     role = next((role for role in reversed(roles) if role not in (PRUNE, "live_manager")), roles[-1]) if PRUNE in roles else roles[-1]
-    return OwnPlay(role, variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
+    hosts, skipping = variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables))
+    inventory_of, name = cache(partial(inventory_variables, task)), partial(_name_of_call, task, variables)
+    return OwnPlay(role, hosts, skipping, limit, runs_role, inventory_of, name)
+
+
+def _name_of_call(task: Any, variables: Mapping[str, Any]) -> str:
+    """Name a call so that the next run of the same playbook finds the same name, and other calls rarely do."""
+    names = [role for role in variables.get("ansible_parent_role_names", ()) if not role.startswith(COLLECTION)]
+    include = task.get_first_parent_include()
+    while include is not None:
+        if not role_of(include).startswith(COLLECTION):
+            names.append(include.name)
+        include = include.get_first_parent_include()
+    return " / ".join(filter(None, [f"play {variables.get('ansible_play_name', '')}", *reversed(names)]))
 
 
 def play_warnings(run: Run, declared: ModuleTask[Any]) -> list[str]:
@@ -76,6 +90,8 @@ def begin_call(task: Any, run: Run, manager: str) -> list[str]:
         return []
     role = run.own_play.role
     record_role(run, role, manager)
+    if role in ROLES and prune_follows(run) and run.own.value(f"{role}_exclusive"):
+        Display().display(f"The {role} without an entry stay until the role meshwork.swarm.prune runs.")
     problems = loaded_limit_problems(task, run, manager)
     for host in run.active if role == "attachments" else [manager]:
         problems += exclusive_problems(replace(run, host=host), role)

@@ -271,7 +271,7 @@ def _for_output(action: Any, run: Run, result: Json) -> Json:
         return result
     if isinstance(result.get("msg"), str):
         result["msg"] = with_variables(result["msg"], run.own.source)
-    if not run.in_site:
+    if not run.in_site and (result.get("changed") or not run.own_play):
         return result
     # the message is what the user needs, not our task or all objects of the module
     without_origin(action._task)

@@ -18,6 +18,7 @@ from ...module_utils._services.rollout.model import Services
 from .._inventory.source import located
 from .._inventory.templates import UNKNOWN
 from .._model.run import Run
+from .._roles.services_role.options import shared_volumes
 from .._roles.services_role.ports import listeners_option
 from .entries import Entry, with_place
 from .existing import changes_existing
@@ -39,7 +40,7 @@ def check_on_nodes(run: Run, services: Sequence[Entry], networks: Sequence[Entry
             report.skip(located(entry.place("placement"), f"service {entry.name}: only the nodes know whether they suit its placement."))
         elif entry.lost.isdisjoint(("placement", "mode")):
             entries.append(entry)
-    options = {**listeners_option(run), "services": [entry.options for entry in entries]}
+    options = {**listeners_option(run), **shared_volumes(run), "services": [entry.options for entry in entries]}
     known = module_messages("services", options)
     found = module_messages("services", options, Services(nodes=nodes, spaces=_spaces(networks, len(nodes))))
 

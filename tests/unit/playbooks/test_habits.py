@@ -136,6 +136,7 @@ def test_the_role_firewall_alone_leaves_firewall_state_to_another_role(play: Pla
         ("site", "--tags networks,services --limit w1", "its tags select only work of a manager. Add m1 to --limit."),
         ("reboot", "--limit m1 -e reboot_node=w1", "--limit m1: the playbook reboot has none of these hosts"),
         ("stack", "--tags stack -e stack=shop", "The tags of this run select no task of the playbook stack"),
+        ("site", "--skip-tags always", "--skip-tags always skips all tasks of the playbook site"),
         ("verify", "--skip-tags verify", "The tags of this run select no task of the playbook verify"),
     ],
 )

@@ -64,3 +64,17 @@ def test_the_entry_of_a_stack_gives_the_consent(run_module, tmp_path):
     (tmp_path / "pw.txt").write_text("two")
     assert "add shop_pw-2 to the service label" in swarm.apply(stack)
     assert swarm.apply(stack | {"service_labels": {"db": {LABEL: "shop_pw-2"}}}) == "silent"
+
+
+def test_a_password_that_moves_between_a_secret_and_a_variable_needs_consent(swarm):
+    plain = DB | {"env": {"POSTGRES_PASSWORD": "other"}}
+    swarm.create(DB)
+    assert swarm.deploy(plain).startswith("refused")
+    assert swarm.deploy(plain | {"labels": {LABEL: "2027-01-05"}}) == "silent"
+    assert swarm.deploy(DB | {"labels": {LABEL: "2027-01-05"}}).startswith("refused")
+
+
+@pytest.mark.parametrize(("user", "outcome"), [("app", "refused"), ("postgres", "silent")])
+def test_another_user_needs_consent(swarm, user, outcome):
+    swarm.create(DB)
+    assert swarm.deploy(DB | {"env": FROM_FILE | {"POSTGRES_USER": user}}).startswith(outcome)

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import copy
 import re
-from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -39,9 +38,9 @@ class Swarm(Host):
         return self.run_entries({f"swarm_{self.kind}": [entry], **variables}, check)
 
     def play(self, entry, name="release", inventory=()):
-        hostvars = SimpleNamespace(raw_get=lambda _host: {f"swarm_{self.kind}": list(inventory)})
-        variables = {f"swarm_{self.kind}": [entry], "hostvars": hostvars, "ansible_play_name": name}
-        return self.run_entries(variables, own_play=OwnPlay(self.kind))
+        variable = f"swarm_{self.kind}"
+        own_play = OwnPlay(self.kind, inventory_of=lambda _host: {variable: list(inventory)}, name=lambda: name)
+        return self.run_entries({variable: [entry]}, own_play=own_play)
 
     def task(self, entry):
         """This is also how the versions 1.x and the docker CLI leave an object."""
@@ -211,3 +210,8 @@ def test_the_step_for_a_new_service_shows_what_it_can_reach(swarm):
         "create service web: shop:1, 1 replica, endpoint mode dnsrr, mounts /etc:/hostetc:ro, "
         "secrets token, constraints node.role == manager"
     ]
+
+
+def test_an_entry_that_only_adds_needs_no_consent(swarm):
+    swarm.task({**WEB, "publish": ["8081:8080"]})
+    swarm.converge({**WEB, "publish": ["8081:8080", "8082:8080"], "mounts": ["/srv/www:/www:ro"], "networks": ["front"]})

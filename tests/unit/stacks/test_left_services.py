@@ -68,3 +68,21 @@ def test_a_service_of_the_cli_goes_once_the_files_have_had_it(shop):
     assert not shop.deploy("1")["failed"]
     del shop.services["worker"]
     assert not shop.deploy("1")["failed"] and shop.running() == {"web": "1"}
+
+
+def test_another_file_of_the_stack_removes_no_service(shop):
+    assert not shop.deploy("1")["failed"]
+    del shop.services["worker"]
+    shop._file = shop._file.with_name("web.yml")
+    assert_asks(shop, "other files or another play")
+
+
+def test_the_files_take_nothing_from_a_service_of_the_cli_without_consent(shop):
+    deploy_with_cli(shop)
+    assert shop.run_module("services", shop.engine, {"services": [{"name": "shop_worker", "stack": "shop", "env": {"A": "b"}}]})["changed"]
+    with pytest.raises(AssertionError):
+        shop.deploy("1")
+    (problem,) = shop.plans["stack_services"]["problems"]
+    assert "would remove settings from its env." in problem
+    shop.entry["prune"] = True
+    assert "A removed" in str(shop.deploy("1")["steps"])

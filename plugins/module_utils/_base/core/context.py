@@ -54,12 +54,13 @@ class ContainersContext(Context):
 
 @dataclass(frozen=True)
 class ServicesContext(Context):
-    """For the modules `services` and `stacks`. Only `stacks` has the last three fields."""
+    """For the modules `services` and `stacks`. Only `stacks` has the last four fields."""
 
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
     subnets: Values = field(default_factory=dict)  # of the networks after the earlier plans of the run
     volume_nodes: Values = field(default_factory=dict)
+    shared_volumes: Sequence[str] = ()  # those of the inventory that are no local data
     backups: Sequence[Values] = ()
     checks: Sequence[Values] = ()
     skip_checks: bool = False
@@ -76,6 +77,7 @@ class ServicesContext(Context):
     plans: Values = field(default_factory=dict)  # those that the playbook has just shown
     planned: Values = field(default_factory=dict)  # what earlier roles would create in check mode
     host_addresses: Values = field(default_factory=dict)
+    definer: str = ""  # where the entries are from
 
 
 @dataclass(frozen=True)

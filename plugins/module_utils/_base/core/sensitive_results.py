@@ -37,8 +37,19 @@ MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs"
 FOR_LATER_TASKS = frozenset(
     {
         *("ansible_facts", "results_file", "ansible_job_id"),
-        *("results", "pruned", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted", "_receipt"),
-        *("kept", "baseline", "check_results", "_release", "_unread_health", "_loose_databases", "_unmounted", "_test", "_move"),
+        *("results", "pruned", "removed_last", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted", "_receipt"),
+        *(
+            "kept",
+            "baseline",
+            "check_results",
+            "_release",
+            "_unread_health",
+            "_loose_databases",
+            "_unmounted",
+            "_has_files",
+            "_test",
+            "_move",
+        ),
     }
 )
 """What may be shown: the names, addresses and states on which later tasks act. A vault can have these, too."""

@@ -56,7 +56,8 @@ class Whole:
         # Docker sets this on a host that cannot limit the swap
         if old.values["limits.swap"] == -1:
             del defaults["limits.swap"]
-        if entry.name in self.attached:
+        # a container that was created without a network has got its others from an attachment, which can be in another play
+        if entry.name in self.attached or old.document["HostConfig"].get("NetworkMode") in ("default", "bridge"):
             del defaults["networks"]
         values = {**defaults, **entry.values}
         for option in OF_ENTRIES.keys() & entry.values:

@@ -80,6 +80,7 @@ class Homes:
     """The `new_pins` of the plan that the user has seen."""
     volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """The IDs of the nodes that have each volume, as far as the run has read them."""
+    rolls_back: bool = False
     problems: list[Problem] = field(default_factory=list)
     faults: list[Problem] = field(default_factory=list)
 
@@ -203,6 +204,9 @@ class Homes:
             return remaining[0]
         running = [node for node in self.running_on(service) if node in remaining]
         others = [node for node in remaining if node not in running]
+        if running and self.rolls_back:
+            # in an incident, the service stays with the copy that it serves
+            return running[0]
         reason = f"{', '.join(map(name_and_hostname, remaining))} each have their own copy of its data"
         fix = f"Name the copy to keep with the service label {KEEP_LABEL}={' or '.join(map(hostname, remaining))}"
         if running:

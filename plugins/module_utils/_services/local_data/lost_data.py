@@ -242,7 +242,8 @@ def _spread(change: Change) -> Iterator[Risk]:
     for data in local_data(change.after, change.storage):
         # the members of a cluster get the data from each other
         matters = not declares(change.after, CONCURRENT_LABEL, data) if data in databases else data.kind == "volume"
-        if matters and (was_single or change.replaces_tasks or data not in had):
+        # a caller without the tasks does not know either which volumes are shares
+        if matters and (was_single or (change.replaces_tasks and change.tasks) or data not in had):
             spread.append(data)
     if spread and change.tasks_after > 1 and _has_choice_of_nodes(change):
         yield Risk(

@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..spec.image_names import image_of
-from ..spec.local_data import Storage, written_data
+from ..spec.local_data import Storage, mounts_of, written_data
 from ..spec.tasks import is_running
 from .data_steps import Backup, DataFacts
 from .read_filesystems import filesystems
@@ -39,9 +39,12 @@ class DataReader:
         creates = {entry.name for entry in mounting} - {service["Spec"]["Name"] for service in services}
         relevant = [service for service in services if creates or service["Spec"]["Name"] in names]
         specs = {str(service["ID"]): service["Spec"] for service in relevant if written_data(service["Spec"])}
-        if not specs and not mounting:
+        # an entry can turn a mount into data, and the pin must then name the node of the running task
+        changing = {entry.name for entry in entries if {"labels", "mounts"} & set(entry.values)}
+        mounted = [service["ID"] for service in relevant if service["Spec"]["Name"] in changing and mounts_of(service["Spec"])]
+        if not (specs or mounting or mounted):
             return DataFacts(backups=self._backups)
-        tasks = read_tasks(specs)
+        tasks = read_tasks({*specs, *mounted})
         requested = {identity: spec for identity, spec in specs.items() if spec["Name"] in names}
         with_data = creates | {spec["Name"] for spec in requested.values()}
         references = {entry.values.get("image", "") for entry in entries if entry.name in with_data}

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..._base.core.table import dig
+from ..._base.core.table import Document, dig
 from ..spec.local_data import (
     CONCURRENT_LABEL,
     SHARED_LABEL,
@@ -18,7 +18,8 @@ from ..spec.local_data import (
     written_data,
 )
 from ..spec.model import is_job
-from .data_change import Change, is_global, one_task_per_node, requested_tasks, suitable_nodes
+from ..spec.suspended_ports import mesh_ports
+from .data_change import Change, is_global, one_task_per_node, publishes_host_port, requested_tasks, suitable_nodes
 from .risks import DATA, SOURCE, Risk
 
 _ALLOW_WRITERS = f"If the program allows several writers, add the service label {CONCURRENT_LABEL}={SOURCE}"
@@ -68,6 +69,12 @@ def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
             [data],
             certain=True,
         )
+    elif not change.tasks_before and change.tasks_after > 1 and change.new.runs_server and _is_balanced(change.after):
+        yield Risk(
+            f"each node gets its own database in {DATA}, and Docker sends each connection to any of them",
+            f"Run one replica. If the servers replicate their data, add the service label {CONCURRENT_LABEL}={SOURCE}",
+            [data],
+        )
     elif change.tasks_before == 1 < change.tasks_after and not _for_each_slot(data):
         # the members of a cluster are kept on different nodes
         separate = one_task_per_node(change.after) or is_global(change.after)
@@ -77,6 +84,12 @@ def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
             [data],
             certain=not separate,
         )
+
+
+def _is_balanced(spec: Document) -> bool:
+    """Return whether clients reach a global service through its virtual IP, and not on a node of their choice."""
+    has_clients = mesh_ports(spec.get("EndpointSpec")) or dig(spec, ("TaskTemplate", "Networks"))
+    return is_global(spec) and dig(spec, ("EndpointSpec", "Mode")) != "dnsrr" and bool(has_clients) and not publishes_host_port(spec)
 
 
 def _database_of_two_services(change: Change, data: LocalData) -> Iterator[Risk]:

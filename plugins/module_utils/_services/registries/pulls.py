@@ -219,7 +219,7 @@ def judge_tag(where: str, tag: str, deployed: str, answer: Answer, has_data: boo
     if not deployed:
         return False, about(where, f"{unknown}, until its next update stores a digest. {fix}")
     if has_data:
-        return False, about(where, f"the tag {tag} has moved, and a service with local data keeps its build. {fix}")
+        return False, about(where, f"the tag {tag} has moved, and keeps its build here, because a service with local data runs it. {fix}")
     return True, ""
 
 

@@ -16,11 +16,12 @@ from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.reconcile import PARALLEL_STEPS
+from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, dig, parse
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
 from ..spec.image_names import HUB, familiar, image_of, registry_of, repository
-from ..spec.local_data import Storage, local_data
+from ..spec.local_data import Storage, state_of
 from ..spec.model import SERVICE
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, same_template
@@ -71,12 +72,15 @@ class PullTests:
                 if deployed_digest(spec) or familiar(entry.values["image"]).endswith(":latest"):
                     specs[entry.name] = spec
         self._ask(entry.values["image"] for entry in entries if entry.name in specs)
-        return [self._followed(entry, specs[entry.name], storage) if entry.name in specs else entry for entry in entries]
+        # the services of one application that share a tag run one build
+        applications = {service.name: _application(service, names) for service in current}
+        with_data = {applications[service.name] for service in current if state_of(service.document["Spec"], storage)}
+        stays = {name: applications[name] in with_data for name in specs}
+        return [self._followed(entry, specs[entry.name], stays[entry.name]) if entry.name in specs else entry for entry in entries]
 
-    def _followed(self, entry: Item, spec: Document, storage: Storage) -> Item:
+    def _followed(self, entry: Item, spec: Document, has_data: bool) -> Item:
         tag = entry.values["image"]
         answer = self._answers[tag]
-        has_data = any(data.has_state for data in local_data(spec, storage))
         follows, self._tag_warnings[entry.name] = judge_tag(entry.where, tag, deployed_digest(spec), answer, has_data)
         if not follows:
             return entry
@@ -265,6 +269,11 @@ class PullTests:
 
 def _image_of_task(task: Document) -> str:
     return str(dig(task, ("Spec", "ContainerSpec", "Image")) or "")
+
+
+def _application(service: Item, deployed: Collection[str]) -> tuple[str | bool, str]:
+    """Return the stack of a service, or whether this deploy has it, with its tag."""
+    return stack_of(service.document) or service.name in deployed, familiar(service.values["image"].partition("@")[0])
 
 
 def _keeps_tag(entry: Item, service: Item) -> bool:

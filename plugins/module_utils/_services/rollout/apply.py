@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import cache, partial
@@ -246,6 +246,7 @@ class ServicesWork(ManagerWork[Services]):
     def _resume(self, step: Step) -> None:
         """Take over the unverified release of an earlier run."""
         self._state.taken.append(step.name)
+        self._demand_ports(step.name, self._verification.excused_ports(step.name))
         if step.impact:
             self._state.updated.append(step.name)
             self._state.release.updated.append(step.name)
@@ -291,6 +292,8 @@ class ServicesWork(ManagerWork[Services]):
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
+        if step.action == "create" and step.name and mesh_ports(step.call.body.get("EndpointSpec")):
+            self._demand_ports(step.name)
         if step.action not in ("update", "rollback") or not step.name:
             return step
         service, renews = self.listed.by_name[step.name], isinstance(step.call, PortChange)
@@ -299,6 +302,10 @@ class ServicesWork(ManagerWork[Services]):
         if (renews or old != new) and step.action == "update" and self.waits and self.engine.on_this_host:
             self.waiting.ports.begin(service, self.listed.addresses())
         return renew_virtual_ip(self.engine, step, service["ID"], self.listed.mesh) if renews and self.listed.mesh else step
+
+    def _demand_ports(self, name: str, excused: Collection[int] = ()) -> None:
+        if self._verification.tests_ports and self.engine.on_this_host:
+            self.waiting.ports.demand(name, self.listed.addresses(), excused)
 
     def settled(self, awaited: str, found: Services) -> bool:
         names = awaited_rollbacks(awaited)

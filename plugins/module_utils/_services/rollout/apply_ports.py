@@ -45,6 +45,13 @@ class PortTests:
             self._kept[name] = {"nodes": nodes, "before": {node: [*by_port.items()] for node, by_port in answers.items()}}
             self._kept[name]["targets"] = _targets(service)
 
+    def demand(self, name: str, addresses: Mapping[str, str], excused: Collection[int] = ()) -> None:
+        """Test each port of a service that is new, or whose release an earlier run did not verify, except for the `excused` ones."""
+        nodes = dict(sorted(addresses.items())[:MOST_NODES])
+        if self._tests_new_ports:
+            before = {node: [(port, REFUSED) for port in excused] for node in nodes}
+            self._kept.setdefault(name, {"nodes": nodes, "before": before, "targets": []})
+
     def note_cause(self, name: str, is_known: bool) -> None:
         """Note whether the sockets of a task show a mistake. Otherwise, its program can be starting."""
         self._kept[name]["has_cause"] = is_known

@@ -22,6 +22,7 @@ from ..local_data.data_steps import correction_of_rollback
 from ..registries.logins import NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.model import is_job
+from ..spec.suspended_ports import mesh_ports
 from ..spec.tasks import is_global
 from .fingerprints import Earlier, patch_to, private_fields
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
@@ -36,6 +37,7 @@ from .unverified import (
     describe_target,
     is_older,
     is_unfinished,
+    port_subjects,
     same_release,
     taken_over,
     was_rolled_back,
@@ -62,6 +64,8 @@ class Verification:
         self._baseline = Baseline(self._noted)
         self.is_compared = self._context.noted is not None
         """Whether the comparison at the end of the playbook follows."""
+        self.tests_ports = bool(params["wait"]) and not (self.is_compared or self._context.skip_checks)
+        """Whether the module tests the new ports of the routing mesh itself."""
         self._is_deferred = self.is_compared or self._context.keep_unproved
         self.taken = taken
         self.records: dict[str, Unverified] = {}
@@ -166,6 +170,9 @@ class Verification:
         before = {subject: has_passed for subject, has_passed in before.items() if subject not in owed}
         if not before and not self._needs_record(step, runs):
             return None
+        if self.tests_ports and name not in self.recorded:
+            # a retry must not demand the ports of earlier releases
+            before = {**{subject.name: False for subject in port_subjects(service.get("Spec") or {"Name": name})}, **before}
         fingerprint = self._swarm.history(subject_of({"Spec": spec})).fingerprint
         fingerprints = [fingerprint(spec)]
         if replaced or same_release(previous, service.get("Spec")):
@@ -181,6 +188,11 @@ class Verification:
             return {answer.name for answer in dead if self._stored(name).owes(answer)}
         return {answer.name for answer in dead if name not in self._services or not self._runs(name)}
 
+    def excused_ports(self, name: str) -> list[int]:
+        """Return the published ports that the unverified release of a service has neither added nor broken."""
+        before = self._stored(name).before
+        return [subject.published_port for subject in port_subjects(self._services[name]["Spec"]) if before.get(subject.name) is False]
+
     def _runs(self, name: str) -> bool:
         # for Docker, a service that a cutover has stopped lacks no task
         return IS_STOPPED not in self._services[name] and all(progress.done for progress in self._progress([name]))
@@ -191,6 +203,9 @@ class Verification:
         if check_labels([planned]) or any(check["service"] == step.name for check in self._context.checks):
             return True
         if self._context.requires_answer and dig(planned, ("Spec", "EndpointSpec", "Ports")):
+            return True
+        old = dig(self._services.get(step.name), ("Spec", "EndpointSpec"))
+        if self.tests_ports and any(port not in mesh_ports(old) for port in mesh_ports(step.call.body.get("EndpointSpec"))):
             return True
         if step.action == "update" and (is_global(planned) or not runs):
             return True

@@ -27,6 +27,7 @@ class Draft:
     updates: list[Step] = field(default_factory=list)
     creations: list[Step] = field(default_factory=list)
     changed: set[str] = field(default_factory=set)
+    refused: set[str] = field(default_factory=set)
     immutable: set[str] = field(default_factory=set)
     costs: list[tuple[str, str]] = field(default_factory=list)
     """What the user must know if the plan creates or updates a service, each with its name."""

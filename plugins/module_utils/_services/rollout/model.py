@@ -91,13 +91,16 @@ class RequestedServices:
     planned_traits: Mapping[str, Document] = field(default_factory=dict)
     pins: Mapping[str, str] = field(default_factory=dict)
     volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    shared_volumes: Sequence[str] = ()
+    untested: frozenset[str] = frozenset()
+    """The services with `check_image: false`."""
     reach: Reach = field(default_factory=Reach)
     defined_by: Mapping[str, str] = field(default_factory=dict)
     """Where the exact entries are from: the inventory, a play or a stack. The entries of a user's task have no such place."""
     consents: frozenset[str] = frozenset()
     """The services whose entry has `exact: true`, and so may remove what it has never defined."""
     unasked: Mapping[str, str] = field(default_factory=dict)
-    """The absent services that a stack without `prune` no longer has, each with the cause."""
+    """The absent services that a stack without `prune` no longer has, each with BY_PROFILE or the definer of the stack."""
     follows_unknown_tasks: bool = False
     """Whether this is the check mode of a user's play, in which an earlier task can have created an ingress network."""
     rolls_back: bool = False

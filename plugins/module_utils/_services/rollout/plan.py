@@ -20,6 +20,7 @@ from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries, with_schedules
 from ..local_data.pinning import KEEPS_TASKS, Pins
 from ..registries.logins import Logins, NewCredentials, registry_for
+from ..spec.image_names import familiar
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.references import fill_in_ids, with_names
 from ..spec.schedule import has_running_run
@@ -33,6 +34,7 @@ from ..spec.spec import (
     without_old_platforms,
 )
 from ..spec.suspended_ports import has_suspended_ports
+from ..spec.takeover import DEFINED_BY
 from ..spec.writes import write_service
 from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
 from .draft import Draft
@@ -58,6 +60,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
 
     `assumed` is set if the swarm does not exist yet. Its networks, secrets and configs are then unknown, and not checked.
     """
+    if requested.shared_volumes:
+        found = replace(found, data=replace(found.data, storage=replace(found.data.storage, shared=requested.shared_volumes)))
     by_name = {item.name: item for item in found.items}
     known = {**requested.former, **by_name}
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
@@ -77,6 +81,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
         settles=found.data.settles,
         force=requested.force,
         stale=found.stale,
+        rolls_back=requested.rolls_back,
     )
     jobs = JobEntries(requested.items, found.nodes, exact, requested.force)
     items = jobs.entries(pins.entries(items, known, exact, removed), by_name)
@@ -105,7 +110,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *map(draft.with_costs, (*updates, *draft.creations)))
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
-    takeover = takeover_steps(requested, found, draft.changed | moving)
+    takeover = takeover_steps(requested, found, draft.changed | draft.refused | moving)
     after = after_takeover(replace(found, items=tuple(draft.after.values())), requested)
     steps = (*takeover, *draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after, found.nodes), *cleanup)
     faults = (*pins.faults, *service_faults(draft.after, requested))
@@ -133,9 +138,13 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     """Plan an entry for an existing service: no change, an update, or a removal and a new service."""
     exact = item.name in requested.exact
     values = all_options(item) if exact else item.values
+    if item.name in requested.untested and _has_our_digest(item, current):
+        # so the image differs from its tag. A node finds an image that was loaded there only by the tag
+        current = replace(current, values={**current.values, "image": current.values["image"].partition("@")[2]})
     changes = differences(SERVICE, values, current.values)
     if changes and (losses := check_takeover(written, current, changes, requested, found)):
         draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes) or losses
+        draft.refused.add(item.name)
         return
     immutable = any(not change.mutable for change in changes)
     draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes)
@@ -181,6 +190,13 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     step = _update(item, current, changes, spec, found, requested.logins, is_forced, home)
     move = draft.pins.moves.get(item.name)
     draft.updates.append(replace(step, impact=move, replaces_tasks=True) if move and not step.impact else step)
+
+
+def _has_our_digest(item: Item, current: Item) -> bool:
+    """Return whether a run has added a digest to the tag of an entry."""
+    is_ours = DEFINED_BY in (current.document["Spec"].get("Labels") or {})
+    tag, _at, digest = current.values["image"].partition("@")
+    return bool(is_ours and digest) and familiar(item.values.get("image", "")) == familiar(tag)
 
 
 def _binds_new_tasks(changes: Sequence[Difference], is_forced: bool) -> bool:

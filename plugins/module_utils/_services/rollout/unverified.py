@@ -90,15 +90,15 @@ def summarize(answers: Iterable[Answer]) -> list[Answer]:
 
 def taken_over(spec: Document, before: Baseline) -> list[Answer]:
     """Return the new ports of a release that continue a working one, as if they had passed themselves."""
-    return [replace(subject, state=PASSED) for subject in _port_subjects(spec) if before.takes_over(subject)]
+    return [replace(subject, state=PASSED) for subject in port_subjects(spec) if before.takes_over(subject)]
 
 
 def with_new_target(spec: Document, before: Baseline) -> set[str]:
     """Return the names of the ports that a release leads to another target port."""
-    return {subject.name for subject in _port_subjects(spec) if before.has_new_target(subject)}
+    return {subject.name for subject in port_subjects(spec) if before.has_new_target(subject)}
 
 
-def _port_subjects(spec: Document) -> list[Answer]:
+def port_subjects(spec: Document) -> list[Answer]:
     ports = [port for port in dig(spec, ("EndpointSpec", "Ports")) or () if port.get("Protocol", "tcp") == "tcp"]
     return [port_subject(spec["Name"], port) for port in ports]
 

@@ -56,17 +56,26 @@ def check_takeover(
 ) -> list[Problem]:
     """Refuse the `changes` with which an entry would remove what it has never defined. The `written` entry has no pin."""
     name = written.name
-    if name not in requested.defined_by or name in requested.consents or requested.defined_by[name] in definers(current, found):
+    definer = requested.defined_by.get(name, "")
+    # each service of a Compose file is exact, so that is no consent
+    of_stack = definer.startswith(STACK)
+    if not definer or definer in definers(current, found) or (name in requested.consents and not of_stack):
         return []
     own = {**current.values, "pinned": written.values.get("pinned", False)}
     if is_pinned(current.document["Spec"]):
         named = written.values.get(CONSTRAINTS, ())
         own[CONSTRAINTS] = tuple(text for text in own[CONSTRAINTS] if text in named or not named_node(text))
     whole = all_options(written)
-    omitted = {change.option for change in differences(SERVICE, whole, merged(SERVICE, written.values, own))} - {"pinned"}
+    # an entry of a list that the service lacks has its defaults on both sides
+    kept = {**own, **all_options(replace(written, values=merged(SERVICE, written.values, own)))}
+    omitted = {change.option for change in differences(SERVICE, whole, kept)} - {"pinned"}
     planned = {change.option for change in changes}
     differing = [change for change in differences(SERVICE, whole, own) if change.option in planned]
     losses = [change for change in differing if change.option in omitted or shortened([change])]
+    if of_stack and losses:
+        reason = f"these files define it for the first time, and would remove settings from its {', '.join(loss.option for loss in losses)}"
+        fix = "To keep them, put them into the Compose file. To remove them, set `prune: true` in the entry of the stack for one run"
+        return [Problem(f"service {name}", reason, fix)]
     return takeover_problems(written.where, "service", losses)
 
 
@@ -81,8 +90,10 @@ def check_unasked(service: Item, requested: RequestedServices, found: Services) 
         reason = f"no active profile of stack {stack} has it"
     elif data:
         reason += f", and has local data in {', '.join(data)}, which stays on its node"
-    elif STACK not in definers(service, found):
+    elif not definers(service, found):
         reason += ", and `docker stack deploy`, another tool or a version before 2.0 has deployed it"
+    elif requested.unasked[service.name] not in definers(service, found):
+        reason += f", and other files or another play have deployed it ({', '.join(definers(service, found))})"
     else:
         return []
     fix = "To remove the service, set `prune: true` in the entry of the stack. To keep it, set `prune: false`"

@@ -69,6 +69,8 @@ class Storage:
     filesystems: Mapping[str, str] = field(default_factory=dict)
     sockets: Collection[str] = ()
     docker_root: str = ""
+    shared: Collection[str] = ()
+    """The volumes that the inventory defines as shares. This node can lack them."""
 
 
 @dataclass(frozen=True)
@@ -210,12 +212,14 @@ def _is_local(mount: Document, storage: Storage) -> bool:
         return False
     # Docker uses an existing volume as it is, whatever the options of the mount are
     existing = storage.volumes.get(source)
+    if not existing and source in storage.shared:
+        return False
     config = dig(mount, ("VolumeOptions", "DriverConfig")) or {}
     driver, options = (existing.get("Driver"), existing.get("Options")) if existing else (config.get("Name"), config.get("Options"))
-    return _is_local_volume(str(driver or "local"), options or {}, storage)
+    return is_local_volume(str(driver or "local"), options or {}, storage)
 
 
-def _is_local_volume(driver: str, options: Mapping[str, str], storage: Storage) -> bool:
+def is_local_volume(driver: str, options: Mapping[str, str], storage: Storage) -> bool:
     """Return whether a volume stays on its node.
 
     Volume plugins provide storage that follows the task, except for those such as local-persist.

@@ -83,8 +83,20 @@ class VolumesWork(Reconciliation[Volumes]):
         for name, shown in self.show(state).items():
             key = "path" if name.startswith("/") else "name"
             listed.append({key: name, **shown})
-        found = {"_loose_databases": self._loose_databases(), "_unmounted": self._unmounted()} if self.requested.users else {}
+        found = {}
+        if self.requested.users:
+            found = {"_loose_databases": self._loose_databases(), "_unmounted": self._unmounted(), "_has_files": self._has_files()}
         return {"volumes": listed, **{name: entries for name, entries in found.items() if entries}}
+
+    def _has_files(self) -> dict[str, dict[str, bool]]:
+        """Return for each service that can run here whether its folders have anything in them."""
+        found: dict[str, dict[str, bool]] = {}
+        for name, path in self.requested.sources() if self.engine.on_this_host else ():
+            with suppress(OSError):
+                found.setdefault(name, {})[path] = False
+                with os.scandir(path) as entries:
+                    found[name][path] = any(entries)
+        return found
 
     def _unmounted(self) -> dict[str, str]:
         """Return the share of each service or container that would write to the folder below its mount point."""

@@ -105,10 +105,9 @@ def whole_request(run: Run, ports: bool) -> CheckRequest:
     """Return the first request of a run that changes something."""
     limited = set()
     for host in run.site.groups.hosts:
-        own = run.site[host]
-        # without the variable, a host keeps the limits that it has
-        published = own.value("firewall_published") if own.source("firewall_published") else run.info_of(host).get("_limits")
-        limited.update(limited_ports(published))
+        # a deleted limit stays until its port has closed
+        for published in (run.site[host].value("firewall_published"), run.info_of(host).get("_limits")):
+            limited.update(limited_ports(published))
     deployed = list(defined_stacks(run)) if run.selection else None
     return CheckRequest(service_checks(run), ports, sorted(limited), deployed=deployed)
 

@@ -22,6 +22,7 @@ from ..entries import present
 from ..host_role.bridges import bridge_option
 from ..maintenance_role.turns import Operation, plan_turns
 from ..volumes_role.tasks import mounting_services
+from ..whole_entries import is_of_inventory
 from .joining_engines import after_engine, swarm_engines
 from .nftables_needs import nftables_needs
 from .restarts import incompatible_versions
@@ -52,11 +53,11 @@ def find_waiting_engines(run: Run) -> Json:
 
 
 def _has_all_settings(run: Run) -> bool:
-    """Return whether engine_daemon has all keys of the inventory. A play can lack it, and `-e` with only removals replaces it."""
+    """Return whether engine_daemon has all keys of the inventory. A play can have its own, and so can `-e` with only removals."""
     settings = run.own.engine_daemon
     if "engine_daemon" in extra_variables() and settings and all(value is None for value in settings.values()):
         return False
-    return run.with_plan or bool(settings)
+    return run.with_plan or (bool(settings) and is_of_inventory(run, "engine_daemon"))
 
 
 @module_task(after=after_engine)

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ....module_utils._base.core.table import Document, Json, Unfit
+from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.limits import ANY_CLIENT, limit_of, named_ports, without
 from ....module_utils._firewall.rules.model import Published, parse_published, port_range
 from ....module_utils._services.spec.ports import Port, parse_ports
@@ -19,7 +20,7 @@ from ..._model.run import Run
 from ..._model.variables import Variables
 from ..entries import present
 from ..services_role.ports import container_ports, listening_ports, ports_of, requested_services, swarm_ports
-from .limits import deploys_services, limits_for, requested_limits
+from .limits import deploys_services, limit_mistakes, limits_for, requested_limits
 
 PORT_KEYS = ("name", "state", "publish")
 SSH = Published("tcp", 22, {})
@@ -63,14 +64,45 @@ def judge_ports(run: Run, manager: str) -> Verdict:
     services: Sequence[Json] = []
     if deploys_services(run) and run.changes_swarm:
         services = requested_services(run.site[manager])
-    elif sets_limits and _idle_limits(run, manager, manager):
+    elif sets_limits and (_idle_limits(run, manager, manager) or _limits_differ(run)):
         services = listed_services(run.site[manager])
     if deploys_services(run):
         found.problems.extend(moved_services(run.site[manager], run.info_of(manager), services))
+    _judge_mesh(found, run, manager, services)
     for host in limited:
         containers = listed_containers(run.site[host]) if sets_limits or _applies(run, "containers") else []
         _judge_host(found, run, manager, host, Scope(services, containers, sets_limits))
     return Verdict(*(list(dict.fromkeys(texts)) for texts in found))
+
+
+def _limits_differ(run: Run) -> bool:
+    """Return whether the nodes can have different limits, without the cost of their templates."""
+    given = [own.raw.get(own.source("firewall_published")) for own in map(run.site.__getitem__, run.site.groups.hosts)]
+    return any(limits != given[0] for limits in given)
+
+
+def _judge_mesh(found: Verdict, run: Run, manager: str, services: Sequence[Json]) -> None:
+    """Find the ports of the routing mesh that only some nodes limit. Each node answers them, wherever the tasks run."""
+    if not services or not _limits_differ(run):
+        return
+    limits = {}
+    for host in run.site.groups.hosts:
+        own = run.site[host]
+        # another play or tool can manage the limits of a host that was not read
+        if not limit_mistakes(own) and own.value("firewall_state") != "absent" and (own.source("firewall_published") or run.info_of(host)):
+            in_force = parse_published(run.info_of(host).get("_limits") or ())
+            limits[host] = requested_limits(own) if own.source("firewall_published") else in_force
+    for name, port in ports_of(services).items():
+        of_port = {host: limit_of(own, port.published, port.protocol) for host, own in limits.items()}
+        limiting = [host for host, limit in of_port.items() if limit and not limit.is_public]
+        lacking = [host for host, limit in of_port.items() if not limit]
+        if port.mode == "host" or not (limiting and lacking):
+            continue
+        is_open = name in run.info_of(manager).get("_published", ())
+        (found.faults if is_open else found.problems).append(
+            f"swarm_published limits {name} on {list_names(limiting)}, but the routing mesh also answers on {list_names(lacking)}. "
+            f"Move the limit to the group swarm. If that is intended, give these hosts {ANY_CLIENT.format(port.published, port.protocol)}."
+        )
 
 
 def _all_ports(service: Json) -> Sequence[Port]:

@@ -15,13 +15,14 @@ from ....module_utils._firewall.limits import is_enforced, limit_of, without
 from ....module_utils._firewall.rules.model import Published, parse_published
 from ....module_utils._services.spec.ports import Port, parse_ports
 from ..._model.run import Run
+from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN
 from ..._runtime.records import effects_of
-from ..services_role.ports import planned_ports
+from ..services_role.ports import planned_ports, ports_of
 from .kept_limits import kept_by, kept_message
 from .limit_verdict import closed_port_warnings, judge_limits
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, requested_limits
-from .missed_ports import moved_message
+from .missed_ports import listed_services, moved_message
 from .unlisted_nodes import unlisted_nodes
 
 
@@ -63,6 +64,18 @@ def _unlimited(run: Run, move: Move) -> Iterator[str]:
             yield f"service {move.service}: {reason}. First run {RUN_THE_ROLE}. {WAY_AROUND}"
         elif left and not limit and not limit_of(current, port.published, port.protocol):
             yield f"{moved_message(f'service {move.service}', left[0].subject, port)} {WAY_AROUND}"
+        elif not limit and len(move.opened) > len(move.closed) and _can_be_retired(run, port):
+            reason = f"it opens {port.published}/{port.protocol} again to any client, and the limit of this port can have been deleted"
+            yield f"service {move.service}: {reason}. Put the port back into the inventory, with its limit if it had one. {WAY_AROUND}"
+
+
+def _can_be_retired(run: Run, port: Port) -> bool:
+    """Return whether the inventory manages the limits, and does not publish a port. No host remembers a limit that is removed."""
+    own = run.site[run.hosts.manager]
+    if not own.source("firewall_published"):
+        return False
+    # a rollback has its own entries in place of those of the inventory
+    return f"{port.published}/{port.protocol}" not in ports_of(listed_services(Variables(own.raw, own.template)))
 
 
 def _open_on_return(run: Run, move: Move) -> list[str]:

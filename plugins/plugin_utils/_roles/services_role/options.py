@@ -11,7 +11,10 @@ from collections.abc import Sequence
 from ....module_utils._base.core.table import Json
 from ....module_utils._services.http_checks.answers import read_answers, show_answers
 from ....module_utils._services.rollout.unverified import summarize
+from ....module_utils._services.spec.local_data import Storage, is_local_volume
+from ....module_utils._services.spec.takeover import INVENTORY
 from ..._compose.plan import planned_networks
+from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
@@ -23,7 +26,7 @@ from ..exclusive import exclusive_options, is_exclusive
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
-from ..whole_entries import with_definer
+from ..whole_entries import definer, with_definer
 from .ports import listeners_option
 
 USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
@@ -61,6 +64,15 @@ def volume_nodes(run: Run, entries: Sequence[Json]) -> Json:
     return {"_volume_nodes": nodes} if nodes and len(run.reports) > 1 else {}
 
 
+def shared_volumes(run: Run) -> Json:
+    """Return the volumes of the inventory that each node gets with the same data. The first plan comes before they exist."""
+    shared = []
+    for entry in present(partial_entries(run.own, "volumes_list", ("name", "state", "driver", "driver_opts")).value or ()):
+        if entry.get("name") and not is_local_volume(entry.get("driver") or "local", entry.get("driver_opts") or {}, Storage()):
+            shared.append(entry["name"])
+    return {"_shared_volumes": shared} if shared else {}
+
+
 def planned_objects(run: Run) -> Json:
     """Return the networks, secrets and configs that earlier phases create. In check mode, they do not exist yet."""
     own = run.own
@@ -96,6 +108,7 @@ def services_options(run: Run) -> Json | None:
         **_backups(run),
         **listeners_option(run),
         **volume_nodes(run, own.services_list),
+        **shared_volumes(run),
         **exclusive_options(run, "services"),
         **own.options("services", "registries", "supersede_updates", "wait_timeout"),
     }
@@ -111,6 +124,9 @@ def stacks_options(run: Run) -> Json | None:
     options.update(_backups(run))
     options.update(listeners_option(run))
     options.update(volume_nodes(run, run.own.stack_services))
+    options.update(shared_volumes(run))
+    if definer(run, "stacks_list") != INVENTORY:
+        options["_definer"] = definer(run, "stacks_list")
     if run.check_mode or run.planning:
         options["_planned"] = planned_objects(run)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

@@ -20,6 +20,7 @@ from ..entries import present
 
 DATABASE_OF_IMAGE = {"postgres": "postgres", "mariadb": "mariadb", "mysql": "", "percona": "", "mongo": "", "redis": ""}
 """The option `database` for well-known images, "" if there is none."""
+VOLUMES = "/var/lib/docker/volumes"
 _UNKNOWN_PASSWORD = ("MARIADB_RANDOM_ROOT_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD_HASH")
 _OWN_DUMP = "`command` and `restore_command`"
 
@@ -60,7 +61,7 @@ def _file_mistakes(backup: Document, services: Mapping[str, Document]) -> Iterat
     for name, service in services.items():
         if not service.get("image"):
             continue
-        spec = _spec(service)
+        spec = spec_of_entry(service)
         is_own = name == backup.get("service")
         for volume in unmounted_volumes(spec, volumes) if is_own else ():
             yield f"service {name} does not mount volume {volume}, so its snapshots would never change. Correct `volumes`"
@@ -69,12 +70,13 @@ def _file_mistakes(backup: Document, services: Mapping[str, Document]) -> Iterat
             continue
         files = Files(spec)
         for data in files.databases if is_own or files.runs_server else ():
-            if data.source in volumes or any(is_within(data.source, folder) for folder in folders):
+            path = f"{VOLUMES}/{data.source}/_data" if data.kind == "volume" else data.source
+            if data.source in volumes or any(is_within(path, folder) for folder in folders):
                 fix = "Use `database` or `command` for a dump, or set `pause: true`" + ("" if is_own else f". Both need `service: {name}`")
                 yield f"it copies the database of service {name} in {data} while that changes, so a snapshot can be damaged. {fix}"
 
 
-def _spec(service: Document) -> Json:
+def spec_of_entry(service: Document) -> Json:
     """Return what the rules for data read of an entry."""
     keys = {"Type": "type", "Source": "source", "Target": "target", "ReadOnly": "read_only"}
     mounts = []
@@ -82,7 +84,7 @@ def _spec(service: Document) -> Json:
         mounts.append({"Type": "volume", **{key: mount[name] for key, name in keys.items() if mount.get(name)}})
     container = {"Image": service["image"], "Mounts": mounts, "Command": service.get("command"), "Args": service.get("args")}
     container["Env"] = [f"{name}={value}" for name, value in (service.get("env") or {}).items()]
-    return {"Name": service["name"], "TaskTemplate": {"ContainerSpec": container}}
+    return {"Name": service["name"], "Labels": service.get("labels") or {}, "TaskTemplate": {"ContainerSpec": container}}
 
 
 def _database_mistake(database: str, service: Document) -> str:

@@ -114,6 +114,8 @@ def test_a_repository_on_the_own_disk_is_refused_when_new_and_a_fault_afterwards
         ({"service": "db", "volumes": ["db"]}, "a snapshot can be damaged"),
         ({"volumes": ["db"]}, "Both need `service: db`"),
         ({"service": "db", "volumes": ["bd"], "pause": True}, "does not mount volume bd"),
+        ({"folders": ["/var/lib/docker/volumes"]}, "while that changes"),
+        ({"service": "db", "folders": ["/var/lib/docker/volumes/db/_data"]}, "while that changes"),
         ({"service": "db", "volumes": ["db"], "pause": True}, ""),
         ({"service": "db", "volumes": ["db"], "restore_only": True}, ""),
         ({"service": "db", "volumes": ["dumps"]}, ""),

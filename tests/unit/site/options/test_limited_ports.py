@@ -11,7 +11,9 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.missed_ports import judge_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.moved_ports import plan_limits
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall, apply_firewall_rules
+from fakes.effects import plan_with
 from fakes.site import report, run_of
 
 from .test_limits import LACKS, LIMIT, NODES, OLD, OPEN, containers, plans_of_a_move, role, run_with
@@ -151,3 +153,32 @@ def test_a_host_that_joins_gets_the_limits_that_have_no_entry(variables: Any) ->
     assert apply_firewall_rules(run_of(hosts, "w1", variables))["published"] == [OLD]
     (request,) = run_of(hosts, common=variables, **role("cluster")).hosts.limits
     assert (request["host"], request["limits"], request["opens"]) == ("w1", [OLD], ["9001/tcp"])
+
+
+@pytest.mark.parametrize(
+    ("of_worker", "port", "is_refused"),
+    [
+        ({}, "9000:80", True),
+        ({"swarm_published": []}, "9000:80", True),
+        ({"swarm_published": [PUBLIC]}, "9000:80", False),
+        ({}, {"published_port": 9000, "target_port": 80, "mode": "host"}, False),
+    ],
+)
+def test_a_port_of_the_mesh_needs_its_limit_on_each_node(of_worker: Any, port: Any, is_refused: bool) -> None:
+    manager = {"live_manager_info": {**report(1, "manager", live_manager=True), "nodes": NODES, "_published": {}}}
+    hosts = {"m1": {**manager, "swarm_published": [LIMIT]}, "w1": {"live_manager_info": report(2, "worker"), **of_worker}}
+    problems = judge_ports(run_of(hosts, common={"swarm_services": [admin(port)]}), "m1").problems
+    assert ["limits 9000/tcp on m1, but the routing mesh also answers on w1" in text for text in problems] == [True] * is_refused
+
+
+@pytest.mark.parametrize(
+    ("variables", "is_refused"),
+    [({"swarm_published": []}, True), ({}, False), ({"swarm_published": [], "swarm_services": [admin("9000:80")]}, False)],
+    ids=["retired", "without limits", "public in the inventory"],
+)
+def test_a_rollback_does_not_open_a_retired_port(variables: Any, is_refused: bool) -> None:
+    manager = {"live_manager_info": {**report(1, "manager", live_manager=True), "nodes": NODES, "_published": {}, "_limits": []}}
+    run = run_of({"m1": manager}, common={"swarm_services": [admin()], **variables}, selection={"action": "rollback"})
+    sides = {"before": {"admin": {"publish": []}}, "after": {"admin": {"publish": [{"target_port": 80, "published_port": 9000}]}}}
+    problems = plan_limits(run, {"m1": {"services": {"phase": "services", **plan_with("services", **sides)}}})["problems"]
+    assert ["it opens 9000/tcp again to any client" in text for text in problems] == [True] * is_refused

@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The entries of a play take nothing from those of the inventory, or of another call."""
+
+from __future__ import annotations
+
+import pytest
+from fakes.container_host import Host
+
+from .conftest import Node, play  # noqa: F401
+from .test_own_plays import ONE, SERVICES, entries, in_project, include, options_of, playbook, write  # noqa: F401
+from .test_prune import OWNERS
+
+FULL = {"name": "web", "image": "shop:1", "publish": ["8081:8080"], "env": {"A": "b"}}
+SHORT = {"name": "web", "image": "shop:2"}
+
+
+@pytest.mark.parametrize("way", ["set_fact", "include_vars", "second call"])
+def test_a_short_entry_never_strips_the_ports(play, run_module, way):  # noqa: F811
+    hosts = {"m1": Node("manager", variables={} if way == "second call" else {"swarm_services": [FULL]})}
+    tasks = {
+        "set_fact": [include(SERVICES), {"set_fact": {"swarm_services": [SHORT]}}, include(SERVICES)],
+        "include_vars": [include(SERVICES), {"include_vars": write("release.yml", {"swarm_services": [SHORT]})}, include(SERVICES)],
+        "second call": [include(SERVICES, swarm_services=[entry]) | {"name": entry["image"]} for entry in (FULL, SHORT)],
+    }[way]
+    engine = Host(run_module).engine
+    for options in options_of(play(playbook({"tasks": tasks}), hosts)):
+        result = run_module("services", engine, {"services": options["services"]})
+    assert engine.get("/services")[0]["Spec"]["EndpointSpec"].get("Ports"), (result["failed"], result["steps"])
+
+
+def test_a_call_of_the_role_engine_with_its_own_key_removes_no_other(play):  # noqa: F811
+    hosts = {"m1": Node("manager", variables={"engine_daemon": {"log-driver": "local", "bip": "10.200.0.1/24"}})}
+    done = play(playbook({"tasks": [include("meshwork.swarm.engine", engine_daemon={"debug": True})]}), hosts)
+    given = [call.options for call in done.calls if call.module == "daemon_config"]
+    assert given, done.output
+    assert not any(options["_role"].get("_whole") for options in given), given[0]["settings"]
+
+
+def test_validate_knows_an_nfs_volume_of_the_inventory(play):  # noqa: F811
+    nfs = {"type": "nfs", "o": "addr=192.0.2.1", "device": ":/uploads"}
+    web = {"name": "web", "image": "web:1", "replicas": 3, "mounts": ["uploads:/uploads"]}
+    variables = {"swarm_volumes": [{"name": "uploads", "driver_opts": nfs}], "swarm_services": [web]}
+    done = play("validate", {"m1": Node("manager", variables=variables), "w1": Node(variables=variables)})
+    assert done.returncode == 0, done.output
+
+
+def test_an_announced_prune_that_never_runs_is_reported(play):  # noqa: F811
+    variables = {"swarm_services": entries("shop"), "swarm_exclusive": True, "swarm_prune_follows": True}
+    done = play(playbook({"roles": [SERVICES]}), ONE, listing=OWNERS, **variables)
+    assert "The services without an entry stay until the role meshwork.swarm.prune runs." in done.text

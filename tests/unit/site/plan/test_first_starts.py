@@ -1,0 +1,68 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What only the plans of all hosts together show about the first start of a service."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.folders import empty_folders
+from fakes.site import report, run_of
+
+
+def hosts(**of_manager):
+    manager = {"live_manager_info": report(1, "manager", live_manager=True), **of_manager}
+    return {"m1": manager, "w1": {"live_manager_info": report(2, "worker")}}
+
+
+def creating(name, **more):
+    return {"phase": "services", "steps": [{"item": f"service {name}", "action": "create"}], **more}
+
+
+@pytest.mark.parametrize(
+    ("has_files", "entry", "is_refused"),
+    [
+        ((False, True), {}, True),
+        ((True, False), {}, False),
+        ((True, True), {}, False),
+        ((False, False), {}, False),
+        ((False, True), {"labels": {"meshwork.swarm.disposable": "/srv/wiki"}}, False),
+        ((False, True), {"mounts": ["/srv/wiki:/data:ro"]}, False),
+    ],
+)
+def test_a_new_service_is_not_pinned_beside_the_files_of_its_folder(has_files, entry, is_refused):
+    run = run_of(hosts(), common={"swarm_services": [{"name": "wiki", "image": "wiki:1", "mounts": ["/srv/wiki:/data"], **entry}]})
+    plans = {
+        host: {"volumes": {"steps": [], "results": {"_has_files": {"service wiki": {"/srv/wiki": has}}}}}
+        for host, has in zip(("m1", "w1"), has_files, strict=True)
+    }
+    plans["m1"]["services"] = creating("wiki", _pins={"wiki": f"node.id == {run.info_of('m1')['membership']['node_id']}"})
+    assert ["only w1 can give it the files in /srv/wiki" in text for text in empty_folders(run, plans)] == [True] * is_refused
+
+
+@pytest.mark.parametrize(
+    ("old", "entry", "is_refused"),
+    [
+        ({}, {}, True),
+        ({"name": "wiki_cache"}, {}, False),
+        ({"team": "docs"}, {}, False),
+        ({}, {"service_labels": {"db": {"meshwork.swarm.abandon": "wiki"}}}, False),
+    ],
+)
+def test_a_stack_does_not_start_empty_under_a_new_name(tmp_path, old, entry, is_refused):
+    file = tmp_path / "wiki.yml"
+    file.write_text("services: {db: {image: 'wiki:1', volumes: ['db:/data']}}\nvolumes: {db: {}}\n")
+    unlisted = [{"kind": "service", "name": "wiki_db", "stack": "wiki", "team": "", **old}]
+    run = run_of(hosts(site_host_plan={"_unlisted": unlisted}), common={"swarm_stacks": [{"name": "docs", "files": [str(file)], **entry}]})
+    problems = renamed_stacks(run, {"m1": {"stack_services": creating("docs_db")}})
+    assert ["stack wiki has the same services and no entry" in text for text in problems] == [True] * is_refused
+
+
+@pytest.mark.parametrize("deploys", [True, False])
+def test_a_deploy_can_mend_the_fault_of_a_backup(deploys):
+    plans = {"m1": {"services": creating("db")} if deploys else {}, "w1": {"volume_backups": {"faults": ["no dump"], "pending": []}}}
+    _judge_backups_later(plans, "m1")
+    assert (bool(plans["w1"]["volume_backups"]["pending"]), bool(plans["w1"]["volume_backups"]["faults"])) == (deploys, not deploys)
