@@ -18,3 +18,10 @@ breaking_changes:
   - >-
     The task of the module ``services`` or ``stacks`` also fails for a port of the routing mesh of a new service that does not answer, and so does
     its retry. Correct the port, or add the service label ``meshwork.swarm.untested-ports: PORT``. It refuses a port that moves away from its limit.
+  - >-
+    A deploy refuses to take its value from a variable that a Compose file passes through, as in ``environment: [DB_PASSWORD]``. Set the variable,
+    add it to ``keep_env``, or write ``env: {DB_PASSWORD: ""}``. An unknown name in ``cap_add`` or ``cap_drop`` of a service is refused. Correct it.
+  - >-
+    ``restore`` fails at its end if the archive has opened a port that the inventory has retired. Run ``site``.
+bugfixes:
+  - "``restore`` pins a service to the node that a move or a restore has given its data after the backup, and does not start it on the old copy."

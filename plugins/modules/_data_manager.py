@@ -64,6 +64,10 @@ options:
   note:
     description: The result of the step V(note).
     type: dict
+  moved:
+    description: The ID of the node that has got the data of a service after the backup, by service.
+    type: dict
+    default: {}
   nodes:
     description: The nodes in the manifest of the archive of a swarm.
     type: list

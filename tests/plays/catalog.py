@@ -18,6 +18,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 HERE = Path(__file__).resolve().parent
 PROJECT = HERE / "project"
 COLLECTION = "meshwork.swarm."
+PRUNE = {"import_role": {"name": "meshwork.swarm.prune"}}
 OPTIONS = ("check", "limit", "start-at-task", "when", "serial", "exclusive")
 SOURCES = ("inventory", "vars_files", "include_vars", "prompt", "vault")
 STATES = ("new", "converged", "changed", "down")
@@ -85,9 +86,16 @@ class Play:
         elif before or "when" in self.options:
             first = {"hosts": "swarm", "tags": ["always"], **keywords, "tasks": before}
             condition = {"when": "stage == 'production'"} if "when" in self.options else {}
-            _dump(folder / "play.yml", [first, {"import_playbook": self._our_playbook, **condition}])
+            last = [{"hosts": "swarm", "become": True, "tasks": [PRUNE]}] if self._needs_prune else []
+            _dump(folder / "play.yml", [first, {"import_playbook": self._our_playbook, **condition}, *last])
         playbook = "play.yml" if (folder / "play.yml").exists() else self._our_playbook
         return ["-i", "hosts.yml", "-i", "variables.yml", playbook, *arguments, *self._arguments()]
+
+    @property
+    def _needs_prune(self) -> bool:
+        """Return whether the play has tasks of its own, and removes what has no entry."""
+        has_own_tasks = self.source in ("include_vars", "prompt") or not {"when", "start-at-task"}.isdisjoint(self.options)
+        return "exclusive" in self.options and (self.tasks == "services" or (has_own_tasks and not self.tasks and not self.playbook))
 
     @property
     def _our_playbook(self) -> str:
@@ -111,6 +119,8 @@ class Play:
             variables |= load(PROJECT / "vars" / f"{name}.yml")
         if "exclusive" in self.options:
             variables |= {"services_exclusive": True, "networks_exclusive": True}
+        if self._needs_prune or self.tasks in ("roles", "entry_points"):
+            variables["swarm_prune_follows"] = True
         return variables
 
     def _place_variables(self, folder: Path) -> tuple[Json, list[Json], list[str]]:
@@ -145,6 +155,8 @@ class Play:
 
     def _own_play(self, keywords: Json, before: list[Json]) -> Json:
         tasks = load(PROJECT / "own" / f"{self.tasks}.yml")
+        if self._needs_prune:
+            tasks.append(PRUNE)
         if "serial" in self.options:
             keywords = {**keywords, "serial": 1}
             tasks = [task for task in tasks if "all_at_once" not in task.get("tags", ())]

@@ -100,7 +100,8 @@ def _waves(stacks: Sequence[Stack], plan: Mapping[str, Any]) -> Iterator[list[Js
     first, *later = named or [[]]
     yield [*pruned, *first]
     yield from later
-    yield last
+    if last:
+        yield last
 
 
 def old_objects(stacks: Sequence[Stack], plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:

@@ -73,7 +73,8 @@ class _Expansion:
             return self._words(value, option, place)
         if kind == "str" and not spec.get("choices"):
             self._check_text(value, place)
-        if option not in AMOUNTS:
+        # the variables of a stack stay on the controller, which takes them as they were typed
+        if option not in AMOUNTS and (self.module, option) != ("stacks", "env"):
             self._check_numbers(value, kind, option, place)
         return value
 

@@ -129,6 +129,7 @@ class DataStep(Registered, total=False):
     histories: Json
 
 
+RESTORE_STORED = Result("__restore_stored", DataStep)
 MOVE_VOLUME_DONE = Result("__move_volume_done", DataStep)
 MOVE_VOLUME_STORED = Result("__move_volume_stored", DataStep)
 

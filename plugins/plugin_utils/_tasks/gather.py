@@ -44,7 +44,7 @@ def with_facts(run_action: ActionRun) -> ActionRun:
 
 def _needs_facts(action: Any, variables: Mapping[str, Any]) -> bool:
     task = action._task
-    of_doctor = task.action == f"{COLLECTION}evidence" and variables.get("ansible_role_name") == f"{COLLECTION}doctor"
+    of_doctor = task.action == f"{COLLECTION}_evidence" and variables.get("ansible_role_name") == f"{COLLECTION}doctor"
     if task.args.get(PHASE) != "read" and not of_doctor:
         return False
     # Ansible would store the facts for other hosts

@@ -47,6 +47,13 @@
     - restore_install | bool
     - restore_unlock_key | length > 0
 
+- name: Read the moves and restores of data that the hosts remember
+  meshwork.swarm._data_node:
+    step: read
+  register: __restore_stored
+  ignore_unreachable: true
+  when: not (live_manager_info._lost | default(false))
+
 - name: Restore the swarm state
   ansible.builtin.include_tasks: state.yml
   when:

@@ -60,6 +60,11 @@
         wait_timeout: "{{ restore_wait_timeout }}"
       register: restore_result
 
+    - name: Find the data that has moved since the backup
+      meshwork.swarm._decide:
+        what: find_moved_data
+      register: __restore_moved
+
     - name: Make the host the only manager, at its own address
       meshwork.swarm.cluster:
         force_new_cluster: true
@@ -76,6 +81,7 @@
         step: hold
         note: "{{ restore_noted.note | default({}) }}"
         nodes: "{{ restore_result.manifest.nodes | default([]) }}"
+        moved: "{{ __restore_moved.moved }}"
         wait_timeout: "{{ restore_wait_timeout }}"
       register: restore_held
       when: not ansible_check_mode
@@ -100,6 +106,7 @@
 
 - name: Read the address that other managers get for this host
   meshwork.swarm.cluster_info:
+    gather: [_ports]
   register: restore_info
 
 - name: Restore the availability that the node had before it was drained for the backup

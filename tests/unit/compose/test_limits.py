@@ -99,7 +99,7 @@ def test_time_is_linear(tmp_path: Path, shape: str, number: int) -> None:
         files = SHAPES[shape](size)
 
         def load() -> None:
-            assert load_folder(tmp_path, files).problems == ()
+            assert len(load_folder(tmp_path, files).problems) == (shape == "unset variables")
 
         return load
 

@@ -177,6 +177,7 @@ def names_of(done: Played) -> list[str]:
     return sorted(done.of("_host_plan"))
 
 
+RECORD = "io.meshwork.swarm.labels"
 TWO_SWARMS = {"m1": Node("manager"), "w1": Node(), "m2": Node("manager", "swarm2", variables={"swarm_services": SERVICES})}
 
 
@@ -192,7 +193,8 @@ def test_one_of_several_swarms_is_chosen(play: Play) -> None:
     groups = {"swarm_managers": ["m1", "m2"], "swarm_workers": ["w1"], "production": ["m1", "w1"], "staging": ["m2"]}
     done = play("site", TWO_SWARMS, groups=groups, parent="all", swarm_group="staging")
     assert (done.returncode, {call.host for call in done.calls}) == (0, {"m2"}), done.output
-    assert (done.of("firewall")["m2"]["peers"], done.of("services")["m2"]["services"]) == (["10.97.0.13"], SERVICES)
+    assert done.of("firewall")["m2"]["peers"] == ["10.97.0.13"]
+    assert [{key: entry[key] for key in ("name", "image")} for entry in done.of("services")["m2"]["services"]] == SERVICES
 
 
 def test_a_variable_of_the_swarm_on_the_workers_is_a_problem(play: Play) -> None:
@@ -252,7 +254,7 @@ def test_each_node_gets_its_own_labels(play: Play) -> None:
     nodes = {**SITE, "m1": Node("manager", variables={"swarm_labels": {"zone": "a"}, "swarm_availability": "drain"})}
     done = play("site", nodes, "--check")
     (plan,) = (each for each in done.of("_host_plan")["m1"]["plans"] if each["name"] == "nodes")
-    assert [node.get("labels") for node in plan["options"]["nodes"]] == [{"zone": "a"}, None, None]
+    assert [node.get("labels") for node in plan["options"]["nodes"]] == [{"zone": "a", RECORD: '["zone"]'}, {RECORD: None}, {RECORD: None}]
     assert [node.get("availability") for node in plan["options"]["nodes"]] == ["drain", None, None]
 
 

@@ -81,6 +81,8 @@ def keeps_the_data(trip: Trip) -> bool:
     for volume in ("data", "moved"):
         mounts = [{"type": "volume", "source": volume, "target": PGDATA}]
         assert not trip.run_module("services", engine, {"services": [{**entry, "mounts": mounts}]})["failed"]
+    del labels["meshwork.swarm.abandon"]
+    assert not trip.run_module("services", engine, {"services": [entry]})["failed"]
     if trip.way.playbook == "restart":
         # a restart keeps the volume, so its danger is a second writer
         (database,) = engine.managed().services.values()
@@ -291,7 +293,7 @@ CHANGES = {
         {
             "site": is_a("worker"),
             "tag cluster": Says("w2: the join needs 2377/tcp on m1 and 7946/tcp on m1, w1, w2, which a firewall blocks. Add firewall to"),
-            "role cluster": Says("Run the role firewall on m1, w1 before the role cluster"),
+            "role cluster": Says("Run the role firewall on m1, w1, w2 before the role cluster"),
             "without firewall": Says("Remove firewall from --skip-tags"),
             "firewall": both(admit(W2), is_a("")),
             "nodes": unchanged,
@@ -335,7 +337,8 @@ CHANGES = {
     "a removal": Row(
         Change(becomes=""),
         {
-            **dict.fromkeys(("site", "without firewall", "only m1", "firewall", "cluster", "nodes"), unchanged),
+            **dict.fromkeys(("site", "only m1", "firewall"), Says("this node is in the swarm, but not in the inventory")),
+            **dict.fromkeys(("without firewall", "cluster", "nodes"), unchanged),
             "only w2": "The inventory no longer has this host.",
         },
     ),

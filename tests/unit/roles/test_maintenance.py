@@ -74,6 +74,7 @@ def test_a_slow_start_of_docker_is_not_interrupted(play: Play, state: str, comma
 
 def test_the_role_drains_the_only_manager(play: Play) -> None:
     variables = {"maintenance_host": "one", "maintenance_node_id": "m", "maintenance_manager": "one", "maintenance_availability": "active"}
+    variables["maintenance_reason"] = "a kernel update"
     done, output = play([role("maintenance", name) for name in ("main", "finish", "forget")], {"nodes": [MANAGER]}, **variables)
     assert (done[: len(OUT)], done[-1]) == ([*OUT], "host forget"), output
 

@@ -203,7 +203,9 @@ def test_no_option_harms_a_database_and_no_harmless_one_is_refused(swarm: Swarm,
         if outcome.startswith("refused"):
             swarm.engine = copy.deepcopy(unguarded)
             is_invalid = swarm.deploy(entry, wait=False).startswith(("refused", "failed"))
-            assert is_invalid or any(map(is_harmful, swarm.engine.starts)), outcome
+            # these replace no task, and do their harm at the next update or crash
+            harms_later = values[row.option] == "start-first" or row.option == "placement.platforms"
+            assert is_invalid or harms_later or any(map(is_harmful, swarm.engine.starts)), outcome
 
     check()
 

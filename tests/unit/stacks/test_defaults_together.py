@@ -166,3 +166,29 @@ def test_a_global_database_is_refused_behind_one_port(run_module, more, is_refus
     db = {"name": "db", "image": "postgres:17", "mode": "global", "mounts": ["db:/var/lib/postgresql/data"], "publish": ["5432:5432"]}
     result = site(run_module, SchedulingEngine.with_three_nodes(), db | more)
     assert ("each node gets its own database" in result.get("msg", "")) == is_refused == result["failed"]
+
+
+def test_an_unknown_capability_is_refused(run_module):
+    result = site(run_module, SchedulingEngine.with_three_nodes(), {"name": "web", "image": "web:1", "cap_drop": ["NET_RAWW", "all"]})
+    assert "cap_drop has the unknown capability NET_RAWW, so no task can start. Use NET_RAW." in result["msg"]
+
+
+def test_a_variable_that_is_passed_through_does_not_lose_its_value(shop, monkeypatch):
+    shop.compose = {"services": {"web": {"image": f"{REGISTRY}/web:1", "environment": ["DB_PASSWORD", "OPTIONAL"]}}}
+    monkeypatch.setenv("DB_PASSWORD", "hunter2hunter2")
+    shop.deploy("1")
+    monkeypatch.delenv("DB_PASSWORD")
+    (problem,) = shop.plan().problems
+    assert "the variable DB_PASSWORD is not set, so the service would lose its value" in str(problem)
+
+
+def test_an_old_label_does_not_choose_the_copy_of_a_later_incident(run_module):
+    engine = SchedulingEngine.with_three_nodes()
+    wiki = {"name": "wiki", "image": "wiki:1", "mounts": ["pages:/data"], "labels": {"meshwork.swarm.keep": "node3"}}
+    succeeds(site(run_module, engine, wiki))
+    forget_pins(engine)
+    node3 = list(engine.managed().nodes.values())[2]
+    node3["Spec"]["Labels"] = {"io.meshwork.swarm.pinned.wiki": "true"}
+    assert "from an earlier choice" in str(site(run_module, engine, wiki)["faults"])
+    succeeds(site(run_module, engine, wiki | {"labels": {"meshwork.swarm.keep": "node3,2027-01-05"}}))
+    assert engine.starts[-1].hostname == "node3"

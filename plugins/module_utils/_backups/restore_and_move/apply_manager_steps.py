@@ -93,4 +93,5 @@ def options() -> Json:
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "note": {"type": "dict"},
         "nodes": {"type": "list", "elements": "dict", "default": []},
+        "moved": {"type": "dict", "default": {}},
     }

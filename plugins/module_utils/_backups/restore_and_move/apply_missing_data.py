@@ -33,7 +33,7 @@ from ..schedules.apply import reported
 from .apply_history import forget_switches
 from .apply_switch import set_aside
 from .first_start import awaits_restore
-from .missing_data import hold_steps, lacks_data, pin_steps
+from .missing_data import hold_steps, lacks_data, pin_steps, return_steps
 from .model import MISSING
 from .service import read_stopped
 
@@ -90,6 +90,7 @@ class HoldWork(ManagerWork[Restored]):
         self._noted_at = float(module.params["note"]["time"])
         self._is_new = is_isolated()
         self._managers = {node["id"] for node in module.params["nodes"] if node["role"] == "manager"}
+        self._moved: Mapping[str, str] = module.params["moved"] if self._is_new else {}
         self._warn = module.warn
 
     def read(self) -> Restored:
@@ -133,7 +134,12 @@ class HoldWork(ManagerWork[Restored]):
         steps: list[Step] = []
         clearing = []
         warnings = []
+        moved = [service for service in found.services if service.name in self._moved]
+        for service in moved:
+            steps += return_steps(service, found.nodes, self._moved[service.name])
         for service in found.lacking:
+            if self._moved.get(service.name, self.here) != self.here:
+                continue
             holds = list(hold_steps(service, found.nodes, here))
             steps += holds
             sources = self._empty_sources(service)
@@ -143,7 +149,7 @@ class HoldWork(ManagerWork[Restored]):
                 warnings.append(f"service {service.name}: its task on this node starts without the data of its {service.data_names}.")
         if self._is_new:
             for service in found.services:
-                steps += pin_steps(service, found.nodes, self._managers - {self.here})
+                steps += () if service in moved else pin_steps(service, found.nodes, self._managers - {self.here})
         return Plan(found, found, (*steps, *clearing), warnings=tuple(warnings))
 
     def apply(self, step: Step) -> None:

@@ -55,3 +55,17 @@ def pin_steps(service: Service, nodes: Sequence[Item], lost: Collection[str]) ->
     if node and node.id in lost and is_local_database and service.replicated and service.suitable(nodes) != [node.id]:
         spec = placed_spec(service, nodes, node, replicas(service.spec))
         yield update_step(service.document, spec, f"pin service {service.name} to {node_name(node)}, which has its data")
+
+
+def return_steps(service: Service, nodes: Sequence[Item], target: str) -> Iterator[Step]:
+    """Pin a service to the node that has got its data after the backup. The archive has it on the old copy."""
+    node = next((node for node in nodes if node.id == target), None)
+    if not service.replicated or service.suitable(nodes) == [target]:
+        return
+    if node:
+        spec = placed_spec(service, nodes, node, replicas(service.spec))
+        yield update_step(service.document, spec, f"pin service {service.name} to {node_name(node)}, which got its data after the backup")
+    elif replicas(service.spec):
+        spec = placed_spec(service, nodes, None, 0)
+        spec["Labels"][AWAITS_LABEL] = write_json("stopped", {"replicas": replicas(service.spec), "is_held": True})
+        yield update_step(service.document, spec, f"stop service {service.name}, whose data is on a node that joined after the backup")

@@ -198,7 +198,10 @@ class Homes:
 
     def one_copy(self, service: Subject, copies: Sequence[Item]) -> Item | None:
         """Choose between the copies of the data. Only the user knows which one counts, so without a label there is no answer."""
-        kept = [node for node in copies if hostname(node) in label_entries(service.spec, KEEP_LABEL)]
+        answer = label_entries(service.spec, KEEP_LABEL)
+        # clients have written since the label got its value, so it answers only one incident
+        is_old = answer == label_entries(service.before, KEEP_LABEL)
+        kept = [] if is_old else [node for node in copies if hostname(node) in answer]
         remaining = kept or [node for node in copies if not service.abandons(node)] or copies
         if len(remaining) == 1:
             return remaining[0]
@@ -216,6 +219,8 @@ class Homes:
                 f"Name the copy to keep. To return, set the service label {KEEP_LABEL}={hostname(others[0])}. "
                 f"To stay, set it to {hostname(running[0])}"
             )
+        if answer and is_old:
+            fix += ". Its present value is from an earlier choice. To choose the same node again, add a comma and today's date"
         if service.values.get("pinned") is False:
             fix += ". Also remove `pinned: false`"
         fix += f". No copy is deleted. If the data may be lost, name the mount in the label {DISPOSABLE_LABEL}"

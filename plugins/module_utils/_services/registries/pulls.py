@@ -20,6 +20,7 @@ from ..spec.image_names import HUB, familiar, image_of, registry_of
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
 """Versions 1.x stored no digest in the image of a service. This label has the image with the digest that its tag had."""
+FOLLOW_ALL = "With `swarm_images: {digests: true}`, each run follows all tags."
 WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry"
 # The Engine returns some answers of a registry as HTTP 500, with their text.
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
@@ -219,7 +220,8 @@ def judge_tag(where: str, tag: str, deployed: str, answer: Answer, has_data: boo
     if not deployed:
         return False, about(where, f"{unknown}, until its next update stores a digest. {fix}")
     if has_data:
-        return False, about(where, f"the tag {tag} has moved, and keeps its build here, because a service with local data runs it. {fix}")
+        reason = f"the tag {tag} has moved, but the service keeps its build, which runs on local data"
+        return False, about(where, f"{reason}. {fix} {FOLLOW_ALL}")
     return True, ""
 
 

@@ -190,8 +190,8 @@ class Verification:
 
     def excused_ports(self, name: str) -> list[int]:
         """Return the published ports that the unverified release of a service has neither added nor broken."""
-        before = self._stored(name).before
-        return [subject.published_port for subject in port_subjects(self._services[name]["Spec"]) if before.get(subject.name) is False]
+        release, subjects = self._swarm.of_service(name).record.unverified.get(name), port_subjects(self._services[name]["Spec"])
+        return [subject.published_port for subject in subjects if not release or release.before.get(subject.name) is False]
 
     def _runs(self, name: str) -> bool:
         # for Docker, a service that a cutover has stopped lacks no task

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from ..._base.core.errors import at
-from ..._base.core.item import Item
+from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import takes_tasks
@@ -19,6 +19,7 @@ from ..endpoints.mesh_limits import with_impacts
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_problems
 from ..secrets.model import sops_problems
+from ..spec.capabilities import capability_problems
 from ..spec.dead_ports import dead_alias_problems, dead_port_problems, has_route_by_port
 from ..spec.labels import label_problems
 from ..spec.model import is_job
@@ -58,7 +59,7 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
     for item in changed:
-        _check_env(draft, item, by_name.get(item.name))
+        _check_env(draft, item, by_name.get(item.name), refuses and STACK_LABEL in (item.values.get("labels") or {}))
     draft.note(*check_host_network(changed, by_name, draft.after))
     draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
     if waits and not requested.only_possible:
@@ -95,7 +96,8 @@ def _check_specs(draft: Draft, present: Sequence[Item], current: Mapping[str, It
 
 
 def _flaws(where: str, spec: Document, traits: Mapping[str, Traits]) -> list[Problem]:
-    return [*label_problems(where, spec), *dead_port_problems(where, spec, traits), *dead_alias_problems(where, spec, traits)]
+    unreachable = [*dead_port_problems(where, spec, traits), *dead_alias_problems(where, spec, traits)]
+    return [*label_problems(where, spec), *capability_problems(where, spec), *unreachable]
 
 
 def _starts_tasks(step: Step) -> bool:
@@ -125,8 +127,13 @@ def check_ingress(draft: Draft, requested: RequestedServices, found: Services) -
         draft.problems += problems
 
 
-def _check_env(draft: Draft, item: Item, current: Item | None) -> None:
+def _check_env(draft: Draft, item: Item, current: Item | None, is_of_files: bool) -> None:
     old = set(current.values["env"] if current else ())
+    with_value = {name for name, _sign, value in (variable.partition("=") for variable in old) if value}
+    # a Compose file passes a variable without a value through from the environment of the run
+    for name in sorted(with_value.intersection(item.values.get("env") or ())) if is_of_files else ():
+        fix = f'Set it, or add it to `keep_env` of the stack. For an empty value, write `env: {{{name}: ""}}` there'
+        draft.problems.append(Problem(f"service {item.name}", f"the variable {name} is not set, so the service would lose its value", fix))
     for variable in item.values.get("env") or ():
         if variable not in old:
             name, _sign, value = variable.partition("=")

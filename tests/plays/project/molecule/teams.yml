@@ -18,6 +18,8 @@
   hosts: swarm
   become: true
   gather_facts: false
+  vars:
+    swarm_prune_follows: true
   roles:
     - shop
     - metrics
@@ -29,9 +31,11 @@
   gather_facts: false
   vars:
     swarm_allow_interruption: true
+    swarm_prune_follows: true
   roles:
     - role: metrics
     - role: shop
       shop_publish_mode: host
       shop_endpoint_mode: dnsrr
       shop_backends: []
+    - meshwork.swarm.prune

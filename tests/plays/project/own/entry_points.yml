@@ -4,7 +4,7 @@
 ---
 - {import_role: {name: meshwork.swarm.images, tasks_from: references}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.containers}}
-- {import_role: {name: meshwork.swarm.networks}, vars: {networks_services_follow: true}, tags: [all_at_once]}
+- {import_role: {name: meshwork.swarm.networks}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.services}}
-- {import_role: {name: meshwork.swarm.networks, tasks_from: removed}, tags: [all_at_once]}
+- {import_role: {name: meshwork.swarm.prune}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.maintenance, tasks_from: forget}, vars: {maintenance_host: node1}}

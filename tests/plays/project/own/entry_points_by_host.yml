@@ -8,5 +8,6 @@
 - {import_role: {name: meshwork.swarm.containers}}
 - {import_role: {name: meshwork.swarm.services}}
 - {import_role: {name: meshwork.swarm.stacks}}
-- import_role: {name: meshwork.swarm.networks, tasks_from: removed}
+- import_role: {name: meshwork.swarm.networks}
   vars: {networks_list: [{name: back, state: absent}], networks_local: "{{ retired_networks }}"}
+- {import_role: {name: meshwork.swarm.prune}}

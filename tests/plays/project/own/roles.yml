@@ -10,7 +10,7 @@
 - {import_role: {name: meshwork.swarm.nodes}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.images}, when: swarm_images is defined}
 - {import_role: {name: meshwork.swarm.ingress}}
-- {import_role: {name: meshwork.swarm.networks}, vars: {networks_services_follow: true}, tags: [all_at_once]}
+- {import_role: {name: meshwork.swarm.networks}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.volumes}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.services}}
 - {import_role: {name: meshwork.swarm.stacks}}
@@ -18,4 +18,4 @@
 - {import_role: {name: meshwork.swarm.attachments}}
 - {import_role: {name: meshwork.swarm.volume_backups}, tags: [all_at_once]}
 - {import_role: {name: meshwork.swarm.floating}, tags: [all_at_once]}
-- {import_role: {name: meshwork.swarm.networks, tasks_from: removed}, tags: [all_at_once]}
+- {import_role: {name: meshwork.swarm.prune}, tags: [all_at_once]}

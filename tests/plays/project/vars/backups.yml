@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-swarm_backups: [{name: data, volumes: [data], repository: /srv/backups, password: third-password}]
+swarm_backups: [{name: data, volumes: [data], repository: /srv/backups, password: third-password, local_repository: true}]

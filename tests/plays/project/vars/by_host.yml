@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Each host has its own container, limits and local networks. The service leaves the network back.
-networks_services_follow: true
+swarm_prune_follows: true
 networks_exclusive: true
 swarm_images: {digests: true}
 swarm_networks: [{name: front, subnet: 10.20.1.0/24, attachable: true}, {name: back, state: absent}]

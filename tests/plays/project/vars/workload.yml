@@ -10,5 +10,6 @@ swarm_services:
   - {name: db, image: "db:1", pinned: true, mounts: [{source: db, target: /data}]}
 swarm_published: [{port: 8080, sources: [peers]}]
 swarm_backups:
-  - {name: files, service: db, volumes: [db], repository: /mnt/backups, password: hunter22, test_command: [grep, started, /data/rows]}
-  - {name: dump, service: db, command: [cat, /data/rows], restore_command: [tee, /data/rows], repository: /mnt/backups, password: hunter22}
+  - {<<: &repository {repository: /mnt/backups, password: hunter22, local_repository: true, restore_on_create: false},
+     name: files, service: db, volumes: [db], test_command: [grep, started, /data/rows]}
+  - {<<: *repository, name: dump, service: db, command: [cat, /data/rows], restore_command: [tee, /data/rows]}

@@ -9,7 +9,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply_isolation
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import AWAITS_LABEL
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_role.tasks import find_moved_data, list_steps_after_restore
 from fakes.data_swarm import DataSwarm
+from fakes.site import run_of
 
 
 @pytest.fixture
@@ -141,3 +143,29 @@ def test_a_database_of_another_lost_manager_is_pinned_there(tmp_path, monkeypatc
     swarm = DataSwarm(tmp_path, monkeypatch, pinned=False, placement={"constraints": ["node.role == worker"]})
     assert hold(swarm, nodes=[{"id": swarm.ids["node2"], "role": "manager"}]) == {}
     assert "node.hostname == node2" in swarm.engine.get("/services")[0]["Spec"]["TaskTemplate"]["Placement"]["Constraints"]
+
+
+def test_a_service_returns_to_the_node_that_got_its_data_after_the_backup(tmp_path, monkeypatch):
+    swarm = DataSwarm(tmp_path, monkeypatch)
+    assert hold(swarm, moved={"db": swarm.ids["node3"]}) == {}
+    assert swarm.engine.get("/services")[0]["Spec"]["TaskTemplate"]["Placement"]["Constraints"] == ["node.hostname == node3"]
+
+
+def test_a_service_whose_data_is_on_a_newer_node_is_held(tmp_path, monkeypatch):
+    assert hold(DataSwarm(tmp_path, monkeypatch), moved={"db": "joined-later"}) == {"db": 1}
+
+
+@pytest.mark.parametrize(("created", "moved"), [("2026-01-01T00:00:00Z", True), ("2126-01-01T00:00:00Z", False)])
+def test_the_hosts_remember_a_move_after_the_backup(tmp_path, monkeypatch, created, moved):
+    swarm = DataSwarm(tmp_path, monkeypatch)
+    swarm.succeeds("move_volume", service="db", node="node3")
+    hosts = {host: {"__restore_stored": swarm.call("_data_node", {"step": "read"}, host)} for host in swarm.ids}
+    run = run_of(hosts, common={"restore_result": {"manifest": {"created": created}}})
+    assert find_moved_data(run)["moved"] == ({"db": swarm.ids["node3"]} if moved else {})
+
+
+@pytest.mark.parametrize(("publish", "faults"), [([], 1), (["8081:80"], 0)])
+def test_a_restore_fails_for_a_port_that_the_inventory_has_retired(publish, faults):
+    info = {"_service_ports": {"admin": [{"port": 8081, "protocol": "tcp", "target": 80}]}}
+    variables = {"restore_info": info, "swarm_published": [], "swarm_services": [{"name": "admin", "image": "admin:1", "publish": publish}]}
+    assert len(list_steps_after_restore(run_of({"m1": variables}))["faults"]) == faults
