@@ -165,11 +165,15 @@ def test_another_service_with_the_name_web_takes_no_request(week):
 
 
 def test_the_application_and_its_jobs_get_the_new_password(week):
-    _blocks, (generate, _edit, psql, deploy) = recipe("Change the password of the database")
+    _blocks, (generate, _edit, check, psql, deploy) = recipe("Change the password of the database")
     _blocks, (_deploy, start) = recipe("Run a job at 03:00")
     password = week.owner.types(generate).strip()
     week.owner.secrets.append(password)
     week.edits_the_vault(f'sed -i \'s/^vault_db_password: .*/vault_db_password: "{password}"/\' "$1"')
+    refusal = " ".join(week.owner.reader.types(f"{week.owner.setup} && cd {week.owner.folder} && ! {check}").split())
+    (secret,) = re.findall(r"add (\S+) to the service label", refusal)[:1]
+    consent = f"    service_labels: {{db: {{meshwork.swarm.password-changed: {secret}}}}}\n"
+    week.owner.edits("group_vars/swarm/swarm.yml", "    keep_env: [APP_IMAGE]\n", f"    keep_env: [APP_IMAGE]\n{consent}")
     with week.writing("database password"):
         week.converses(psql, [("Enter new password", f"{password}\n"), ("Enter it again", f"{password}\n")])
         week.owner.types(deploy)

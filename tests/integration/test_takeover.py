@@ -25,7 +25,7 @@ from stories.watching import PATIENT, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
-RELEASE = "382be31b"
+RELEASE = "1675cccd"
 PORT, STACK_PORT = 8080, 8081
 GUARD = "meshwork-swarm-guard"
 EDGE, DOMAIN = "node1", "shop.test"
@@ -49,10 +49,10 @@ VARIABLES = {
     "swarm_stacks": [{**STACK, "env": {"MESSAGE": "{{ message | default('first') }}"}}],
     "swarm_secrets": [{"name": "password", "content": "password-of-the-database"}],
     "swarm_checks": [{"service": "shop", "port": PORT, "contains": "good"}],
-    "swarm_backups": [
-        {"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "local_repository": True, "password": PASSWORD},
-    ],
+    "swarm_backups": [{"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "password": PASSWORD}],
 }
+UPGRADED = {**VARIABLES, "swarm_backups": [{**backup, "local_repository": True} for backup in VARIABLES["swarm_backups"]]}
+"""The inventory after the steps of docs/upgrading.md."""
 
 pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has no commit {RELEASE}")
 
@@ -73,7 +73,7 @@ class Swarm:
 
     def play(self, playbook: str, *words: str, **variables: Any) -> Run:
         """Run a playbook of today's code."""
-        values = {**VARIABLES, "swarm_services": services("good-1"), **variables}
+        values = {**UPGRADED, "swarm_services": services("good-1"), **variables}
         return self._ansible.playbook(f"{playbook}.yml", "-e", json.dumps(values), *words)
 
     def sql(self, script: str) -> list[str]:

@@ -158,7 +158,7 @@ def test_a_service_whose_data_is_on_a_newer_node_is_held(tmp_path, monkeypatch):
 @pytest.mark.parametrize(("created", "moved"), [("2026-01-01T00:00:00Z", True), ("2126-01-01T00:00:00Z", False)])
 def test_the_hosts_remember_a_move_after_the_backup(tmp_path, monkeypatch, created, moved):
     swarm = DataSwarm(tmp_path, monkeypatch)
-    swarm.succeeds("move_volume", service="db", node="node3")
+    swarm.succeeds("move_volume", move_volume_service="db", move_volume_node="node3")
     hosts = {host: {"__restore_stored": swarm.call("_data_node", {"step": "read"}, host)} for host in swarm.ids}
     run = run_of(hosts, common={"restore_result": {"manifest": {"created": created}}})
     assert find_moved_data(run)["moved"] == ({"db": swarm.ids["node3"]} if moved else {})
