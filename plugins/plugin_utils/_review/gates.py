@@ -106,6 +106,8 @@ def compared_kinds(run: Run) -> list[str]:
     if run.selection:
         return []
     roles = ROLES_OF_SWARM if run.host == run.live_manager and run.selects("stacks") else {}
+    # its services show a stack that has lost its entry
+    roles = {**roles, "services": "stacks"} if roles else roles
     return [kind for kind, role in {**roles, "containers": "containers"}.items() if run.selects(role)]
 
 

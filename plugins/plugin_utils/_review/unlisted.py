@@ -41,6 +41,8 @@ def _of_host(run: Run, host: str) -> dict[Key, bool]:
         key = (entry["kind"], entry["name"], host if entry["kind"] == "container" else "")
         if entry["stack"] and entry["stack"] not in names(own.stacks_list):
             key = ("stack", entry["stack"], "")
+        if key[0] == "service" and not run.selects("services"):
+            continue
         found.append(key)
         # the entry of a stack decides about what has left its files
         if entry["is_ours"] and (key[0] == "stack" or not entry["stack"]):

@@ -9,7 +9,7 @@ from __future__ import annotations
 import base64
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import of_others
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import of_others, without_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import own_settings, read_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import apply_answers
 
@@ -22,7 +22,7 @@ def test_the_keys_of_daemon_json():
 
 
 def test_the_labels_of_a_node():
-    assert of_others({"io.meshwork.swarm.labels": '["zone"]', "zone": "a", "rack": "1"}) == {"rack": "1"}
+    assert without_record(of_others({"io.meshwork.swarm.labels": '["zone"]', "zone": "a", "rack": "1"})) == {"rack": "1"}
 
 
 def test_the_unused_ports_of_a_container(tmp_path, monkeypatch):

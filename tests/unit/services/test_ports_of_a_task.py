@@ -33,3 +33,11 @@ def test_a_module_tests_the_ports_of_a_new_service(run_module, tmp_path):
         assert all("does not answer" in stack.deploy("1")["msg"] for _run in range(2))
         stack.web["ports"].pop()
         assert not stack.deploy("1")["failed"]
+
+
+def test_a_new_image_does_not_excuse_the_dead_port_of_an_unverified_release(run_module, tmp_path):
+    with http_server() as server, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        stack = CheckedStack(run_module, server, tmp_path, on_failure="fail")
+        stack.web["ports"].append(f"{closed.getsockname()[1]}:81")
+        assert all("does not answer" in stack.deploy(tag)["msg"] for tag in ("1", "2", "2"))

@@ -192,3 +192,12 @@ def test_an_old_label_does_not_choose_the_copy_of_a_later_incident(run_module):
     assert "from an earlier choice" in str(site(run_module, engine, wiki)["faults"])
     succeeds(site(run_module, engine, wiki | {"labels": {"meshwork.swarm.keep": "node3,2027-01-05"}}))
     assert engine.starts[-1].hostname == "node3"
+
+
+def test_all_replicas_of_a_reader_follow_the_volume(run_module):
+    engine = SchedulingEngine.with_three_nodes()
+    files = {"name": "files", "image": "files:1", "mounts": ["uploads:/data"]}
+    entries = [files, {"name": "web", "image": "web:1", "replicas": 3, "mounts": ["uploads:/data:ro"]}]
+    succeeds(site(run_module, engine, *entries))
+    assert (len(engine.starts), len({start.hostname for start in engine.starts})) == (4, 1)
+    assert steps(site(run_module, engine, *entries)) == []

@@ -232,8 +232,9 @@ class Pins(Homes):
             has_own = schedule_of({"Spec": service.spec}) and any(data.kind == "volume" for data in state)
             return bool(has_own or self._node_of_owners(service))
         if requested_tasks(service.spec, self.nodes) > 1:
-            # more tasks of a pinned service need the same files, unless each has its own
-            return bool(bound and state) and not one_task_per_node(service.spec) and not any("{{" in data.source for data in state)
+            # more tasks of a pinned service need the same files, unless each has its own. So do those that read its volume
+            needs_files = (bound and state) or ((bound or service.starts) and self._node_of_owners(service))
+            return bool(needs_files) and not one_task_per_node(service.spec) and not any("{{" in data.source for data in state)
         return bool(state or self._node_of_owners(service))
 
     def _copies(self, service: Subject, bound: str) -> list[Item]:

@@ -294,6 +294,8 @@ class ServicesWork(ManagerWork[Services]):
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
         if step.action == "create" and step.name and mesh_ports(step.call.body.get("EndpointSpec")):
             self._demand_ports(step.name)
+        elif step.action == "update" and step.name in self._verification.recorded & self._verification.judged:
+            self._demand_ports(step.name, self._verification.excused_ports(step.name))
         if step.action not in ("update", "rollback") or not step.name:
             return step
         service, renews = self.listed.by_name[step.name], isinstance(step.call, PortChange)

@@ -328,7 +328,7 @@ def test_a_stack_without_an_entry_stands_for_its_objects(monkeypatch: pytest.Mon
 def test_tags_that_skip_entries_do_not_make_them_unlisted() -> None:
     hosts = {"m1": {"live_manager_info": report(1, "manager")}, "w1": {}}
     assert compared_kinds(run_of(hosts)) == ["networks", "services", "secrets", "configs", "containers"]
-    assert compared_kinds(run_of(hosts, skipped_tags=["services", "containers"])) == ["networks"]
+    assert compared_kinds(run_of(hosts, skipped_tags=["services", "containers"])) == ["networks", "services"]
     assert (compared_kinds(run_of(hosts, tags=["services"])), compared_kinds(run_of(hosts, "w1"))) == ([], ["containers"])
 
 

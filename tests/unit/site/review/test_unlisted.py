@@ -55,3 +55,10 @@ def test_the_objects_of_a_team_with_its_own_play_are_no_drift(plan_of, labels):
     plan = plan_of([{"name": "shop", "team": "shop", "labels": labels}])
     assert len(plan.unlisted) == 4
     assert (plan.status, judge(Review(fail_on_changes=True), plan).refusal) == ("unchanged", "")
+
+
+def test_the_tag_stacks_finds_only_a_stack_without_its_entry():
+    found = {"kind": "service", "team": "", "is_ours": True}
+    reported = {"_unlisted": [{**found, "name": "blog_web", "stack": "blog"}, {**found, "name": "web", "stack": ""}]}
+    run = run_of({"m1": {"site_host_plan": reported}}, tags=["stacks"])
+    assert list(unlisted_objects(run)) == [{"kind": "stack", "name": "blog", "drift": True}]
