@@ -108,6 +108,7 @@ class Snapshots(Registered, total=False):
     saved: list[str]
 
 
+VOLUME_BACKUPS_LOCAL = Result("__volume_backups_local", Snapshots)
 VOLUME_BACKUPS_SNAPSHOTS = Result("volume_backups_snapshots", Snapshots)
 
 

@@ -6,7 +6,7 @@
 - name: Install the backups
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
 
-- name: Create the services that have a snapshot, without replicas
+- name: Find the snapshots of new services
   run_once: true
   delegate_to: "{{ live_manager_host }}"
   block:
@@ -24,6 +24,16 @@
         backups: "{{ volume_backups_new.due | default([]) }}"
       register: volume_backups_snapshots
 
+- name: Look for snapshots on the own disk of each host
+  meshwork.swarm._data_node:
+    step: snapshots
+    _phase: find_local_snapshots
+  register: __volume_backups_local
+
+- name: Create the services that have a snapshot, without replicas
+  run_once: true
+  delegate_to: "{{ live_manager_host }}"
+  block:
     - name: Create the networks of their stacks
       meshwork.swarm.networks:
         _phase: create_awaiting_networks

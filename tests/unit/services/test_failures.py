@@ -230,3 +230,12 @@ def test_the_rollback_of_a_global_service_is_complete_with_its_new_tasks(minute,
     app = service(UpdateStatus={"State": "rollback_started", "StartedAt": "2026-01-01T00:01:00Z"})
     app["Spec"]["Mode"] = {"Global": {}}
     assert progress(app, [task(app, minute, "running")], NODES).done == done
+
+
+def test_one_longer_task_of_a_crash_loop_does_not_count_as_running():
+    app, history = service(), {}
+    crashed = [task(app, number, "failed", **EXIT_3) for number in range(1, 6)]
+    for second in range(len(crashed) + 1):
+        with_repeats([progress(app, crashed[:second], NODES)], history, {}, second)
+    running = progress(app, [*crashed, task(app, 6, "running")], NODES)
+    assert [with_repeats([running], history, {}, second)[0].done for second in (12, 36)] == [False, True]

@@ -19,6 +19,7 @@ from .service_progress import STOPPED_UPDATES, Progress
 
 FAILURE_TIMEOUT = 40
 """Without the option `failure_timeout`: after so many seconds, a port or a check has failed, and the progress names the option."""
+CRASH_LOOP, CALM_SECONDS = 4, 30
 SHORT_ID = 12
 DEAD_NODE = "bring the node back. If it is lost, see docs/diagnosis/emergencies.md#a-lost-node"
 DELETED = "Docker has already deleted the failed task"
@@ -40,7 +41,17 @@ def with_repeats(found: Sequence[Progress], history: dict[str, Any], timeouts: M
         running = service.running + (0 if seen["failed"] else service.monitored)
         if running > seen["running"]:
             seen["running"], history["progress"] = running, now
-    return [_judged(service, services[service.name], history["progress"], timeouts.get(service.name, 0)) for service in found]
+    calmed = [_after_crashes(service, services[service.name], now) for service in found]
+    return [_judged(service, services[service.name], history["progress"], timeouts.get(service.name, 0)) for service in calmed]
+
+
+def _after_crashes(found: Progress, seen: Mapping[str, Any], now: float) -> Progress:
+    """Monitor a task longer if its slot has crashed again and again. In a crash loop, one of many outlasts the usual seconds."""
+    repeats = max(Counter(slot for task, slot in seen["failed"].items() if task not in seen["earlier"]).values(), default=0)
+    left = seen["failed_at"] + CALM_SECONDS - now
+    if repeats < CRASH_LOOP or left <= 0 or found.job or found.completed or not found.running or found.updating.startswith("rollback"):
+        return found
+    return replace(found, running=found.running - 1, monitored=found.monitored + 1, monitor_left=max(left, found.monitor_left))
 
 
 def _note(found: Progress, seen: dict[str, Any], now: float) -> None:

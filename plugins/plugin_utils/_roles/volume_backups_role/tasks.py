@@ -13,7 +13,7 @@ from ..._compose.plan import PREFIX
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import SITE_HOST_PLAN
-from ..._results.operations import VOLUME_BACKUPS_SNAPSHOTS
+from ..._results.operations import VOLUME_BACKUPS_LOCAL, VOLUME_BACKUPS_SNAPSHOTS
 from ..._stacks.request import load_stacks
 from ..entries import absent, present
 from ..firewall_role.limit_verdict import failed_node_problems
@@ -81,9 +81,18 @@ def _undecided(run: Run) -> list[Json]:
     return [] if run.selection else undecided(run.own.volume_backups_list)
 
 
+@module_task(only_reads=True)
+def find_local_snapshots(run: Run) -> Json | None:
+    """Return the undecided backups of new services for which each host has a repository of its own."""
+    due = run.variable("volume_backups_new").get("due", ())
+    backups = [entry["name"] for entry in _undecided(run) if entry.get("local_repository") and entry["name"] in due]
+    return {"backups": backups} if backups else None
+
+
 def unrestored_problems(run: Run) -> list[str]:
     """Refuse the first start of a service beside snapshots that the user has not decided on."""
-    saved = run.result(VOLUME_BACKUPS_SNAPSHOTS).get("saved", ())
+    results = [run.result(VOLUME_BACKUPS_SNAPSHOTS), *(run.site[host].result(VOLUME_BACKUPS_LOCAL) for host in run.active)]
+    saved = [name for result in results for name in result.get("saved", ())]
     return [
         f"swarm_backups ({entry['name']}): service {entry['service']} would start empty, and the repository has snapshots of its data. "
         "To restore the latest one first, set `restore_on_create: true`. To start without it, set `restore_on_create: false`."

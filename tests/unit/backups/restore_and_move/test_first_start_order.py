@@ -13,6 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volume_backups_role.tasks import (
     create_awaiting_networks,
     create_awaiting_services,
+    find_local_snapshots,
     start_restored_services,
     unrestored_problems,
     with_restored_pins,
@@ -75,3 +76,14 @@ def test_a_first_start_beside_snapshots_needs_a_decision(option, saved, count):
     variables = {"swarm_backups": [{**BACKUPS[0], "restore_on_create": option}], "volume_backups_snapshots": {"saved": saved}}
     run = Run(site({"node1": variables}), host="node1", targeted=["node1"], active=["node1"])
     assert ["shop_db would start empty" in problem for problem in unrestored_problems(run)] == [True] * count
+
+
+def test_the_snapshots_on_the_disk_of_a_worker_count_too():
+    variables = {
+        "swarm_backups": [{**BACKUPS[0], "restore_on_create": None, "local_repository": True}],
+        "volume_backups_new": {"due": ["db"]},
+    }
+    hosts = {"node1": variables, "node2": {**variables, "__volume_backups_local": {"saved": ["db"]}}}
+    run = Run(site(hosts), host="node1", targeted=[*hosts], active=[*hosts])
+    assert find_local_snapshots(run) == {"backups": ["db"]}
+    assert ["shop_db would start empty" in problem for problem in unrestored_problems(run)] == [True]
