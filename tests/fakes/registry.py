@@ -22,10 +22,11 @@ class Registry:
     """Has all images but the `missing` ones. If it has `passwords`, it wants one of them.
 
     A new entry in `builds` moves a tag. `error` is raised in place of each answer.
-    An image of Docker Hub has a digest only if it is in `builds`, so that tests of other subjects find it under its plain name.
+    An image of Docker Hub has a digest only if it is in `builds` or with `hub_has_digests`, so that other tests find its plain name.
     """
 
     passwords: set[str] = field(default_factory=set)
+    hub_has_digests: bool = False
     missing: set[str] = field(default_factory=set)
     builds: dict[str, str] = field(default_factory=dict)
     architectures: dict[str, list[str]] = field(default_factory=dict)
@@ -46,5 +47,5 @@ class Registry:
             raise Refusal(404, "manifest unknown: manifest unknown")
         platforms = [{"architecture": name, "os": "linux"} for name in self.architectures.get(image.partition("@")[0], ())]
         digest = "sha256:" + hashlib.sha256(self.builds.get(image, image).encode()).hexdigest()
-        has_digest = image in self.builds or registry_of(image) != HUB
+        has_digest = self.hub_has_digests or image in self.builds or registry_of(image) != HUB
         return {"Platforms": platforms or None, "Descriptor": {"digest": digest if has_digest else ""}}

@@ -167,6 +167,7 @@ class Swarm:
         peers = next((engine.hosts for engine in self.engines.values()), {})
         at_once = Delays(allocation=0, lingering=0, task_start=0, promotion=0)
         self.engines[name] = self.engine_type(f"10.97.0.{11 + len(peers)}", name, at_once, peers, version="26.1.5", api=(1, 45))
+        self.engines[name].distribution.hub_has_digests = True
         return self.engines[name]
 
     def snapshots(self) -> list[str]:

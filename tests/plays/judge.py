@@ -105,11 +105,12 @@ class Row:
     """A row of differences.yml, which explains the fields."""
 
     changelog: str
-    plays: list[str]
     lines: list[str]
+    plays: Sequence[str] = ()
 
     def explains(self, difference: Difference) -> bool:
-        return difference.play in self.plays and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
+        is_meant = not self.plays or difference.play in self.plays
+        return is_meant and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
 
 
 ROWS = [Row(**row) for row in load(HERE / "differences.yml")]

@@ -95,7 +95,8 @@ def apply_a_saved_plan(stage: Stage) -> Ended:
         return stage.play("site", changed, "--tags", "engine", "-e", f"site_approved_plan={plan}")
 
 
-def test_a_plan_of_the_last_release_with_the_same_steps_is_still_valid() -> None:
+def test_a_plan_of_the_last_release_opens_and_needs_a_new_review() -> None:
     ended = play_scenario(TREE, apply_a_saved_plan)
 
-    assert ended.returncode == 0, ended.output
+    assert ended.returncode != 0
+    assert "only in the approved plan: /etc/docker/daemon.json: set max-concurrent-downloads to 6" in ended.output

@@ -47,7 +47,7 @@ class Recording:
         self._records = records
         self._listed = listed
         found = listed.services(requested)
-        if requested.defined_by and found.items:
+        if (requested.defined_by or requested.unasked) and found.items:
             found = replace(found, taken_over=records.configs.taken_over)
         if not self._returning:
             return requested, found
