@@ -1,3 +1,4 @@
+---
 breaking_changes:
   - >-
     The playbook and the role ``backup`` encrypt the archive with the vault password of the run. Without one and without autolock, they refuse before

@@ -70,7 +70,7 @@ class Restarts:
 
 
 def read_hosts(shown: Sequence[Mapping[str, Any]]) -> list[EngineHost]:
-    """Return the hosts from the input of the filter `restart_plan`. Raises KeyError if a value is missing."""
+    """Return the hosts from what the role has read of them. Raises KeyError if a value is missing."""
     return [
         EngineHost(
             name=str(host["host"]),
@@ -224,13 +224,10 @@ def why_not_now(nodes: Sequence[Node], node_id: str, allow_interruption: bool | 
     return f"the swarm would lose its majority. Without this node, {remaining} of {len(managers)} managers are reachable"
 
 
-def running_services(services: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
-    """Return the stable services, as entries for the module services, which then waits for them and changes nothing."""
-    return [{"name": str(service["name"])} for service in services if service["stable"]]
 
 
 def show_restarts(plan: Restarts) -> dict[str, Any]:
-    """Return the plan as the filter `restart_plan` returns it."""
+    """Return the plan as data for the tasks of a role."""
     steps = [restart.description + (f" ({restart.impact})" if restart.impact else "") for restart in plan.restarts]
     lines = [f"{number}. {step}" for number, step in enumerate(steps, 1)]
     lines += [

@@ -35,7 +35,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as apply_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation import apply as apply_secrets
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import Move
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_restart import running_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import plan_readdress, read_members, show_moves
 from fakes.module import simulate_host
 
@@ -56,8 +55,8 @@ OBJECTS = {
 }
 
 
-def readdress_plan(hosts, nodes, services=(), encrypted=()):
-    return {**show_moves(plan_readdress(read_members(hosts), nodes, encrypted)), "running_services": running_services(services)}
+def readdress_plan(hosts, nodes, encrypted=()):
+    return show_moves(plan_readdress(read_members(hosts), nodes, encrypted))
 
 
 class StoredEngine:
@@ -193,7 +192,7 @@ def cases() -> list[Any]:
 
 
 def planned_readdress(_name: str, folder: Path, _check: bool, _monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """The plan of the filter readdress_plan. `desired.yml` has the addresses by host, `observed.yml` the results of cluster_info."""
+    """The plan of `readdress`. `desired.yml` has the addresses by host, `observed.yml` the results of cluster_info."""
     observed = read_observed(folder)
     desired = yaml.safe_load((folder / "desired.yml").read_text())
     defaults = {"hostname": "", "cluster_id": "", "managers": []}
@@ -201,7 +200,7 @@ def planned_readdress(_name: str, folder: Path, _check: bool, _monkeypatch: pyte
         {"host": host, **desired[host], **found, "membership": {**defaults, **found["membership"]}}
         for host, found in observed["hosts"].items()
     ]
-    shown = readdress_plan(hosts, observed["nodes"], observed["services"], observed.get("encrypted", []))
+    shown = readdress_plan(hosts, observed["nodes"], observed.get("encrypted", []))
     return {name: value for name, value in json.loads(json.dumps(shown)).items() if value}
 
 

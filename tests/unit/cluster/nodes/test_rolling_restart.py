@@ -12,16 +12,15 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._members.rolling_re
     DRAINED,
     plan_restarts,
     read_hosts,
-    running_services,
     show_restarts,
 )
 from hypothesis import given
 from hypothesis import strategies as st
 
 
-def restart_plan(hosts, nodes, services=(), method=DRAINED, allow_interruption=False, managers=()):
+def restart_plan(hosts, nodes, method=DRAINED, allow_interruption=False, managers=()):
     plan = plan_restarts(read_hosts(hosts), nodes, method, allow_interruption, managers)
-    return {**show_restarts(plan), "running_services": running_services(services)}
+    return show_restarts(plan)
 
 
 def node(name: str, role: str = "manager", leader: bool = False, **other: str) -> dict[str, Any]:
@@ -40,12 +39,11 @@ ALL = [host("m1"), host("m2"), host("m3"), host("w1", live=False)]
 
 
 def test_workers_restart_first_and_the_leader_last() -> None:
-    plan = restart_plan(ALL, THREE, [{"name": "web", "stable": True}, {"name": "failing", "stable": False}])
+    plan = restart_plan(ALL, THREE)
     assert [restart["host"] for restart in plan["restarts"]] == ["w1", "m2", "m3", "m1"]
     assert [restart["manager"] for restart in plan["restarts"]] == ["m1", "m1", "m1", "m2"]
     assert all(restart["drain"] and restart["restart"] and restart["availability"] == "active" for restart in plan["restarts"])
     assert plan["summary"][0] == "1. w1 (worker, active): restart the Engine for log-driver (its tasks move to other nodes)"
-    assert plan["running_services"] == [{"name": "web"}]
 
 
 def test_an_interrupted_restart_is_completed_first() -> None:

@@ -6,4 +6,3 @@ nodes:
   - info_node3
   - info_node4_moving_down
   - {from: info_node4_moving, id: id-4b, labels: {}}
-services: []

@@ -12,4 +12,3 @@ hosts:
     listen_addr: ''
     data_path_addr: ''
 nodes: [info_node1, info_node2_leader, info_node3, info_node4_moving_down]
-services: []

@@ -85,5 +85,3 @@ summary:
     manager)'
   - '4. node2 (manager, active): data_path_addr from 10.97.0.12 to 10.97.1.12 (its tasks move to other nodes; meanwhile, it is not a
     manager)'
-running_services:
-  - name: web

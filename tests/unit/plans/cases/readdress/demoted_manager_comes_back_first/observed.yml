@@ -20,4 +20,3 @@ nodes:
   - info_node2_leader
   - info_node3
   - info_node4
-services: []

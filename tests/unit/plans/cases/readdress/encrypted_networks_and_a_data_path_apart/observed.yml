@@ -1,5 +1,4 @@
 ---
 hosts: three_managers_and_worker
 nodes: [info_node1, info_node2_leader, info_node3, info_node4]
-services: [{name: web, stable: true}, {name: broken, stable: false}]
 encrypted: [back, secret]

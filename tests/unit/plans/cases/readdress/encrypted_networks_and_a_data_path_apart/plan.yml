@@ -17,5 +17,3 @@ summary:
     advertise address for container traffic, recreate the networks without encryption, or set readdress_allow_unencrypted.'
   - 'node4: with the separate address 10.97.1.14 for container traffic, Docker would not encrypt these networks: back, secret. Use the
     advertise address for container traffic, recreate the networks without encryption, or set readdress_allow_unencrypted.'
-running_services:
-  - name: web

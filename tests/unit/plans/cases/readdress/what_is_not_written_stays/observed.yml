@@ -5,4 +5,3 @@ hosts:
   node4.interfaces.eth1: [10.97.1.14]
   node4.interfaces.eth2: [10.97.2.14]
 nodes: [info_node1, info_node2_leader, info_node3, info_node4]
-services: []

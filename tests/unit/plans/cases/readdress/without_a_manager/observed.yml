@@ -1,4 +1,3 @@
 ---
 hosts: worker
 nodes: []
-services: []

@@ -1,4 +1,3 @@
 ---
 hosts: manager_and_worker
 nodes: [info_node1_leader, info_node2_worker]
-services: []
