@@ -68,8 +68,9 @@ options:
           - V(pause) sets O(services[].update_config.failure_action=pause). Docker then pauses the update if a task fails. It cannot pause
             an update that is only slow.
           - V(rollback_all) also rolls back the other services that the module has updated. If it has updated at least
-            one service and removed none, it also removes the services that it has created. The plan refuses a release that both creates a service
-            with writable data and changes another one. Jobs are not undone. With C(async), it is the same as V(rollback).
+            one service and removed none, it also removes the services that it has created. The plan refuses a release that both
+            creates a service with writable data and changes another one. Jobs are not undone.
+            With C(async), it is the same as V(rollback).
           - Jobs support only V(fail) and V(rollback_all), because they have no updates.
         type: str
         choices: [fail, pause, rollback, rollback_all]

@@ -60,7 +60,7 @@ class SilentPort:
 
     @property
     def is_dead(self) -> bool:
-        """Whether it is certain that clients fail. A firewall can block only the manager, and of several tasks, only the sockets name one."""
+        """Whether clients surely fail. A firewall can block only the manager, and of several tasks, only the sockets name one."""
         return bool(self.cause) or (self.state == FAILED and not self.task)
 
     @property

@@ -89,8 +89,8 @@ def test_a_drained_node_stays_drained() -> None:
 
 
 def test_a_node_is_not_drained_if_that_is_not_requested_or_not_possible() -> None:
-    assert not any(restart["drain"] for restart in restart_plan(ALL, THREE, (), "direct")["restarts"])
-    (restart,) = restart_plan([host("m1")], [THREE[0]], (), "drained", True)["restarts"]
+    assert not any(restart["drain"] for restart in restart_plan(ALL, THREE, "direct")["restarts"])
+    (restart,) = restart_plan([host("m1")], [THREE[0]], "drained", True)["restarts"]
     assert (restart["drain"], restart["manager"]) == (False, "m1")
     assert "without draining, since no other node accepts tasks" in restart["description"]
 
@@ -152,7 +152,7 @@ def test_a_restart_that_costs_the_majority_or_cannot_be_verified_is_refused(
 def test_no_restart_costs_the_majority(reachable: list[bool], waiting: list[bool], method: str) -> None:
     nodes = [node(f"m{at}", reachability="reachable" if up else "unreachable") for at, up in enumerate(reachable)]
     hosts = [host(f"m{at}", "x" if waiting[at] else "") for at in range(len(reachable))]
-    for restart in restart_plan(hosts, nodes, (), method)["restarts"]:
+    for restart in restart_plan(hosts, nodes, method)["restarts"]:
         left = [each for each in nodes if each["reachability"] == "reachable" and each["id"] != restart["node_id"]]
         was_lost = [each for each in nodes if each["reachability"] == "reachable"] == left
         assert len(left) > len(nodes) // 2 or was_lost
