@@ -224,8 +224,6 @@ def why_not_now(nodes: Sequence[Node], node_id: str, allow_interruption: bool | 
     return f"the swarm would lose its majority. Without this node, {remaining} of {len(managers)} managers are reachable"
 
 
-
-
 def show_restarts(plan: Restarts) -> dict[str, Any]:
     """Return the plan as data for the tasks of a role."""
     steps = [restart.description + (f" ({restart.impact})" if restart.impact else "") for restart in plan.restarts]
