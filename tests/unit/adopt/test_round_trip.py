@@ -61,11 +61,15 @@ def test_the_plan_is_empty(trip: RoundTrip) -> None:
         ("plain", CONTAINER + "Init", True, "init from true to unset / replaces 1 task"),
         ("web", "UpdateConfig/Parallelism", 1, "update_config.parallelism from 1 to 2"),
         ("shop_web", "Mode/Replicated/Replicas", 1, "replicas from 1 to 2"),
-        ("tools_shell", CONTAINER + "User", "1", "user from '1' to '' / replaces 1 task"),
     ],
 )
 def test_a_change_by_hand_is_the_only_step(trip: RoundTrip, service: str, path: str, value: Any, step: str) -> None:
     assert trip.plan(changed(service, path, value)) == [f"update service {service}: {step}"]
+
+
+def test_a_setting_by_hand_stops_the_takeover_of_a_stack(trip: RoundTrip) -> None:
+    (problem,) = trip.plan(changed("tools_shell", CONTAINER + "User", "1"))
+    assert problem.startswith("service tools_shell: these files define it for the first time, and would remove settings from its user.")
 
 
 def test_a_new_label_of_a_node_is_the_only_step(trip: RoundTrip) -> None:
