@@ -49,6 +49,7 @@ BACKUP = {
     "service": "story-db",
     "volumes": ["story-db"],
     "repository": REPOSITORY,
+    "local_repository": True,
     "password": "planted-restic",
     "env": {"TOKEN": "planted-storage"},
 }
