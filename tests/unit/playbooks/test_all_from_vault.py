@@ -12,6 +12,7 @@ from __future__ import annotations
 import base64
 import copy
 import json
+import re
 from dataclasses import asdict
 from types import SimpleNamespace
 
@@ -75,11 +76,11 @@ def comparable(value):
 
 
 def decoded(body):
-    """Open the record of a deploy. Its fingerprints cover random IDs, and its patches must not store what a secret replaces."""
+    """Open the record of a deploy. Its fingerprints and its time vary, and its patches must not store what a secret replaces."""
     data = base64.b64decode((body or {}).get("Data", "")).decode()
     if not data.startswith("{"):
         return body
-    return {**body, "Data": json.loads(data, object_hook=lambda part: {**part, "fingerprints": None, "patch": None})}
+    return {**body, "Data": json.loads(data, object_hook=lambda part: {**part, **dict.fromkeys(("fingerprints", "patch", "time"))})}
 
 
 def writes(engine):
@@ -89,7 +90,8 @@ def writes(engine):
         for found in engine.get(f"/{kind}"):
             name = found.get("Name") or found["Spec"]["Name"]
             texts = [text.replace(found.get("ID") or found["Id"], name) for text in texts]
-    return sorted(texts)
+    # the record of an unverified release is gone, so its ID has no name
+    return sorted(re.sub(r"(?<=DELETE /configs/)\w{25}", "a removed one", text) for text in texts)
 
 
 def test_the_engine_calls_and_the_files_are_the_same(play, run_module, monkeypatch, tmp_path):

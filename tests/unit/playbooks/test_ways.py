@@ -81,8 +81,10 @@ def keeps_the_data(trip: Trip) -> bool:
     for volume in ("data", "moved"):
         mounts = [{"type": "volume", "source": volume, "target": PGDATA}]
         assert not trip.run_module("services", engine, {"services": [{**entry, "mounts": mounts}]})["failed"]
-    del labels["meshwork.swarm.abandon"]
-    assert not trip.run_module("services", engine, {"services": [entry]})["failed"]
+    if trip.way.playbook != "rollback":
+        # for a rollback, the change of the volume must stay the last release
+        del labels["meshwork.swarm.abandon"]
+        assert not trip.run_module("services", engine, {"services": [entry]})["failed"]
     if trip.way.playbook == "restart":
         # a restart keeps the volume, so its danger is a second writer
         (database,) = engine.managed().services.values()
