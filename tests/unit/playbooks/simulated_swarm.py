@@ -178,7 +178,7 @@ class Swarm:
     def read_stat(self, _host, _options, _prepared):
         return {"stat": {"exists": True}}
 
-    def read_paths(self, host, options, _prepared):
+    def read_traffic(self, host, options, _prepared):
         names = {each["address"]: name for name, each in self.hosts.items()}
 
         def passes(peer, port):
