@@ -74,7 +74,7 @@ def test_the_output_of_a_health_check_comes_from_the_node_of_the_task(play, fail
 
 
 def test_the_plan_for_a_new_server_says_what_it_cannot_test(play):
-    create = {"steps": [{"action": "create", "description": "create service web"}]}
+    create = {"steps": [{"action": "create", "item": "service web", "description": "create service web"}]}
     nodes = {"m1": Node("manager", swarm="")}
     done = play("site", nodes, "--check", "--skip-tags", "preflight", plans={"*": {"services": create}}, **WEB)
     assert "Not tested yet: whether the registries have the images" in done.text, done.output

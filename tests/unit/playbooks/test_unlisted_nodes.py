@@ -32,7 +32,7 @@ def test_site_fails_for_the_open_port_and_names_the_removal(play: Play, plans: A
     assert done.returncode == 2 and "as defined" not in done.text, done.output
     assert len(done.changes) == 2 * (plans != NO_CHANGES)
     assert "any client can reach 8080/tcp, unless the node already had the limit" in done.text
-    assert "meshwork.swarm.remove_node -e removal_node=id-other -e removal_force=true" in done.text
+    assert "the playbook remove_node with `-e removal_node=id-other -e removal_force=true`" in done.text, done.output
 
 
 def test_a_check_for_drift_names_a_lost_manager_and_passes(play: Play, tmp_path: Path) -> None:
