@@ -56,7 +56,7 @@ ACCEPTED = {
     "all nodes load them": ({}, {}, "swarm_published", [{"tasks": [LOAD, DEPLOY]}]),
     "an earlier play on all nodes": ({}, {}, "swarm_published", [{"tasks": [LOAD]}, {"hosts": "m1", "tasks": [DEPLOY]}]),
     "variables of the play": ({}, {}, "swarm_published", [{"hosts": "m1", "vars_files": ["limits.yml"], "tasks": [DEPLOY]}]),
-    "host_vars": ({"swarm_published": [METRICS]}, {"swarm_published": [LIMIT]}, "other", ON_MANAGERS),
+    "host_vars": ({"swarm_published": [METRICS, {**LIMIT, "sources": []}]}, {"swarm_published": [LIMIT]}, "other", ON_MANAGERS),
 }
 
 
