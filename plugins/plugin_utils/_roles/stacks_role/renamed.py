@@ -30,7 +30,7 @@ def renamed_stacks(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> Iterato
     for found in own.result(SITE_HOST_PLAN).get("_unlisted", ()):
         if found["kind"] == "service" and found["stack"] and not found["team"] and found["stack"] not in names(own.stacks_list):
             lost.setdefault(found["stack"], set()).add(found["name"].removeprefix(f"{found['stack']}_"))
-    created = {step["item"] for plan in plans[manager].values() for step in plan["steps"] if step["action"] == "create"}
+    created = {step.get("item") for plan in plans[manager].values() for step in plan["steps"] if step["action"] == "create"}
     for stack in own.stacks if lost and created else ():
         new = {service["name"].removeprefix(f"{stack.name}_") for service in stack.services if f"service {service['name']}" in created}
         old = next((name for name, services in lost.items() if services == new), "")

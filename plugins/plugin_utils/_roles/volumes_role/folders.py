@@ -22,7 +22,7 @@ from ..volume_backups_role.backup_problems import spec_of_entry
 def empty_folders(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> Iterator[str]:
     """Yield a problem for each new service that gets its pin on a host with an empty folder, while another host has files there."""
     of_manager = plans.get(run.hosts.manager, {}).values()
-    created = {step["item"] for plan in of_manager for step in plan["steps"] if step["action"] == "create"}
+    created = {step.get("item") for plan in of_manager for step in plan["steps"] if step["action"] == "create"}
     reports = {host: own.get("volumes", {}).get("results", {}).get("_has_files", {}) for host, own in plans.items()}
     if not any(created.intersection(report) for report in reports.values()):
         return

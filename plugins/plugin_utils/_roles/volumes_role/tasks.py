@@ -144,7 +144,7 @@ def _unmounted_shares(plans: Mapping[str, Mapping[str, Json]], manager: str) -> 
     for host, own in plans.items():
         for user, point in own.get("volumes", {}).get("results", {}).get("_unmounted", {}).items():
             acting = plans.get(manager, {}) if user.startswith("service ") else own
-            steps = [step for plan in acting.values() for step in plan["steps"] if step["item"] == user and step["action"] != "remove"]
+            steps = [step for plan in acting.values() for step in plan["steps"] if step.get("item") == user and step["action"] != "remove"]
             if any(step["action"] != "update" or step.get("impact") for step in steps):
                 reason = f"its share {point} is not mounted on {host}, so it would start on the files in the folder below"
                 yield str(Problem(user, reason, f"Run `mount {point}` there"))
