@@ -41,7 +41,7 @@ class Adopted:
 
     def adopt(self) -> Run:
         ssh = f"-F {self.lab['ssh_config']} -o ControlPath={self.lab['folder']}/ansible-%h"
-        variables = {"adopt_path": str(self.folder), "adopt_encrypt": False, "ansible_user": "root", "ansible_ssh_common_args": ssh}
+        variables = {"adopt_path": str(self.folder), "ansible_user": "root", "ansible_ssh_common_args": ssh}
         return self._play("adopt", "node1,", "-vvvv", "-e", json.dumps(variables))
 
     def site(self, *arguments: str) -> Run:
@@ -129,7 +129,7 @@ def test_the_plan_has_exactly_the_change_by_hand(swarm: Machines, adopted: Adopt
     (change,) = adopted.site("--check").plan["changes"]
     assert change["description"] == "update service texts: labels (enabled added, jinja added, node added, version from '1.1' to '1.10')"
     adopted.site()
-    # the labels come from the inventory now
+    before[0]["Labels"]["io.meshwork.swarm.defined-by"] = "inventory"
     assert (swarm.inspect("service", "texts")["Spec"], tasks(swarm)) == before
 
 
