@@ -196,7 +196,7 @@ def test_plan_refuses_other_teams_and_a_new_team_restarts_no_task(tenants: Machi
     compose = {"services": {"ads": {"image": IMAGE, "networks": [VAULT]}}, "networks": {VAULT: {"external": True}}}
     (tmp_path / "compose.yml").write_text(json.dumps(compose))
     stacks = [{"name": "story", "team": "ads", "files": [str(tmp_path / "compose.yml")]}]
-    services = [{**SERVICES[0], "team": "audit"}]
+    services = [{**SERVICES[0], "team": "audit", "exact": True}]
     tags = ("--tags", "networks,services,stacks")
     before, tasks = tenants.swarm_objects(), tenants.tasks(VAULT)
     message = ansible.playbook("site.yml", *tags, *variables(swarm_services=services, swarm_stacks=stacks)).refused()
