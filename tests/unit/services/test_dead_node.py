@@ -31,7 +31,7 @@ def cut_power(engine, hostname):
 def test_a_service_on_a_dead_node_fails_at_once_with_its_name(run_module, engine):
     assert not deploy(run_module, engine, "node.hostname==node2")["failed"]
     cut_power(engine, "node2")
-    assert not deploy(run_module, engine, "node.hostname==node2", check=True)["failed"], "the plan of other work goes on"
+    assert not deploy(run_module, engine, "node.hostname==node2", check=True)["failed"], "the plan of other work continues"
     started = run_module.clock.now
     result = deploy(run_module, engine, "node.hostname==node2")
     assert "it is pinned to node2, which is down" in result["msg"] and run_module.clock.now - started < 5
