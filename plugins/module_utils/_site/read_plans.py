@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import replace
 from functools import partial
 from types import SimpleNamespace
@@ -42,6 +43,30 @@ class NoEngine:
         return {"Swarm": {"LocalNodeState": "inactive"}} if path == "/info" else []
 
 
+class OneInfo:
+    """An Engine that is asked once for /info. Each module needs it, and Docker starts several programs for each answer."""
+
+    def __init__(self, engine: client.Engine) -> None:
+        self._engine = engine
+        self._info: Any = None
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._engine, name)
+
+    def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
+        """Return the JSON at a path."""
+        if path != "/info":
+            return self._engine.get(path, query)
+        # a module can wait for the end of an election, or for the start of the node
+        if self._info is None or not _is_settled(self._info.get("Swarm") or {}):
+            self._info = self._engine.get(path)
+        return deepcopy(self._info)
+
+
+def _is_settled(swarm: Mapping[str, Any]) -> bool:
+    return swarm.get("LocalNodeState") in ("active", "inactive") and not swarm.get("Error")
+
+
 class PlannedEngine:
     """An Engine whose lists are as an earlier part of the run will leave them. `changes` has a function for each changed list, by path."""
 
@@ -73,7 +98,7 @@ def engine_of(entries: Sequence[Mapping[str, Any]]) -> Any:
     """Return the Engine that the entries name, NoEngine if it does not answer."""
     hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
     try:
-        return reading_engine({"docker_host": hosts[0] if hosts else client.SOCKET, "timeout": 60})
+        return OneInfo(reading_engine({"docker_host": hosts[0] if hosts else client.SOCKET, "timeout": 60}))
     except (EngineUnreachable, MissingLibrary):
         return NoEngine()
 

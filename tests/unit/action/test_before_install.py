@@ -10,6 +10,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read, read_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import before_install as _before_install
 
@@ -19,7 +20,7 @@ NEW_HOST = {"ansible_check_mode": True, "groups": {"all": ["m1"]}, "engine_confi
 
 @pytest.fixture(autouse=True)
 def without_docker(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(read_plans, "reading_engine", lambda _options: read_plans.NoEngine())
+    monkeypatch.setattr(read_plans, "reading_engine", Mock(side_effect=EngineUnreachable("No Engine answers.")))
     monkeypatch.setattr(_before_install, "without_log", nullcontext)
 
 

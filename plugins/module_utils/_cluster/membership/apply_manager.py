@@ -14,8 +14,9 @@ from ..._base.core.errors import EngineError, NoControl, NoLeader, OutOfSequence
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Call, Plan, Step, Wait
 from ..._base.core.work import Reconciliation
-from ..._base.engine.client import Engine, connect
+from ..._base.engine.client import Engine
 from ..._base.engine.lock import SwarmLock
+from ..._base.engine.plain import deferred_engine
 from .problems import not_a_live_manager
 from .read import own_membership
 
@@ -32,7 +33,7 @@ class ManagerWork(Reconciliation[State], Generic[State]):
     """
 
     def __init__(self, module: Any, item: str) -> None:
-        self.engine: Engine = connect(module.params)
+        self.engine: Engine = deferred_engine(module.params)
         self.deadline = float(module.params["wait_timeout"])
         self.assumed = False
         self.here = ""

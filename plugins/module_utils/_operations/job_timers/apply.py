@@ -102,7 +102,7 @@ class TimersWork(Reconciliation[Timers]):
         if not self.requested.is_manager:
             return None
         with suppress(SwarmError):
-            engine = self._params.get(client.OPEN_ENGINE) or reading_engine(self._params)
+            engine = reading_engine(self._params)
             if engine.get("/info")["Swarm"].get("ControlAvailable"):
                 listed = engine.get("/services", {"filters": {"label": [SCHEDULE_LABEL]}})
                 return [service for service in listed or () if schedule_of(service)]

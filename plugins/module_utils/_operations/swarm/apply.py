@@ -20,6 +20,7 @@ from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.engine.lock import SwarmLock
+from ..._base.engine.plain import deferred_engine
 from ..._base.kernel.ports import tcp_port_free
 from ..._base.system.host import Host
 from ..._cluster.archives.apply import state_on_disk
@@ -65,7 +66,8 @@ class ClusterWork(Reconciliation[Cluster]):
         )
         self.manages_root = "ca" in params["rotate"] or root_ca.OPTION in values
         self.rotated = False
-        self.engine = client.connect(params)
+        # this option stops Docker before the first call
+        self.engine = client.connect(params) if params["force_new_cluster"] else deferred_engine(params)
         self.deadline = float(params["wait_timeout"])
         self._params = params
         self._detached: apply_detach.Detached | None = None
