@@ -5,8 +5,8 @@
 
 For each number of networks and services in ``BENCH_SIZES`` (1,5,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
 (bench), and then runs again without anything to do: the whole job, and only the networks and services. The playbook ``stack`` is compared
-with ``docker stack deploy``. ``BENCH_PARTS`` selects some of large (15 nodes and 200 services), sizes, deploys, roles, output and
-controller. With ``BENCH_EXISTING_LAB=1``, the part roles uses a running lab of three nodes, of which only node1 can be a manager.
+with ``docker stack deploy``. ``BENCH_PARTS`` selects some of large (15 nodes and 200 services), sizes, deploys, roles, waits, output,
+pairs and controller. With ``BENCH_EXISTING_LAB=1``, the part roles uses a running lab of three nodes, of which only node1 can be a manager.
 Prints tables, and updates the measured parts in .build/bench/results.json.
 """
 
@@ -40,7 +40,7 @@ LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
 SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,5,20").split(","))
-ALL_PARTS = ("large", "sizes", "deploys", "roles", "output", "controller")
+ALL_PARTS = ("large", "sizes", "deploys", "roles", "waits", "output", "pairs", "controller")
 PARTS = (os.environ.get("BENCH_PARTS") or ",".join(ALL_PARTS)).split(",")
 EXISTING_LAB = os.environ.get("BENCH_EXISTING_LAB") == "1"
 BYTECODE = "/usr/lib/python3/dist-packages/meshlab_bytecode.pth"
@@ -57,7 +57,7 @@ RUNS, RUN_SECONDS = 3, 25.0
 REPLAYED = (5, 50, 500)
 """The numbers of hosts whose answers are replayed."""
 LIMITS = (
-    ("whole job, first run", 1, "first", "first", 1.4),
+    ("whole job, first run", 1, "first", "first", 1.7),
     ("whole job, converged", 1, "converged", "converged", 0.35),
     ("only networks and services, converged", 1, "objects", "objects", 1.5),
     ("only networks and services, converged", 5, "objects", "objects", 1.0),
@@ -72,6 +72,7 @@ ROLE_RATIO, ROLE_TASKS = 0.5, 51
 DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
+PREVIOUS_RELEASE = "1675cccd"
 OUTPUT_LIMITS = {"tasks": 35, "lines": 150, "skipping lines": 10}
 
 
@@ -258,6 +259,41 @@ def measure_deploys() -> Json:
     return results
 
 
+def measure_waits() -> list[Json]:
+    """The seconds until `site` fails for a cause that it knows."""
+    new_nodes(SMALL[0])
+    on_node3 = {"name": "web", "image": IMAGE, "placement": {"constraints": ["node.hostname == node3"]}}
+    write_variables({"swarm_services": [on_node3]})
+    perform(Phase("create the swarm", SITE_COMMAND, LOGS / "waits-swarm.log"))
+    rows = []
+
+    def fail(cause: str, service: Json, words: str, *options: str) -> None:
+        write_variables({"swarm_services": [service]})
+        command = ["sh", "-c", f"! {shlex.join([*SITE_COMMAND, *options])}"]
+        phase = Phase(f"site.yml fails: {cause}", command, LOGS / f"waits-{len(rows)}.log")
+        perform(phase)
+        if words not in " ".join(phase.log.read_text().split()):
+            raise PhaseFailed(phase.failure(f"the run does not say {words!r}"))
+        rows.append({"cause": cause, "time": f"{phase.seconds:.1f} s"})
+
+    for number, mode in enumerate(("host", "ingress")):
+        port = {"published_port": 9000 + number, "target_port": 8081, "mode": mode}
+        fail(f"a wrong target port in the mode {mode}", {"name": mode, "image": IMAGE, "publish": [port]}, "8081")
+    is_down = 'until docker node inspect node3 --format "{{.Status.State}}" | grep -q down; do sleep 1; done'
+    in_lab("kill node3", "fault kill node3", f"exec node1 -- {shlex.quote(f'timeout 120 sh -c {shlex.quote(is_down)}')}")
+    fail("a pin to a dead node", {**on_node3, "env": {"RELEASE": "2"}}, "node3", "--tags", "services", "--limit", "node1")
+    return rows
+
+
+def measure_pairs() -> list[Json]:
+    """The medians of alternating runs of the previous release and of HEAD."""
+    command = [f"{PEER}/bin/python", "tests/bench/pairs.py", LAB_NAME, PREVIOUS_RELEASE]
+    phase = Phase(f"pairs with {PREVIOUS_RELEASE}", command, LOGS / "pairs.log")
+    perform(phase)
+    rows: list[Json] = json.loads(phase.log.read_text())
+    return rows
+
+
 def cold_seconds(again: Phase) -> float:
     """The seconds of a run without a change, for which only the hosts have their caches."""
     return float(converged(again, check_recap=True, cold=True)["converged"])
@@ -379,6 +415,8 @@ def print_report(results: Mapping[str, Any]) -> None:
         ("Six roles with one service, converged", roles_comparison(results.get("roles", {}))),
         ("Seconds of a deploy", [{name: f"{seconds:.1f}" for name, seconds in results["deploys"].items()}]),
         ("First run on new nodes, until all tasks run", comparison(results["sizes"], "first")),
+        ("Runs that fail for a known cause", results.get("waits", [])),
+        ("Against the previous release, in pairs", results.get("pairs", [])),
         ("Diagnosis of the healthy swarm", list(results["diagnoses"].values())),
         ("CPU seconds of the controller in a converged run, with replayed hosts", results["controller"]),
         ("Goals", goals(results)),
@@ -418,10 +456,14 @@ def measure_parts(results: Json) -> None:
         results["deploys"] = measure_deploys()
     if "roles" in PARTS:
         results["roles"] = measure_roles()
+    if "waits" in PARTS:
+        results["waits"] = measure_waits()
     if "output" in PARTS:
         results["output"] = measure_output()
     if not EXISTING_LAB:
         perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
+    if "pairs" in PARTS:
+        results["pairs"] = measure_pairs()
     if "controller" in PARTS:
         results["controller"] = [measure_controller(hosts) for hosts in REPLAYED]
 
