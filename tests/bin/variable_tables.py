@@ -32,8 +32,11 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables im
 
 Specs = Mapping[str, Mapping[str, Any]]
 INVENTORY = CHECKOUT / "docs" / "reference" / "inventory.md"
+ADDRESSES = {"advertise_addr": "swarm_address", "listen_addr": "swarm_listen_addr", "data_path_addr": "swarm_data_path_addr"}
 ROWS = r"(?:\|.*\n)"
-IN_README = re.compile(rf"(^## Variables\n(?:[^|#\n].*\n|\n)*){ROWS}+", re.MULTILINE)
+COMMON = "[Common variables](../../docs/roles.md#common-variables):"
+COMMON_LINE = rf"{re.escape(COMMON)} .*\n"
+IN_README = re.compile(rf"(^## Variables\n\n)(?:{ROWS}+(?:\n{COMMON_LINE})?|{COMMON_LINE})", re.MULTILINE)
 IN_PAGE = re.compile(rf"(^<!-- variables: (.+) -->\n\n){ROWS}*\n?", re.MULTILINE)
 MARKUP = re.compile(r"\b(?:RV|[CEMOPV])\(([^()]*)\)")
 DEFAULT = re.compile(r"(?<=\.) (?:From|By default,?|Default is|The default is|The default are) (.+?)\.(?= |$)")
@@ -105,6 +108,33 @@ def table(specs: Specs, page: Path) -> str:
     return "| Variable | Default | Description |\n| --- | --- | --- |\n" + "".join(row(name, spec, page) for name, spec in specs.items())
 
 
+def common(name: str, spec: Mapping[str, Any], page: Path) -> str:
+    """The short form of a variable that docs/roles.md explains for all roles. It is empty if the variable needs a row of its own."""
+    if spec.get("required") or linked(name, page, page) != f"`{name}`":
+        return ""
+    source = OF_INVENTORY.get(name) or ADDRESSES.get(name.partition("_")[2])
+    if source:
+        return f"`{name}` for {linked(source, page, INVENTORY)}"
+    has_details = ". " in DEFAULT.sub("", described(spec), count=1)
+    if has_details:
+        return ""
+    if name.endswith("_wait_timeout"):
+        return f"`{name}` ({spec['default']})"
+    needs_consent = name.endswith("_allow_interruption") and spec.get("default") is False
+    return f"`{name}`" if needs_consent or name.endswith("_manager") else ""
+
+
+def role_table(page: Path) -> str:
+    """The table of a role, and one sentence with its common variables."""
+    specs = role_specs(page.parent.name)
+    short = {name: text for name, spec in specs.items() if (text := common(name, spec, page))}
+    own = {name: spec for name, spec in specs.items() if name not in short}
+    parts = [table(own, page)] if own else []
+    if short:
+        parts.append(f"{COMMON} {', '.join(short.values())}.\n")
+    return "\n".join(parts)
+
+
 def inventory_table(page: Path) -> str:
     """These variables have no defaults: what is not set is not managed."""
     specs = {name: {**VARIABLES[name], **spec} for name, spec in playbook_variables("inventory").items()}
@@ -122,7 +152,7 @@ def current(page: Path) -> str:
         return found[1] + rows + ("\n" if found.end() < len(found.string) else "")
 
     if page.parent.parent.name == "roles":
-        return IN_README.sub(lambda found: found[1] + table(role_specs(page.parent.name), page), page.read_text(), count=1)
+        return IN_README.sub(lambda found: found[1] + role_table(page), page.read_text(), count=1)
     return IN_PAGE.sub(of_page, page.read_text())
 
 

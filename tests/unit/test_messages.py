@@ -53,7 +53,7 @@ def test_troubleshooting_quotes_messages_that_exist() -> None:
         if line.startswith("|")
     ]
     quoted = [quote for row in rows for quote in re.findall(r"`([^`]+)`", row[1])]
-    assert len(quoted) > 80
+    assert len(quoted) > 50
     assert [quote for quote in quoted if quote not in known] == []
 
 

@@ -71,3 +71,24 @@ def test_rotate_offers_the_choices_of_its_module():
 )
 def test_a_row_has_the_default_and_the_description(name, spec, row):
     assert variable_tables.row(name, yaml.safe_load(spec), CHECKOUT / "README.md") == row + "\n"
+
+
+@pytest.mark.parametrize(
+    ("name", "spec", "short"),
+    [
+        ("a_wait_timeout", "{description: Seconds., default: 120}", "`a_wait_timeout` (120)"),
+        ("a_wait_timeout", "{description: Seconds. Raise it for many tasks., default: 120}", ""),
+        ("a_manager", "{description: The manager. By default a live one.}", "`a_manager`"),
+        ("a_manager", "{description: The manager., required: true}", ""),
+        ("services_configs", "{description: The configs.}", "`services_configs` for `swarm_configs`"),
+        ("a_listen_addr", "{description: The address.}", "`a_listen_addr` for `swarm_listen_addr`"),
+        ("a_path", "{description: A file.}", ""),
+    ],
+)
+def test_a_common_variable_has_a_row_only_for_its_details(name, spec, short):
+    assert variable_tables.common(name, yaml.safe_load(spec), CHECKOUT / "README.md") == short
+
+
+def test_the_page_of_each_role_names_each_of_its_variables():
+    readmes = CHECKOUT.glob("roles/*/README.md")
+    assert [name for path in readmes for name in role_specs(path.parent.name) if f"`{name}`" not in path.read_text()] == []

@@ -17,7 +17,7 @@ argument_specs:
         elements: dict
         default: []
       attachments_exclusive:
-        description: Disconnect the listed containers from all other networks of the swarm. Their local networks stay.
+        description: Disconnect the listed containers from all other networks of the swarm. Their local networks stay. The default is C(swarm_exclusive).
         type: bool
         default: false
       attachments_networks:

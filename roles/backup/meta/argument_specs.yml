@@ -19,7 +19,7 @@ argument_specs:
         type: str
         default: ""
       backup_allow_interruption:
-        description: Allow a backup during which the swarm has no majority. With one or two managers, this is always the case.
+        description: Allow a backup during which the swarm has no majority.
         type: bool
         default: false
       backup_drain:
@@ -28,7 +28,7 @@ argument_specs:
         default: true
       backup_encrypt:
         description:
-          - Encrypt the archive with the vault password of the run. Without a password and without autolock, the role refuses the backup.
+          - Encrypt the archive with the vault password of the run.
           - V(false) accepts an archive with the secrets and the CA key in cleartext.
         type: bool
         default: true

@@ -15,16 +15,16 @@ argument_specs:
         type: bool
         default: true
       doctor_report_path:
-        description: A file on the controller for the findings, in JSON. Its directory must exist. If empty, the role writes no file.
+        description: A file on the controller for the findings, in JSON. Its directory must exist.
         type: path
         default: ""
       doctor_junit_path:
-        description: A file on the controller for the findings as JUnit XML. Its directory must exist. If empty, the role writes no file.
+        description: A file on the controller for the findings as JUnit XML. Its directory must exist.
         type: path
         default: ""
         version_added: 1.2.0
       doctor_metrics_path:
-        description: A file on the controller for metrics, in the text format of Prometheus. Its directory must exist. If empty, the role writes no file.
+        description: A file on the controller for metrics, in the text format of Prometheus. Its directory must exist.
         type: path
         default: ""
         version_added: 1.3.0

@@ -39,8 +39,8 @@ argument_specs:
         default: 443
       edge_certificates:
         description: >-
-          A file or directory on the host with certificates and keys, in PEM. It can be V(/etc/letsencrypt/live) of certbot, or one directory in it.
-          Empty for no HTTPS. If the files have changed since the last run, the role reloads HAProxy.
+          A file or directory on the host with certificates and keys, in PEM.
+          If the files have changed since the last run, the role reloads HAProxy.
         type: str
         default: ""
       edge_redirect_to_https:
@@ -58,7 +58,7 @@ argument_specs:
         type: dict
         default: {}
       edge_statistics:
-        description: Address and port of the statistics page and of C(/metrics) for Prometheus, such as V(127.0.0.1:8404). Empty for none.
+        description: Address and port of the statistics page and of C(/metrics) for Prometheus, such as V(127.0.0.1:8404).
         type: str
         default: ""
       edge_connect_timeout:

@@ -29,7 +29,7 @@ argument_specs:
       engine_version:
         description:
           - The version of Docker, such as V(28.5) or V(28.5.1), or the version of its package. If empty, the installed version stays.
-          - It does not apply to containerd and to the plugins of the docker CLI, which have their own versions.
+          - It does not apply to containerd and the plugins of the docker CLI.
         type: str
         default: ""
       engine_repository_url:
@@ -119,7 +119,7 @@ argument_specs:
         choices: [drained, direct, never]
         default: drained
       engine_allow_interruption:
-        description: Allow restarts during which the swarm has no majority. With one or two managers, this is always the case.
+        description: Allow restarts during which the swarm has no majority.
         type: bool
         default: false
       engine_allow_incompatible:

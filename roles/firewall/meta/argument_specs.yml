@@ -20,8 +20,7 @@ argument_specs:
         default: present
       firewall_backend:
         description:
-          - The firewall to use. V(auto) uses the active one.
-          - V(firewalld) starts firewalld if it is not running, and restarts Docker, one host at a time.
+          - The firewall to use. V(firewalld) starts it if necessary, and restarts Docker.
           - The role never stops firewalld.
         type: str
         choices: [auto, firewalld, ufw, nftables, iptables]
@@ -59,7 +58,7 @@ argument_specs:
       firewall_published:
         description:
           - Published ports, and the only clients that can reach them. The default is C(swarm_published).
-          - The list is exact, and an empty list removes all limits. If neither variable is set, existing limits stay.
+          - A deleted limit stays while its port is open and no entry publishes it. If neither variable is set, existing limits stay.
         aliases: [swarm_published]
         type: list
         elements: dict
@@ -95,6 +94,5 @@ argument_specs:
       firewall_restart_docker:
         description:
           - Whether to restart Docker, one host at a time, if a reload or flush of the firewall has removed its rules.
-          - With autolock, the role unlocks the manager afterwards.
         type: bool
         default: true

@@ -44,7 +44,7 @@ argument_specs:
       host_prune_days:
         description:
           - A daily timer removes unused images and build cache that are older than this number of days. V(0) removes the timer.
-          - It never removes volumes, or images with a tag that did not come from a registry.
+          - It never removes volumes, or tagged images that did not come from a registry.
         type: int
         default: 0
       host_gwbridge:

@@ -22,7 +22,7 @@ argument_specs:
         type: list
         elements: str
       live_manager_needs:
-        description: What the run must see of the swarm. The README of the role explains each value.
+        description: What the run must see of the swarm. docs/contributing/architecture.md explains each value.
         type: list
         elements: str
         choices: [swarm, members, manager, managers, join, firewalls, nodes, networks]

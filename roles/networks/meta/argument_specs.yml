@@ -26,9 +26,9 @@ argument_specs:
       networks_exclusive:
         description:
           - Remove networks that this collection created and that have no entry.
-          - In your own play, the role P(meshwork.swarm.prune#role) does this. The default is C(swarm_exclusive).
+          - The default is C(swarm_exclusive).
           - Local networks need C(state=absent). A network with C(config_from) is removed with its config-only network.
-          - If the list is empty or misspelled, the role fails and removes nothing. To remove all networks, list each one with C(state=absent).
+          - If the list is empty or misspelled, the role fails and removes nothing.
         type: bool
         default: false
       networks_allow_interruption:

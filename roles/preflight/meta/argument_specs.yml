@@ -11,7 +11,7 @@ argument_specs:
       - Changes nothing. If a check has an error, the role fails.
     options:
       preflight_ignore:
-        description: The names of checks whose errors do not stop the run. The README lists all names.
+        description: The names of checks whose errors do not stop the run.
         type: list
         elements: str
         default: []

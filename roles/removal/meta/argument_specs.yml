@@ -10,7 +10,7 @@ argument_specs:
       - Run the role for all hosts of the swarm, because another manager does the work.
     options:
       removal_node:
-        description: "The node: a host of the inventory, a node ID, an address or a hostname. If empty, the role fails."
+        description: "The node: a host of the inventory, a node ID, an address or a hostname. Required."
         type: str
         default: ""
       removal_force:

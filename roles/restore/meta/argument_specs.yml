@@ -33,7 +33,7 @@ argument_specs:
         type: str
         default: ""
       restore_replace:
-        description: Set it to the value of O(restore_node) to replace the state of another swarm on that host. The old state is moved to another directory.
+        description: Set it to the value of O(restore_node) to replace the state of another swarm on that host.
         type: str
         default: ""
       restore_unlock_key:

@@ -17,8 +17,8 @@ argument_specs:
       services_exclusive:
         description:
           - Remove services that the collection created and that have no entry.
-          - In your own play, the role P(meshwork.swarm.prune#role) does this. The default is C(swarm_exclusive).
-          - If the list is empty or misspelled, the role fails and removes nothing. To remove all services, list each of them with C(state=absent).
+          - The default is C(swarm_exclusive).
+          - If the list is empty or misspelled, the role fails and removes nothing.
         type: bool
         default: false
       services_exclusive_team:

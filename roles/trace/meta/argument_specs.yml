@@ -12,13 +12,12 @@ argument_specs:
     options:
       trace_from:
         description:
-          - Where the packet starts. A task such as V(web.1), a container, a service, a host, or V(client) for a host outside of the swarm.
+          - Where the packet starts. It takes the values of C(from) of the playbook.
         type: str
         default: client
       trace_to:
         description:
-          - Where the packet goes. A service, a task, a container or an address, each also with a port, such as V(api:8080).
-          - A published port is V(8080) for all hosts, or V(node2:8080) for one of them.
+          - Where the packet goes. It takes the values of C(to) of the playbook.
         type: str
         required: true
       trace_probe:
@@ -31,6 +30,6 @@ argument_specs:
         type: bool
         default: true
       trace_report_path:
-        description: A file on the controller for the paths, in JSON. Its directory must exist. If empty, the role writes no file.
+        description: A file on the controller for the paths, in JSON. Its directory must exist.
         type: path
         default: ""

@@ -28,7 +28,7 @@ argument_specs:
         type: raw
         default: 1
       upgrade_allow_interruption:
-        description: Continue even if the swarm has no majority meanwhile. With one or two managers, this is always the case.
+        description: Continue even if the swarm has no majority meanwhile.
         type: bool
         default: false
       upgrade_rebalance:

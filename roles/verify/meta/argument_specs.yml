@@ -31,11 +31,11 @@ argument_specs:
         type: int
         default: 60
       verify_report_path:
-        description: A file on the controller for the report, in JSON. Its directory must exist. If empty, the role writes no file.
+        description: A file on the controller for the report, in JSON. Its directory must exist.
         type: path
         default: ""
       verify_junit_path:
-        description: A file on the controller for the results as JUnit XML. Its directory must exist. If empty, the role writes no file.
+        description: A file on the controller for the results as JUnit XML. Its directory must exist.
         type: path
         default: ""
         version_added: 1.2.0
