@@ -27,7 +27,8 @@ from stories.playing import LOGS, Ansible, Run
 FIXED_SEED = "28"
 """Of the first 39 seeds, it has the most pairs of networks and publishing modes."""
 EXPECTED = ("F129 ", "F147 ", "F110 ", "F13 ")
-"""Dead ports and virtual IPs have their warnings. Only the judge serves UDP, and the lab has no router for IPv6."""
+"""Dead ports have their labels, and virtual IPs their warnings. Only the judge serves UDP, and the lab has no router for IPv6."""
+ACCEPTING = re.compile(r"If no client needs it, add the label `(\S+): (\S+)`")
 STARTING = ("new", "pending", "assigned", "accepted", "preparing", "ready", "starting")
 OBJECTS = (
     "docker network ls --format '{{.Name}}'; docker ps --all --format '{{.Names}}'; docker service ls --format '{{.Name}}' 2>/dev/null;"
@@ -52,7 +53,10 @@ def machines() -> Iterator[Machines]:
 
 
 class Round:
-    """The entries of one seed. Those that the collection refuses move from `accepted` to `refused`."""
+    """The entries of one seed. Those that the collection refuses move from `accepted` to `refused`.
+
+    If a label accepts a dead port or name, the entry gets this label and stays, and `excused` has the refusal.
+    """
 
     def __init__(self, machines: Machines, seed: str, folder: Path) -> None:
         self._machines = machines
@@ -61,13 +65,13 @@ class Round:
         self.accepted = draw.swarm(machines.nodes)
         self._settings = draw.settings()
         self.refused: dict[Entry, str] = {}
+        self.excused: list[str] = []
         (folder / "nodes.py").symlink_to(CHECKOUT / "inventories/lab/nodes.py")
         self._ansible = Ansible(machines.name, LOGS / f"drawn-{seed}", str(folder / "nodes.py"))
 
     def play(self, playbook: str, entries: list[Entry], *arguments: str, state: str = "present") -> Run:
         write_inventory(self._folder, entries, self._machines.nodes, self._settings, state)
-        # the judge compares the ports that a run names with those that answer
-        played = self._ansible.playbook(playbook, *arguments, "-e", "swarm_require_answer=false")
+        played = self._ansible.playbook(playbook, *arguments)
         print(f"{playbook} with {len(entries)} entries {state}: {played.seconds:.0f} s", flush=True)
         return played
 
@@ -97,10 +101,17 @@ class Round:
         return built
 
     def _refuse(self, problems: list[str]) -> None:
-        reasons = {subject(problem): problem for problem in problems}
-        assert reasons.keys() <= {entry.token for entry in self.accepted}, problems
+        entries = {entry.token: entry for entry in self.accepted}
+        assert set(map(subject, problems)) <= entries.keys(), problems
+        reasons = {subject(problem): problem for problem in problems if not ACCEPTING.search(problem)}
+        for problem in (problem for problem in problems if subject(problem) not in reasons):
+            assert problem not in self.excused, f"the label has no effect: {problem}"
+            self.excused.append(problem)
+            ((label, value),) = ACCEPTING.findall(problem)
+            entries[subject(problem)].add_to_label(label, value.replace("ALIAS", f"alias-{subject(problem)}"))
         self.refused |= {entry: reasons[entry.token] for entry in self.accepted if entry.token in reasons}
         self.accepted = [entry for entry in self.accepted if entry not in self.refused]
+        self.excused = [problem for problem in self.excused if subject(problem) not in reasons]
 
     def build_refused(self) -> list[Entry]:
         """Return the refused entries that the docker CLI creates, once their tasks have started or failed."""
@@ -135,9 +146,9 @@ def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, 
     drawn = Round(machines, seed, tmp_path)
     drawn.ensure_swarm()
     before = objects(machines)
-    validated = drawn.validate()
+    validated = [*drawn.validate(), *drawn.excused]
     built = drawn.build()
-    warnings = built.plan["warnings"]
+    warnings = [*built.plan["warnings"], *drawn.excused]
     faults = [f"the run failed: {built.output[-3000:]}"] if built.returncode else []
     for words in ("never answer", "never resolve", "several subnets"):
         if named(validated, words) != named(warnings, words):
@@ -162,7 +173,7 @@ def test_accepted_means_it_works(machines: Machines, seed: str, tmp_path: Path, 
     drawn.play("site.yml", drawn.accepted, state="absent").succeeded()
     eventually(lambda: objects(machines), before.__eq__, 120, f"only {before} are left")
     faults += judge.open_ports()
-    counts = f"{len(drawn.accepted)} entries built, {len(named(warnings))} of them with a warning, {len(drawn.refused)} refused"
+    counts = f"{len(drawn.accepted)} entries built, {len(named(warnings))} of them with dead ports, {len(drawn.refused)} refused"
     figures.append(f"seed {seed}: {counts}, asked {dict(judge.asked)}, {len(faults)} faults, {time.monotonic() - began:.0f} s")
     print(figures[-1], flush=True)
     assert faults == []

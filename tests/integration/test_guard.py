@@ -464,8 +464,8 @@ def test_a_guard_without_the_namespace_of_a_network_says_so(machines: Machines, 
         machines.shell(node, f"{MANGLE} -F OUTPUT")
         eventually(lambda: machines.shell(node, f"{MANGLE} -S OUTPUT").count("--bytecode"), lambda rules: rules == 2, 60, "both rules")
         assert count_packets(machines, tmp_path)[1] == 0
-        site = ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").succeeded()
-        assert site.shows(named) and not site.shows("Nothing to do")
+        site = ansible.playbook("site.yml", *EXTRA, "--tags", "firewall")
+        assert named in site.refused() and not site.shows("Nothing to do")
         verify = ansible.playbook("verify.yml", *EXTRA)
         assert verify.returncode and verify.shows(named) and not verify.shows("unknown VTEP")
         doctor = ansible.playbook("doctor.yml", *EXTRA, "-e", "doctor_watch_seconds=0")

@@ -16,11 +16,11 @@ from pathlib import Path
 import pytest
 from lives.judge import LifeJudge
 from lives.steps import ACTIONS
-from lives.user import Failed, User, copy_collection, messages
+from lives.user import Failed, User, copy_collection, messages, unlisted_nodes
 from lives.verdict import Fault, is_named
 from lives.world import NODES, Step, World, draw, parse, worlds
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
-from stories.playing import LOGS
+from stories.playing import LOGS, Run
 
 NAME = f"{LAB_NAME}-lives"
 FROM = int(os.environ.get("LIVES_FROM") or 0)
@@ -41,13 +41,18 @@ def judged(machines: Machines, world: World, folder: Path) -> list[Fault]:
         return [Fault(f"the judge cannot ask: {error}")]
 
 
+def names(done: Run, fault: Fault) -> bool:
+    """Return whether a run has failed for a node of the fault, or names it in its last lines."""
+    return not set(fault.nodes).isdisjoint(unlisted_nodes(done)) or is_named(fault, done.output)
+
+
 def lasting_faults(user: User, known: list[Fault], folder: Path) -> tuple[list[Fault], list[Fault]]:
     """Return all faults, and the new ones among them that the last run has not named. Docker gets time for the latter."""
     _playbook, last = user.runs[-1]
     until = time.monotonic() + RECOVERY
     while True:
         faults = judged(user.machines, user.world, folder)
-        unnamed = [fault for fault in faults if fault not in known and not is_named(fault, last.output)]
+        unnamed = [fault for fault in faults if fault not in known and not names(last, fault)]
         if not unnamed or time.monotonic() > until:
             return faults, unnamed
         print(f"    {len(unnamed)} faults so far, such as: {unnamed[0].text}", flush=True)
@@ -55,15 +60,17 @@ def lasting_faults(user: User, known: list[Fault], folder: Path) -> tuple[list[F
 
 
 def wrong_in_a_second_site(user: User, faults: list[Fault]) -> list[str]:
-    """It has nothing to do, and still names each fault."""
+    """It has nothing to do, and still names each fault. It fails for a member on which it cannot set the limits."""
     playbook, again = user.runs[-1]
     if playbook != "site" or again.plan["changes"]:
         again = user.attempt("site")
-    if again.returncode:
+    if not user.has_worked(again):
         return [f"a second site fails: {messages(again)}"]
+    if missed := set(user.world.unmanaged).difference(unlisted_nodes(again)):
+        return [f"a second site does not fail for {sorted(missed)}, which the inventory lacks"]
     planned = [change["description"] for change in again.plan["changes"]]
     changed = [f"{result.host}: {result.task}" for result in again.results if result.changed]
-    silent = [f"a second site does not name: {fault.text}" for fault in faults if not is_named(fault, again.output)]
+    silent = [f"a second site does not name: {fault.text}" for fault in faults if not names(again, fault)]
     return [*(f"a second site has work: {work}" for work in planned or changed), *silent]
 
 

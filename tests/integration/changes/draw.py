@@ -64,6 +64,10 @@ class Entry:
         """The port on which the program always listens."""
         return int(self.options["env"]["PORT"])
 
+    def add_to_label(self, label: str, value: str) -> None:
+        labels = self.options.setdefault("labels", {})
+        labels[label] = f"{labels[label]},{value}" if label in labels else value
+
 
 def subject(message: str) -> str:
     """Return the token of the first entry that a message names. Each name contains one."""

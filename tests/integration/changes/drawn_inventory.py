@@ -72,7 +72,7 @@ def _compose(entries: Sequence[Entry]) -> Json:
             "entrypoint": options["command"],
             "ports": ports,
             "networks": {network["name"]: {"aliases": network.get("aliases", [])} for network in options["networks"]},
-            "deploy": {option: options[option] for option in ("mode", "replicas", "endpoint_mode") if option in options},
+            "deploy": {option: options[option] for option in ("mode", "replicas", "endpoint_mode", "labels") if option in options},
         }
     return {"services": services, "networks": {name: {"external": True} for entry in entries for name in entry.networks}}
 

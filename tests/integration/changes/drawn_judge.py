@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The judge of the drawn swarms. An entry is right if its ports and its names answer, or if a warning has named those that do not."""
+"""The judge of the drawn swarms. An entry is right if its ports and its names answer, or if a message has named those that do not."""
 
 from __future__ import annotations
 

@@ -21,6 +21,7 @@ from .inventory import inventory
 from .world import WORKER, World
 
 CONFIRMED = {"recover_confirmation": "force a new cluster"}
+UNLISTED = re.compile(r"(?m)^(node\d) .*: this node is in the swarm, but not in the inventory\. .* run the playbook remove_node ")
 
 
 class Failed(Exception):
@@ -41,8 +42,13 @@ def messages(done: Run) -> str:
     return "\n".join(done.plan.get("problems") or [failure.message for failure in done.failures])
 
 
+def unlisted_nodes(done: Run) -> list[str]:
+    """Return the nodes for which a run has failed because the inventory lacks them."""
+    return UNLISTED.findall(messages(done))
+
+
 class User:
-    """Works on one step. The inventory follows `world`. `runs` has each run that has succeeded, with its playbook."""
+    """Works on one step. The inventory follows `world`. `runs` has each run that has done its work, with its playbook."""
 
     def __init__(self, machines: Machines, collection: Path, logs: Path, world: World) -> None:
         self.machines = machines
@@ -74,11 +80,19 @@ class User:
         return replace(done, plan=json.loads(self._plan.read_text())) if self._plan.exists() else done
 
     def play(self, playbook: str, *arguments: str, **variables: object) -> Run:
-        """Run a playbook until it succeeds. Raises Failed."""
-        while (done := self.attempt(playbook, *arguments, **variables)).returncode:
+        """Run a playbook until it has done its work. Raises Failed."""
+        while not self.has_worked(done := self.attempt(playbook, *arguments, **variables)):
             self._follow(playbook, done)
         self.runs.append((" ".join((playbook, *arguments)), done))
         return done
+
+    def has_worked(self, done: Run) -> bool:
+        """Return whether a run has succeeded, or has only failed at its end for members that the inventory lacks."""
+        if not done.returncode:
+            return True
+        named = set(unlisted_nodes(done))
+        is_only_failure = len(named) == len(messages(done).splitlines())
+        return bool(named) and is_only_failure and named <= set(self.world.unmanaged)
 
     def _follow(self, playbook: str, done: Run) -> None:
         text = messages(done)

@@ -75,6 +75,11 @@ class World:
         return self.those(lambda host: host.up and not host.role)
 
     @property
+    def unmanaged(self) -> list[str]:
+        """The members that are up and not in the inventory. No run can set a limit there."""
+        return self.those(lambda host: host.role and host.up and not host.listed)
+
+    @property
     def has_majority(self) -> bool:
         return 2 * sum(self.hosts[node].up for node in self.managers) > len(self.managers)
 
