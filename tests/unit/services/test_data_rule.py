@@ -210,6 +210,11 @@ def test_no_option_harms_a_database_and_no_harmless_one_is_refused(swarm: Swarm,
     check()
 
 
+def test_anonymous_volume_has_no_copies_on_the_nodes(swarm: Swarm) -> None:
+    mounts = [*WEB["mounts"], {"type": "volume", "target": "/cache"}]
+    assert swarm.deploy({"name": "web", "image": "web:1", "mounts": mounts}) == "silent"
+
+
 def test_database_that_a_move_has_stopped_keeps_its_data_folder(swarm: Swarm) -> None:
     swarm.create(DB | {"replicas": 0})
     (service,) = swarm.engine.managed().services.values()

@@ -71,7 +71,8 @@ def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes:
     return User(
         spec["Name"],
         frozenset(written),
-        frozenset(data.source for data in undeclared_mounts(spec)),
+        # an anonymous volume has no source, and is new in each task
+        frozenset(data.source for data in undeclared_mounts(spec) if data.source),
         serves=Files(spec).runs_server and bool(requested_tasks(spec, nodes)),
         suitable=suitable_nodes(without_pin(spec), nodes),
         home=homes[0] if len(homes) == 1 else None,
