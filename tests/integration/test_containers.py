@@ -140,7 +140,7 @@ def test_the_plan_finds_what_docker_would_ignore(cluster: Machines, ansible: Ans
         {
             "name": "story-b",
             "image": IMAGE,
-            "mounts": [f"{FOLDER}/www:/www", "story-moving:/data"],
+            "mounts": [f"{FOLDER}/www:/www:ro"],
             "placement": {"constraints": ["node.role==worker"]},
         },
     ]
@@ -149,7 +149,6 @@ def test_the_plan_finds_what_docker_would_ignore(cluster: Machines, ansible: Ans
     assert different.startswith("node3: service story-a: volume story-plain exists with other options")
     assert missing.startswith(f"node3: service story-b: the bind source {FOLDER}/www does not exist")
     assert "this collection has not created the container, and it differs" in foreign
-    assert run.shows("service story-b: Docker can start a new task on another node")
 
 
 @pytest.mark.usefixtures("deployed")

@@ -224,7 +224,7 @@ def test_the_image_of_a_pipeline_stays(week):
     with week.writing("CI, and site from the laptop") as failed:
         week.owner.types(f"cd {runner}/checkout; {variables} {in_one_shell(lines)}")
         deployed, jobs = week.containers(), week.sql("TABLE commands")
-        assert "changed=0" in week.owner.types(SITE, warnings=["APP_IMAGE"])
+        assert "changed=0" in week.owner.types(SITE)
     assert failed == []
     assert week.image() == "meshwork/notes:3"
     assert replaced(deployed, week.containers()) == []

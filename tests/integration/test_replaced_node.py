@@ -67,7 +67,7 @@ def test_a_host_without_the_data_joins_only_if_the_loss_is_accepted(cluster, pla
     node, _removed = lose(cluster, play)
     cluster.shell(node, "docker ps -aq --filter name=kept | xargs -r docker rm -f; docker volume rm kept")
     try:
-        assert f"{node}: after its join, service kept would start there with an empty database" in play("site").refused()
+        assert f"{node}: after its join, service kept would start there empty" in play("site").refused()
         assert cluster.shell(node, "docker info --format '{{.Swarm.LocalNodeState}}'").strip() == "inactive"
     finally:
         play("site", nodes_accept_data_loss=["kept"]).succeeded()

@@ -20,6 +20,8 @@ NAME = f"{LAB_NAME}-jobs"
 PERIOD = 30
 SECRET = "d1c3b6a2"
 URL = f"http://127.0.0.1:8099/{SECRET}"
+URLS = {"tick": f"{URL}/tick", "slow": f"http://127.0.0.1:9/{SECRET}"}
+OF_BROKEN = {"name": "broken", "healthchecks_url": f"{URL}/broken", "ntfy_url": f"{URL}/topic"}
 RECEIVER = """
 import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -59,20 +61,15 @@ class Story:
         self.machines = Machines(NAME)
         self.ansible = Ansible(NAME, folder / "logs", str(folder / "hosts.yml"))
         (folder / "hosts.yml").write_text(run([str(LAB), "--name", NAME, "inventory", "--managers", "3"]).stdout)
-        self.variables = {
-            "swarm_services": [NEVER],
-            "swarm_job_notifications": [
-                {"name": "shop_tick", "healthchecks_url": f"{URL}/tick"},
-                {"name": "shop_slow", "healthchecks_url": f"http://127.0.0.1:9/{SECRET}"},
-                {"name": "broken", "healthchecks_url": f"{URL}/broken", "ntfy_url": f"{URL}/topic"},
-            ],
-        }
+        self.variables = {"swarm_services": [NEVER], "swarm_job_notifications": [OF_BROKEN]}
 
     def stack(self, network=None, **services):
         compose = {"services": services, "volumes": {"files": {}}, "networks": {"default": network or {}}}
         (self.folder / "compose.yml").write_text(json.dumps(compose))
         self.variables["swarm_stacks"] = [{"name": "shop", "files": [str(self.folder / "compose.yml")], "prune": True}]
         self.variables["swarm_stacks"][0].update(replace="rolling", pinned=[name for name in services if name == "files"])
+        of_stack = [{"name": f"shop_{name}", "healthchecks_url": url} for name, url in URLS.items() if name in services]
+        self.variables["swarm_job_notifications"] = [*of_stack, OF_BROKEN]
 
     def play(self, playbook, *arguments):
         (self.folder / "group_vars").mkdir(exist_ok=True)

@@ -223,6 +223,7 @@ def test_no_request_is_lost_when_a_service_is_scaled_forced_and_updated(cluster:
             "timeout": "30s",
             "retries": 10,
         },
+        "labels": {"meshwork.swarm.disposable": "/log"},
         "stop_grace_period": "60s",
         "update_config": {"order": "start-first", "monitor": "2s"},
     }

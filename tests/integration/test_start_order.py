@@ -36,7 +36,8 @@ systemctl enable tunnel.service
 SERVICE = {"name": "files", "image": "meshwork-lab:1", "mounts": ["/mnt/share:/data"]}
 WEB = {"name": "web", "image": "meshwork-lab:1", "publish": ["8080:8080"]}
 INVENTORY = {"swarm_address": "10.0.0.1", "swarm_data_path_addr": "", "swarm_networks": [], "swarm_services": [SERVICE, WEB]}
-SITE = ("site.yml", "-e", json.dumps(INVENTORY))
+# a limit for the logs would restart Docker
+SITE = ("site.yml", "-e", json.dumps({**INVENTORY, "engine_daemon": {"log-opts": {"max-size": None}}}))
 PROCESS = "systemctl show docker.service --property=MainPID"
 
 
