@@ -26,7 +26,8 @@ def test_check_mode_shows_the_whole_cluster_and_changes_nothing(machines: Machin
     assert run.planned("services") == [
         "create service web: meshwork-lab:1, 2 replicas, networks front back, ports 8080->8080/tcp (ingress)",
         "create service api: meshwork-lab:1, 2 replicas, networks back, endpoint mode dnsrr",
-        "create service agent: meshwork-lab:1, one task per node, networks front, ports 9100->8080/tcp (host), constraints node.role == worker",
+        "create service agent: meshwork-lab:1, one task per node, networks front, ports 9100->8080/tcp (host), "
+        "constraints node.role == worker",
     ]
     assert all(run.shows(change["description"]) for change in run.plan["changes"] if change["role"] not in ("host", "firewall"))
     assert run.shows("all 3 hosts  allow the ports of the swarm only between its hosts")
