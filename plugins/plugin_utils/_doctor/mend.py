@@ -124,6 +124,8 @@ def check_repairs(
     remaining = {name(finding) for finding in after["findings"]}
     undo: dict[str, list[dict[str, Any]]] = {}
     summary = [f"{test}: this test passed before the repairs, and fails now" for test in broken]
+    is_untested = failed(before["results"]) and not after["results"]
+    success = "its finding is gone, but the tests that had failed did not run again" if is_untested else "repaired"
     for host, entries in repairs.items():
         for entry in entries:
             failures = [text for text in after["failures"] if text.startswith(f"{entry['name']}: ")]
@@ -132,7 +134,7 @@ def check_repairs(
                 continue
             helped = not broken and entry["name"] not in remaining
             reverted = ", and is reverted" if entry["undo"] else ""
-            summary.append(f"{entry['name']}: {'repaired' if helped else f'the repair did not help{reverted}'}")
+            summary.append(f"{entry['name']}: {success if helped else f'the repair did not help{reverted}'}")
             if not helped and reverted:
                 undo.setdefault(host, []).insert(0, {"name": f"revert {entry['name']}", "commands": entry["undo"], "undo": []})
     return {"undo": undo, "restarts": _restarts(after["findings"]), "summary": summary}

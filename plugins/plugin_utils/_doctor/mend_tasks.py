@@ -7,9 +7,11 @@
 from __future__ import annotations
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._base.core.wording import list_names
 from .._model.run import Run
 from .._model.tasks import Outcome, decision, last_lines
-from .._results.diagnosis import DOCTOR_DIAGNOSIS
+from .._results.diagnosis import DOCTOR_DIAGNOSIS, MEND_PROBE
+from .findings.model import NOT_CHECKED
 from .mend import check_repairs, mend_state, plan_repairs
 
 
@@ -34,6 +36,10 @@ def judge_repairs(run: Run) -> Json:
 
 
 @last_lines()
-def mend_outcome(_run: Run) -> Outcome:
-    """Return the result. The role has failed if a problem remains."""
-    return Outcome(["No problem remains."])
+def mend_outcome(run: Run) -> Outcome:
+    """Return the result. The role has failed if a problem remains. A test that did not run has not passed."""
+    notes = [note for note in run.result(DOCTOR_DIAGNOSIS).get("notes", ()) if note["kind"] == NOT_CHECKED]
+    omitted = [f"{note['host']}: {note['subject']}: {note['text']}" for note in notes]
+    if untested := [name for name in run.variable("ansible_play_hosts") if run.site[name].result(MEND_PROBE).get("failed")]:
+        omitted.append(f"{list_names(untested)}: the tests with traffic could not run. The playbook verify shows why.")
+    return Outcome(["The doctor finds no problem, but not everything was checked." if omitted else "No problem remains."], omitted)

@@ -147,6 +147,7 @@ def preflight_summary(results: Sequence[Result]) -> str:
     if errors:
         ignore = f'-e \'{{"preflight_ignore": ["{errors[0]}"]}}\''
         return f"{_count(len(errors), 'check')} failed: {', '.join(errors)}. Nothing was changed. To ignore a check, use {ignore}."
-    passed = f"All checks passed, with warnings: {', '.join(warnings)}." if warnings else "All checks passed."
     untested = [result.name for result in results if result.state == "untested"]
+    verdict = "The checks that ran have passed" if untested else "All checks passed"
+    passed = f"{verdict}, with warnings: {', '.join(warnings)}." if warnings else f"{verdict}."
     return f"{passed} Not tested: {', '.join(untested)}." if untested else passed

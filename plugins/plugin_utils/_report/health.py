@@ -14,6 +14,7 @@ from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.model import majority
 from ...module_utils._cluster.membership.quorum import arithmetic, spread
 from ...module_utils._networks.definitions.capacity import NEARLY_FULL
+from .._doctor.findings.model import NOT_CHECKED
 from .picture import Network, Picture, natural
 from .sources import BAD, GOOD, UNKNOWN, WARNING, Sources, count
 
@@ -175,4 +176,6 @@ def verdict(sources: Sources, figures: Sequence[Figure]) -> Figure:
     findings, state = len(sources.diagnosis.get("findings", ())), _worst(figures)
     if findings:
         return Figure(count(findings, "problem"), "", "", BAD)
+    if state == GOOD and any(note["kind"] == NOT_CHECKED for note in sources.diagnosis.get("notes", ())):
+        return Figure("No problems found, but not everything was checked", "", "", UNKNOWN)
     return Figure({BAD: "Needs attention", WARNING: "Works, with warnings", GOOD: "No problems found"}[state], "", "", state)

@@ -38,6 +38,7 @@ class Diagnosis(Registered, total=False):
     """The findings of the doctor."""
 
     findings: list[Json]
+    notes: list[Json]
     confirmed: bool
     _count: Json
     _repeat: list[Json]

@@ -16,7 +16,7 @@
   rescue:
     - name: Continue without results of this host
       ansible.builtin.set_fact:
-        mend_probe: {results: []}
+        mend_probe: {results: [], failed: true}
 
 - name: Combine the results of all hosts
   meshwork.swarm._decide:

@@ -73,6 +73,12 @@ def test_the_failed_rows_of_a_test_are_first() -> None:
     assert (figure.value, figure.state, rows[0]["subject"]) == ("29 of 30", "bad", "search_importer")
 
 
+def test_the_verdict_says_that_not_everything_was_checked() -> None:
+    note = {"kind": "not_checked", "host": "swarm", "subject": "port 80/tcp of web", "text": "a firewall blocks it"}
+    sources = Sources({"nodes": recorded().info["nodes"][:1]}, {}, diagnosis={"notes": [note]})
+    assert render_page(sources)[1] == "No problems found, but not everything was checked"
+
+
 def test_a_new_swarm_has_a_page() -> None:
     sources = recorded()
     assert render_page(Sources({"nodes": sources.info["nodes"][:1]}, {}))[1] == "No problems found"

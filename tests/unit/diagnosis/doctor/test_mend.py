@@ -15,6 +15,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host i
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.apply import RepairWork, parse_repairs
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.read_tasks import unstable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import check_repairs, mend_state, plan_repairs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend_tasks import mend_outcome
+from fakes.site import report, run_of
 
 FORWARD = {"commands": [["sysctl", "-w", "ip_forward=1"]], "undo": [["sysctl", "-w", "ip_forward=0"]]}
 RESTART: dict[str, Any] = {"commands": [], "undo": []}
@@ -54,6 +56,28 @@ def check(before: list[bool], after: list[bool], *remaining: dict[str, Any]) -> 
 def test_a_repair_stays_if_its_finding_is_gone() -> None:
     checked = check([False, True], [True, True])
     assert checked == {"undo": {}, "restarts": {}, "summary": ["F28 node1: it: repaired"]}
+
+
+def test_a_test_that_did_not_run_again_confirms_no_repair() -> None:
+    findings = [finding("F28", "node1", FORWARD)]
+    before, after = {"results": [result("web", False)]}, {"findings": [], "results": [], "failures": []}
+    checked = check_repairs(before, after, plan_repairs(findings)["repairs"])
+    assert checked["summary"] == ["F28 node1: it: its finding is gone, but the tests that had failed did not run again"]
+    assert checked["undo"] == {}
+
+
+@pytest.mark.parametrize(
+    ("variables", "omitted"),
+    [
+        ({"mend_probe": {"results": []}}, []),
+        ({"mend_probe": {"results": [], "failed": True}}, ["m1"]),
+        ({"doctor_diagnosis": {"notes": [{"kind": "not_checked", "host": "swarm", "subject": "checks", "text": "no task"}]}}, ["swarm"]),
+    ],
+)
+def test_the_result_names_what_was_not_checked(variables: dict[str, Any], omitted: list[str]) -> None:
+    outcome = mend_outcome(run_of({"m1": {"live_manager_info": report(1, "manager"), "ansible_play_hosts": ["m1"], **variables}}))
+    assert [line.partition(":")[0] for line in outcome.omitted] == omitted
+    assert (outcome.done == ["No problem remains."]) is not bool(omitted)
 
 
 def test_another_problem_that_remains_does_not_revert_a_repair() -> None:
