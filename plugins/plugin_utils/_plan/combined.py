@@ -185,7 +185,7 @@ def _one_digest(digests: Sequence[str]) -> str:
 def places_text(places: Sequence[str], hosts: int) -> str:
     """Return where a change is made or a problem was found, in short."""
     if len(places) == hosts and hosts > 1:
-        return f"all {hosts} hosts"
+        return "both hosts" if hosts == 2 else f"all {hosts} hosts"
     return ", ".join(places) if len(places) <= MAX_PLACES else f"{len(places)} hosts ({', '.join(places[:MAX_PLACES])}, ...)"
 
 

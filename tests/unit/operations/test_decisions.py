@@ -58,6 +58,10 @@ def test_another_manager_removes_a_manager(name: str) -> None:
     assert plan["remove"] == [{"id": "id-m1", "name": name, "state": "absent", "force": False}]
 
 
+def test_the_plan_calls_a_node_by_its_name_and_not_by_its_id() -> None:
+    assert plan_removal(run(removal_node="id-m1"))["summary"][0] == "Drain m1, and remove it from the swarm."
+
+
 def test_the_last_live_manager_is_not_removed() -> None:
     with pytest.raises(SwarmError, match="m1: the inventory has no other live manager"):
         plan_removal(run(view={"managers": ["m1"]}, removal_node="m1"))

@@ -47,7 +47,8 @@ def test_a_check_for_drift_names_a_lost_manager_and_passes(play: Play, tmp_path:
 @pytest.mark.parametrize(("arguments", "code"), [(("--tags", "firewall"), 2), (("--tags", "services"), 0), (("--limit", "w1"), 2)])
 def test_a_part_of_site_names_the_node(play: Play, arguments: Any, code: int) -> None:
     done = play("site", HOSTS, *arguments, listing=listing(OTHER), plans=NO_CHANGES, **LIMITED)
-    assert done.returncode == code and "already had the limit" in done.text and "removal_node=id-other" in done.text, done.output
+    state = "already had the limit" if code else "A port without its limit is open"
+    assert done.returncode == code and state in done.text and "removal_node=id-other" in done.text, done.output
 
 
 @pytest.mark.parametrize("arguments", [(), ("--check",)], ids=["run", "check"])

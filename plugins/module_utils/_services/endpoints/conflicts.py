@@ -123,7 +123,7 @@ def _port_conflicts(update: Update) -> Iterator[Conflict]:
         yield Conflict(f"with start-first, the routing mesh does not get port {_listed(to_mesh)} from an old task")
     redirected = _with_new_target(before, update.spec)
     if redirected and nodes_with(SHARES_PORT_RULES, update.nodes):
-        yield Conflict(f"Docker closes port {_listed(redirected)} for the new target_port when the last old task ends")
+        yield Conflict(f"port {_listed(redirected)} gets a new target_port, and Docker would leave it closed after a rolling update")
 
 
 def _with_new_target(before: Document, after: Document) -> list[str]:

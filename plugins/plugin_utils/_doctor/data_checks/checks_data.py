@@ -67,8 +67,8 @@ def _new_volume(host: HostState, service: str, volume: str, older: dict[str, flo
         cause="a local volume stays on its node. Docker created a new one when the task moved",
         impact=f"service {service} runs without the data on {with_hostname(oldest, hostnames[oldest])}, unless you have copied it",
         fix=f"Compare the two volumes. To return to the older data, add the constraint `node.hostname == {hostnames[oldest]}` "
-        f"and the label {ABANDON_LABEL}={hostnames[host.name]}. To keep the new data, "
-        f"set `pinned: true` with the label {ABANDON_LABEL}={hostnames[oldest]}, and save and remove the older volume. "
+        f"and give up the new data with the label {ABANDON_LABEL}={hostnames[host.name]}. To keep the new data, "
+        f"set `pinned: true`, give up the older data with {ABANDON_LABEL}={hostnames[oldest]}, and save and remove its volume. "
         f"For a cache, add the label {DISPOSABLE_LABEL}={volume}",
     )
     return Case(finding, TASKS, frozenset((host.name,)), proven=True)

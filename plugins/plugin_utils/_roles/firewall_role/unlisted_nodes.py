@@ -105,6 +105,10 @@ def _fault(run: Run, node: Document) -> str:
 
 def _message(node: Document, impact: str) -> str:
     fix = f"Add its host, or run the playbook remove_node with `{_options(node)}`."
+    if node["state"] == "ready":
+        # after a forced removal, Docker on that host still forwards the published ports
+        removal = f"run the playbook remove_node with `{_options(node)}`, and then `docker swarm leave --force` on the host"
+        fix = f"Add its host, also if you want to remove the node. If Ansible cannot reach it, {removal}."
     return f"{node['hostname']} ({node['role']}, {node['address']}): this node is in the swarm, but not in the inventory. {impact} {fix}"
 
 
@@ -124,8 +128,8 @@ def _limited_ports(run: Run, nodes: Sequence[Document]) -> str:
 
 def _open_ports(run: Run, node: Document) -> Iterator[str]:
     if subjects := _limited_ports(run, [node]):
-        state = "Open whenever its Docker runs" if is_down(node) else "Still open on this node"
-        yield f"{node['hostname']}: site cannot set a limit there. {state}, unless it already had the limit: {subjects}."
+        state = "Whenever its Docker runs, a port" if is_down(node) else "A port"
+        yield f"{node['hostname']}: site can neither read nor set the limit of {subjects} there. {state} without its limit is open."
 
 
 def stray_warnings(run: Run) -> Iterator[str]:

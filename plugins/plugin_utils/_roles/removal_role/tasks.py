@@ -59,7 +59,8 @@ def plan_removal(run: Run) -> Removal:
     leaving = [host for host in run.active if members[host]["node_id"] in ids]
     availability = {node["id"]: node["availability"] for node in nodes if node["id"] not in ids}
     remaining = [host for host in run.active if members[host]["node_id"] in availability]
-    headline = f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm."
+    shown = node_names(run, nodes)[name] if name in ids else name
+    headline = f"Drain {shown}, and remove it from the swarm." if ids else f"{name} is not in the swarm."
     kept = [warning for host in leaving for warning in kept_addresses(run, host)]
     summary = [headline, *detached(run, leaving), *kept]
     removed = [node for node in nodes if node["id"] in ids]

@@ -24,7 +24,7 @@ def test_a_fix_has_the_hostnames_that_docker_needs():
     (found,) = diagnose(renamed())
     assert found.host == "server2"
     assert "server3 (node3)" in found.impact
-    assert "`node.hostname == node3` and the label meshwork.swarm.abandon=node2." in found.fix
+    assert "`node.hostname == node3` and give up the new data with the label meshwork.swarm.abandon=node2." in found.fix
 
 
 def test_the_node_of_a_host_that_does_not_answer_has_its_name():

@@ -95,4 +95,4 @@ def test_a_node_whose_host_has_just_left_is_removed_without_force() -> None:
 def test_a_manager_that_is_down_without_a_vote_is_called_down() -> None:
     found = unlisted_nodes(swarm([WORKER, {**OTHER, "role": "manager", "state": "down"}], swarm_published=[LIMIT]))
     assert "other (manager, 10.0.0.9)" in found.warnings[0] and "It is down" in found.warnings[0]
-    assert "Open whenever its Docker runs" in found.open_ports[0]
+    assert "Whenever its Docker runs, a port without its limit is open" in found.open_ports[0]
