@@ -184,6 +184,8 @@ class Reader:
         if spec.get("choices") and text not in map(str, spec["choices"]):
             choices = ", ".join(filter(None, map(str, spec["choices"])))
             return self._problem(at, f"{_shown(text)} is not valid. Use one of {choices}.{OTHER_CHOICES.get(option, '')}")
+        if kind == "path" and "\0" in text:
+            return self._problem(at, "a path cannot have a null character. Put a path with backslashes in single quotes.")
         if isinstance(value, bool) and text == str(value):
             return self._problem(at, entry_rules.BOOLEAN)
         return text
@@ -321,7 +323,8 @@ class Reader:
         of_subnet = (options.get("subnets") or {}).get("options") or ()
         for entry in self._inner(at):
             name = str(entry.key)
-            if name in options:
+            # only the collection sets its private options
+            if name in options and not name.startswith("_"):
                 found[name] = self._read(entry, options[name], name)
             elif name in short_forms.SUBNET and of_subnet:
                 subnet[name] = self._read(entry, TEXT, name)

@@ -29,6 +29,7 @@ from .._runtime.ansible_internals import decrypted, extra_variables, origin
 BOOLEANS = yaml.SafeLoader.bool_values
 WORDS = ("yes", "no", "on", "off")
 """Booleans of YAML 1.1 that can be meant as text."""
+NULLS = ("", "~", "null")
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\.?\d(?:[\w.]|(?<=[eE])[-+])*")
 _END = frozenset(("", " ", "\t", ",", "]", "}"))
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -36,10 +37,12 @@ _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 
 def where(raw: Any, *path: str | int) -> str:
     """Return the file and line of a value, or of the nearest value around it: "group_vars/all.yml:7". Empty if it is unknown."""
-    # a variable keeps the name of its first definition, with that origin
-    if path and isinstance(raw, Mapping) and "inventory_hostname" in raw and path[0] in extra_variables():
-        raw = extra_variables()
     found = origin(raw)
+    if path and isinstance(raw, Mapping) and "inventory_hostname" in raw and path[0] in raw:
+        variables = extra_variables() if path[0] in extra_variables() else raw
+        raw = variables[str(path[0])]
+        found = _definition(next(name for name in variables if name == path[0]), raw)
+        path = path[1:]
     for part in path:
         try:
             inner = raw if isinstance(raw, str) else raw[part]
@@ -53,6 +56,16 @@ def where(raw: Any, *path: str | int) -> str:
     if found is None or not found.path:
         return ""
     return short_path(found.path) + (f":{found.line}" if found.line else "")
+
+
+def _definition(name: Any, value: Any) -> Any:
+    """Return the origin of the definition of a variable that counts. Its name keeps the origin of the first one, which can be another."""
+    of_name, of_value = origin(name), origin(value)
+    if of_value is None:
+        return of_name if Sources().defines(name, value) else None
+    # a list or a mapping can begin below the line of its name
+    is_below = of_name and of_name.path == of_value.path and (of_name.line or 0) + 1 == of_value.line
+    return of_name if is_below and isinstance(value, (list, Mapping)) else of_value
 
 
 def short_path(path: str) -> str:
@@ -164,6 +177,14 @@ class Sources:
     def boolean_key(self, key: bool, parent: Any) -> str | None:
         """Return the text of a boolean that is the key of a mapping."""
         return next((text.pairs(node)[key][0] for text, node in self._nodes("mapping", parent) if key in text.pairs(node)), None)
+
+    def defines(self, name: Any, value: Any) -> bool:
+        """Return whether a boolean or a null, which has no origin, is the value at the origin of this name."""
+        found = origin(name)
+        if found and found.line and not found.column:
+            return any(f"{name}={value}" in text.line(found.line).replace(" ", "") for text in self._read(found.path))
+        typed = [node.value.lower() for _text, node in self._nodes("value", name) if node.id == "scalar"]
+        return any(word in NULLS if value is None else BOOLEANS.get(word, "") is value for word in typed)
 
     def template(self, value: str) -> str:
         """Return the text at the origin of a string, which is the template that made it."""

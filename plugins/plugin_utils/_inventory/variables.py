@@ -182,7 +182,7 @@ def unknown_names(variables: Mapping[str, Any], known: Collection[str]) -> dict[
         guess = guessed_variable(str(name), VARIABLES, ours)
         if meant and not (meant in variables and meant in _plurals(str(name))):
             found[name] = guess or meant
-        elif guess and not meant and not _is_of_role(where(variables, name)):
+        elif guess and not meant and not (_is_of_role(where(name)) or _is_of_role(where(variables, name))):
             guesses[name] = guess
     used = referenced_names([value for name, value in variables.items() if name not in OF_ALL_HOSTS]) if guesses else ()
     return {**found, **{name: guess for name, guess in guesses.items() if name not in used}}

@@ -7,12 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
 from ansible.errors import AnsibleError
 from jinja2 import Environment, TemplateError, nodes
 
+from .._inventory.source import located
 from .._inventory.variables import VARIABLES, unknown_variables, where
 from .groups import Groups, find_groups
 from .variables import HINT, OF_INVENTORY, Variables, role_variables
@@ -54,7 +56,9 @@ class Site:
 
     def groups_of(self, variable: str) -> Groups:
         """Return the groups for a role that has its own variable for the group of the managers."""
-        return find_groups(self._groups, self[self._first].text, variable)
+        own = self[self._first]
+        found = find_groups(self._groups, own.text, variable)
+        return replace(found, problems=tuple(located(where(own.raw, text.partition(":")[0]), text) for text in found.problems))
 
     @property
     def problems(self) -> list[str]:

@@ -15,6 +15,7 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.apply_manager import ASSUMED
 from .._inventory.source import located, where
 from .._inventory.variables import locate
+from .._model.facts import evaluated
 from .._model.run import Run
 from .._roles.checks_role.unknown_services import check_problems
 from .._roles.exclusive import exclusive_problems
@@ -107,7 +108,9 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
     found = {}
     for name, plan in plans.items():
         phase = requested.phases[name]
-        lists = [run.own.raw[source] for source in map(run.own.source, LISTS.get(phase, ())) if source]
+        # a template can join several lists, whose entries keep their lines
+        sources = map(run.own.source, LISTS.get(phase, ())) if plan["problems"] else ()
+        lists = [evaluated(run.own, run.own.raw[source]) for source in sources if source]
         # the plan of the site has the step that creates the swarm
         warnings = [warning for warning in plan["warnings"] if warning != ASSUMED or not run.selects("cluster")]
         if phase == "host":

@@ -97,7 +97,7 @@ def validate(site: Site, host: str, templar: Any) -> Report:
         LOCKED_FILES.update(source.place for source in unparsed if source.is_locked)
         report.refuse(source.message for source in unparsed if source.stops and not source.is_locked)
     report.refuse(site.groups.problems)
-    if not site.groups.hosts:
+    if not site.groups.hosts and not site.groups.problems:
         report.refuse([no_hosts(site[host].raw["groups"], site[host].text)])
     if report.problems:
         return report

@@ -25,6 +25,8 @@ from .report import Report
 from .unknown import REST
 
 KINDS = ("networks", "secrets", "configs", "services")
+OF_STACK = ("team", "failure_timeout")
+"""The options that a service gets from the entry of its stack, and that only its module checks."""
 
 
 def stack_objects(own: Variables, report: Report) -> dict[str, list[Entry]]:
@@ -64,6 +66,8 @@ def _rendered(own: Variables, lookup: str) -> Any:
 
 
 def _place(stack: Entry, files: Sequence[str], path: str, *options: str) -> str:
+    if options and options[0] in OF_STACK and options[0] in stack.options:
+        return stack.place(options[0])
     return option_place(files, path, options) or stack.place()
 
 

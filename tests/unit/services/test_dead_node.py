@@ -41,3 +41,23 @@ def test_a_service_on_a_dead_node_fails_at_once_with_its_name(run_module, engine
 def test_a_service_with_another_node_does_not_fail(run_module, engine):
     cut_power(engine, "node2")
     assert not deploy(run_module, engine, "node.hostname!=node1")["failed"]
+
+
+def test_a_pinned_database_fails_at_once_with_the_name_of_its_node(run_module, engine):
+    options = {
+        "services": [
+            {
+                "name": "db",
+                "image": "db:1",
+                "check_image": False,
+                "mounts": [{"source": "db", "target": "/data", "type": "volume"}],
+                "pinned": True,
+            }
+        ]
+    }
+    assert not run_module("services", engine, options)["failed"]
+    home = engine.starts[-1].hostname
+    cut_power(engine, home)
+    started = run_module.clock.now
+    assert f"it is pinned to {home}, which is down" in run_module("services", engine, options)["msg"]
+    assert run_module.clock.now - started < 5

@@ -11,6 +11,7 @@ from dataclasses import replace
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EntryPlace, about, entry_at
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Problem
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import serve_plans
@@ -80,6 +81,17 @@ def test_the_place_of_a_problem_travels_from_the_host_to_the_controller() -> Non
     plan = explained(run_of({"m1": variables}), HostPlans(phases={"networks": "networks"}), plans)["networks"]
     assert_messages(plan["problems"], ("all.yml:5", "entry 2 of networks.mtu: 1 is not valid."))
     assert "_places" not in plan
+
+
+def test_the_plan_finds_the_line_of_an_entry_in_joined_lists() -> None:
+    write({"all.yml": "one: [{name: a}]\ntwo: [{name: b, mtu: 1}]\nswarm_networks: '{{ one + two }}'"})
+    variables = DataLoader().load_from_file("all.yml", trusted_as_template=True)
+    run = run_of({"m1": variables})
+    run.own.template = Templar(DataLoader(), variables).template
+    entry = {"name": "networks", "module": "networks", "options": {"networks": [*variables["one"], *variables["two"]]}}
+    plans = serve_plans({"plans": [entry]}, lambda entries: plan_entries(entries, site_module, NoEngine()))["plans"]
+    plan = explained(run, HostPlans(phases={"networks": "networks"}), json.loads(json.dumps(plans)))["networks"]
+    assert_messages(plan["problems"], ("all.yml:2", "mtu: 1 is not valid."))
 
 
 def test_a_message_reaches_another_process_of_ansible_as_a_plain_text() -> None:

@@ -106,8 +106,6 @@ def _check_overlay(item: Item) -> None:
     if vnis is not None and not vnis:
         raise InvalidEntry(at(item.where, "vnis"), "the list is empty. Remove this option, and Docker chooses a VNI.")
     for pool in pools or ():
-        if not pool.subnet:
-            raise InvalidOption(at(item.where, "subnets"), "a subnet such as 10.20.1.0/24", pool.subnet)
         if ipaddress.ip_network(pool.subnet).num_addresses < 8:
             smallest = "/29" if ipaddress.ip_network(pool.subnet).version == 4 else "/125"
             expected = f"a subnet of {smallest} or larger: Docker itself needs 4 addresses"

@@ -62,12 +62,12 @@ def _aux(entry: Mapping[str, Any], network: str, place: str) -> Aux | None:
 
 
 def _part(parse: Callable[[Any], str], entry: Mapping[str, Any], name: str, place: str) -> str:
-    if not entry.get(name):
+    if not entry.get(name) and name != "subnet":
         return ""
     try:
-        return parse(entry[name])
+        return parse(entry.get(name))
     except ValueError as error:
-        raise Unfit(str(error), f"{place}.{name}", entry[name]) from None
+        raise Unfit(str(error), f"{place}.{name}", entry.get(name)) from None
 
 
 def _inside(inner: str, outer: str) -> bool:
