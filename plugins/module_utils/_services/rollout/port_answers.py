@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
-from ..._base.core.table import Document
-from ..spec.ports import ranges, read_ports
+from ..._base.core.table import Document, dig
+from ..spec.ports import Port, ranges, read_ports
 from ..spec.suspended_ports import mesh_ports
 
 OPEN, REFUSED, SILENT = "open", "refused", "silent"
@@ -20,6 +20,13 @@ Answers = Mapping[str, Mapping[int, str]]
 def tcp_ports(service: Document) -> list[int]:
     """Return the TCP ports that a service has on the routing mesh, with those that the swarm has chosen."""
     return sorted(port.published for port in read_ports(mesh_ports(service.get("Endpoint"))) if port.protocol == "tcp" and port.published)
+
+
+def new_ports(before: Document, after: Document) -> list[Port]:
+    """Return the ports that a spec has gained, or whose target has changed. A port that joins the routing mesh is new, too."""
+    old, new = (read_ports(dig(spec, ("EndpointSpec", "Ports")) or ()) for spec in (before, after))
+    known = {*old, *(port._replace(mode="host") for port in old)}
+    return [port for port in new if port not in known]
 
 
 def wrong_answers(before: Answers, after: Answers, published: Collection[int]) -> str:

@@ -143,6 +143,12 @@ class ServiceList(ServiceDocuments):
         """Return the address of each ready node, by its name."""
         return {node_name(node): show_node(node)["address"] for node in self._nodes if ready(node)}
 
+    def nodes_of(self, name: str) -> list[str]:
+        """Return the names of the nodes on which a task of a service runs."""
+        (tasks,) = self.tasks([str(self.by_name[name]["ID"])]).values()
+        ids = {task.get("NodeID") for task in tasks if task["DesiredState"] == task["Status"]["State"] == "running"}
+        return [node_name(node) for node in self._nodes if node.id in ids]
+
     @cached_property
     def _nodes(self) -> Nodes:
         return list_nodes(self._engine)
