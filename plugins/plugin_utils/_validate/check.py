@@ -40,6 +40,7 @@ from .._roles.firewall_role.limits import misplaced_limits
 from .._roles.firewall_role.missed_ports import missed_limits
 from .._roles.live_manager_role.tasks import compare_reports
 from .._roles.networks_role.addresses import host_addresses
+from .._roles.networks_role.fixed_addresses import without_fixed_pools
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.requested import requested_local
 from .._roles.services_role.ports import listeners_option
@@ -172,7 +173,7 @@ def _compare_local_networks(run: Run, report: Report) -> None:
         # its phase has reported an option that is not valid
         with suppress(SwarmError):
             hosts.append(parse_host(name, requested_local(run.site[name]), UNREAD, False))
-    for one, other in combinations(hosts, 2):
+    for one, other in combinations(without_fixed_pools(run, hosts), 2):
         for message in overlapping_ranges(one, other):
             place = variable_place(run.site[other.name], LISTS["local_networks"], message)
             report.refuse([located(place, message)])

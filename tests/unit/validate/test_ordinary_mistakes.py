@@ -239,3 +239,12 @@ def test_an_encrypted_file_hides_only_its_values(option: str, expected: list[tup
     assert_messages(report.problems, *expected)
     assert report.warnings == []
     assert expected or report.counts["service"] == 1
+
+
+@pytest.mark.parametrize(("addresses", "is_valid"), [(("10.9.0.4", "10.9.0.5"), True), (("10.9.0.4", "10.9.0.4"), False)])
+def test_containers_with_their_own_fixed_addresses_can_share_a_macvlan_subnet(addresses: tuple[str, str], is_valid: bool) -> None:
+    network = "swarm_local_networks: [{name: lan, driver: macvlan, subnet: 10.9.0.0/24, driver_opts: {parent: eth1}}]"
+    container = "swarm_containers: [{name: pets, image: a, networks: [{name: lan, ipv4_address: %s}]}]"
+    files = {f"host_vars/w{number}.yml": container % address for number, address in enumerate(addresses, 1)}
+    problems = project(files={"group_vars/swarm_workers.yml": network, **files}).problems
+    assert ["overlap" in problem for problem in problems] == [True] * (not is_valid)
