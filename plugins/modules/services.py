@@ -25,7 +25,7 @@ description:
     O(services[].healthcheck), a task counts as soon as it is healthy, unless you set this time.
   - The wait ends early if the tasks can never run, for example because no node can get the image, or if they fail again and again
     (O(services[].failure_timeout)).
-  - After a change of the published ports, the module tests the TCP ports of the routing mesh from this manager.
+  - After a change of the published ports, the module tests the TCP ports from this manager. If one does not answer, the module fails.
   - The module shows the progress of each service, such as C(web 3/5 running), at most every 10 seconds. To hide
     it, set the variable C(swarm_progress) to V(false). There is no progress in check mode, with C(async) and with C(no_log).
   - The swarm passes the credentials in O(registries) to the nodes that pull an image, as with

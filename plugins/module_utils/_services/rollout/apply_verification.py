@@ -22,10 +22,10 @@ from ..local_data.data_steps import correction_of_rollback
 from ..registries.logins import NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.model import is_job
-from ..spec.suspended_ports import mesh_ports
 from ..spec.tasks import is_global
 from .fingerprints import Earlier, patch_to, private_fields
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
+from .port_answers import new_ports
 from .read import ServiceList
 from .read_history import Records
 from .service_progress import Progress
@@ -172,7 +172,9 @@ class Verification:
             return None
         if self.tests_ports and name not in self.recorded:
             # a retry must not demand the ports of earlier releases
-            before = {**{subject.name: False for subject in port_subjects(service.get("Spec") or {"Name": name})}, **before}
+            kept = port_subjects(spec)
+            earlier_ports = [subject for subject in port_subjects(service.get("Spec") or {"Name": name}) if subject in kept]
+            before = {**{subject.name: False for subject in earlier_ports}, **before}
         fingerprint = self._swarm.history(subject_of({"Spec": spec})).fingerprint
         fingerprints = [fingerprint(spec)]
         if replaced or same_release(previous, service.get("Spec")):
@@ -204,8 +206,7 @@ class Verification:
             return True
         if self._context.requires_answer and dig(planned, ("Spec", "EndpointSpec", "Ports")):
             return True
-        old = dig(self._services.get(step.name), ("Spec", "EndpointSpec"))
-        if self.tests_ports and any(port not in mesh_ports(old) for port in mesh_ports(step.call.body.get("EndpointSpec"))):
+        if self.tests_ports and new_ports(dig(self._services.get(step.name), ("Spec",)) or {}, step.call.body):
             return True
         if step.action == "update" and (is_global(planned) or not runs):
             return True
