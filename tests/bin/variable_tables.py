@@ -82,7 +82,8 @@ def linked(name: str, page: Path, target: Path) -> str:
 def described(spec: Mapping[str, Any]) -> str:
     text = markdown(spec["description"])
     choices = [f"`{choice}`" for choice in spec.get("choices", ()) if choice != ""]
-    return text if all(choice in text for choice in choices) else f"{text} Values: {', '.join(choices)}."
+    named = f"{text} `{spec.get('default')}`"
+    return text if all(choice in named for choice in choices) else f"{text} Values: {', '.join(choices)}."
 
 
 def default(spec: Mapping[str, Any], other: str) -> str:

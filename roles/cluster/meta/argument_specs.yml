@@ -112,8 +112,7 @@ argument_specs:
         default: ""
       cluster_ignored_states:
         description:
-          - States of hosts that are warnings and do not stop the run.
-          - Use it if you know that a state is correct, for example if a router translates the addresses.
+          - States of hosts that are correct, as behind NAT, and so do not stop the run.
         type: list
         elements: str
         choices: [clock_skewed, address_differs, address_unreachable, address_gone]

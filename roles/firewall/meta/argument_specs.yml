@@ -14,7 +14,7 @@ argument_specs:
       firewall_state:
         description:
           - V(absent) removes the rules of this role, and no others. C(swarm_firewall_state) overrides this variable.
-          - The role geerlingguy.firewall has a variable of the same name, so its values count as V(present).
+          - The values of geerlingguy.firewall count as V(present).
         type: str
         choices: [present, absent, started, stopped, restarted, reloaded]
         default: present

@@ -33,11 +33,11 @@ argument_specs:
         description: The address on which the manager listens. If empty, Docker's default. Default is C(swarm_listen_addr).
         type: str
       recover_unlock_key:
-        description: The unlock key, required if autolock is on. Keep it in Ansible Vault.
+        description: The unlock key, required if autolock is on.
         type: str
         default: ""
       recover_install:
-        description: Install O(recover_packages) on the host if you set an unlock key. If false, they must already be installed.
+        description: Install O(recover_packages) on the host if you set an unlock key.
         type: bool
         default: true
       recover_packages:

@@ -37,7 +37,7 @@ argument_specs:
         type: str
         default: ""
       restore_unlock_key:
-        description: The unlock key of the swarm. Required if autolock was on at the time of the backup. Keep it in Ansible Vault.
+        description: The unlock key of the swarm. Required if the archive has autolock.
         type: str
         default: ""
       restore_install:

@@ -22,7 +22,7 @@ argument_specs:
         type: str
         default: latest
       restore_volume_test:
-        description: Make a drill in place of a restore. Prefer the playbook C(drill), which cannot replace data.
+        description: Make a drill in place of a restore. Prefer the playbook C(drill).
         type: bool
         default: false
         version_added: 1.4.0
