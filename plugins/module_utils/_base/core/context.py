@@ -71,6 +71,7 @@ class ServicesContext(Context):
     roll_back: Sequence[str] = ()
     timeout_name: str = "wait_timeout"
     pins: Values = field(default_factory=dict)  # from the plan of all waves
+    builds: Values = field(default_factory=dict)  # likewise
     continued: Sequence[str] | None = None  # the stacks that have a later wave
     keep_unproved: bool = False  # a later wave verifies the release
     proved: Sequence[str] = ()  # the services of earlier waves that this one verifies
