@@ -49,7 +49,7 @@ _OF_HOST = re.compile(r"no space left|quota exceeded|permission denied|not permi
 
 @dataclass(frozen=True)
 class HostProblem:
-    """A problem of a host, or of its swarm. `state` is its name in docs/diagnosis/troubleshooting.md. A `warning` does not stop the run."""
+    """A problem of a host, or of its swarm. `state` is its name, as in `cluster_ignored_states`. A `warning` does not stop the run."""
 
     state: str
     host: str

@@ -44,7 +44,7 @@ STATES: Mapping[str, str] = {
     compare_hosts.ADDRESS_UNREACHABLE: "F10",
     compare_hosts.ADDRESS_GONE: "F12",
 }
-"""The ID of each problem of a host in its swarm (docs/diagnosis/troubleshooting.md)."""
+"""The ID of each problem of a host in its swarm (docs/diagnosis/findings.md)."""
 IMPACTS: Mapping[str, str] = {
     "F10": "other nodes cannot reach this node",
     "F12": "other nodes cannot reach this node",
