@@ -21,7 +21,7 @@ from .apply_guard_setup import pause_guard
 from .backends.apply_firewalld import RELOAD
 from .blocked import Blocked
 from .guard_service.read_lost_rules import read_backends, stored_limits
-from .limits import is_enforced, without
+from .limits import unenforced, without
 from .rules.model import parse_firewall, parse_published
 from .rules.plan import Observed, current_published, last_options, plan
 
@@ -40,7 +40,7 @@ class LimitsWork(FirewallWork):
     def plan(self, found: Observed) -> Plan[Observed]:
         """Plan the limits that are not in force."""
         current = parse_published(current_published(replace(found, permanent={})))
-        lacking = [limit for limit in self._limits if not is_enforced(limit, current)]
+        lacking = unenforced(self._limits, current)
         self._lacks = [limit.subject for limit in lacking]
         self._blocked = found.blocked or Blocked()
         if not lacking:
@@ -87,7 +87,7 @@ def check_limits(options: Mapping[str, Any], host: Host) -> dict[str, Any]:
         return {"_lacks": []}
     # only root can read the files of firewalld
     stored = parse_published(read_limits(host) or stored_limits(dict(read_backends(host))))
-    lacks = [limit.subject for limit in parse_published(options["published"]) if not is_enforced(limit, stored)]
+    lacks = [limit.subject for limit in unenforced(parse_published(options["published"]), stored)]
     return {"_lacks": lacks, "_error": NEEDS_ROOT if lacks else ""}
 
 

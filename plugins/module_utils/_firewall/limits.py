@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import re
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -15,6 +17,7 @@ from .ruleset.nftables_parse import format_addresses, subnet_ranges
 
 ANY_CLIENT = '`{{port: {}, protocol: {}, sources: [0.0.0.0/0, "::/0"]}}`'
 """The entry that opens a port on purpose."""
+_FREE = re.compile(b"\0+")
 
 
 def limit_of(limits: Iterable[Published], port: int, protocol: str) -> Published | None:
@@ -22,18 +25,34 @@ def limit_of(limits: Iterable[Published], port: int, protocol: str) -> Published
     return next((limit for limit in limits if limit.covers(port, protocol)), None)
 
 
+def by_port(limits: Sequence[Published]) -> dict[tuple[int, str], Published]:
+    """Return the `limit_of` each port that has one, by its number and protocol."""
+    return {(port, limit.protocol): limit for limit in reversed(limits) for port in limit.ports}
+
+
 def without(limits: Iterable[Published], others: Iterable[Published]) -> list[Published]:
     """Return the parts of the limits whose ports none of the others has."""
-    left = list(limits)
+    taken: dict[str, bytearray] = defaultdict(lambda: bytearray(2**16))
     for other in others:
-        left = [part for limit in left for part in _outside(limit, other)]
-    return left
+        taken[other.protocol][other.port : other.ports.stop] = b"\1" * other.count
+    parts = ((limit, part) for limit in limits for part in _FREE.finditer(taken[limit.protocol], limit.port, limit.ports.stop))
+    return [replace(limit, port=part.start(), count=part.end() - part.start()) for limit, part in parts]
 
 
 def is_enforced(limit: Published, rules: Iterable[Published]) -> bool:
     """Return whether the rules limit each port of a limit, and admit no other client."""
     strict = [rule for rule in rules if _overlap(limit, rule) and _is_within(rule, limit)]
     return not without([limit], strict)
+
+
+def unenforced(limits: Iterable[Published], rules: Sequence[Published]) -> list[Published]:
+    """Return the limits that the rules do not enforce. No two rules have the same port."""
+    of_port = by_port(rules)
+
+    def rules_for(limit: Published) -> Iterable[Published]:
+        return {rule.port: rule for port in limit.ports if (rule := of_port.get((port, limit.protocol)))}.values()
+
+    return [limit for limit in limits if not is_enforced(limit, rules_for(limit))]
 
 
 def within(limits: Iterable[Published], others: Iterable[Published]) -> list[Published]:
@@ -57,13 +76,6 @@ def named_ports(names: Iterable[str]) -> list[dict[str, Any]]:
 
 def _overlap(limit: Published, other: Published) -> bool:
     return limit.protocol == other.protocol and (limit.port in other.ports or other.port in limit.ports)
-
-
-def _outside(limit: Published, other: Published) -> list[Published]:
-    if not _overlap(limit, other):
-        return [limit]
-    parts = (range(limit.port, other.port), range(other.ports.stop, limit.ports.stop))
-    return [replace(limit, port=ports.start, count=len(ports)) for ports in parts if ports]
 
 
 def _is_within(rule: Published, limit: Published) -> bool:

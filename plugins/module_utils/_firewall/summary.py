@@ -87,11 +87,12 @@ def _swarm_changes(before: Observed, after: Observed) -> Iterator[Line]:
 
 def _limits(desired: Desired, before: Observed, opened: Sequence[str]) -> Iterator[Line]:
     current = parse_published(current_published(before))
+    by_subject = {old.subject: old for old in current}
     for limit in desired.published:
-        same_ports = [old for old in current if old.subject == limit.subject]
-        if same_ports and is_enforced(limit, same_ports) and is_enforced(same_ports[0], [limit]):
+        old = by_subject.get(limit.subject)
+        if old and is_enforced(limit, [old]) and is_enforced(old, [limit]):
             continue
-        action = "update" if same_ports else "create"
+        action = "update" if old else "create"
         sources = limit.shown()["sources"]
         if sources:
             yield action, f"limit {limit.subject} to {join_words(sources, most=len(sources))}"

@@ -58,12 +58,13 @@ def hidden_clients(
 
     `on_ingress` has all ports of the services that use the routing mesh, also those in host mode.
     """
+    in_mesh = set(on_ingress)
     for limit in limits:
         sources = [source for source in ipv4(limit.sources[4]) if source.prefixlen]
         for source, subnet in product(sources, ipv4(gwbridge)):
             if source.subnet_of(subnet) and not _admits_containers(source, subnet):
                 yield HiddenClients(limit.subject, source, GWBRIDGE, subnet)
-        if not any(port in limit.ports and protocol == limit.protocol for port, protocol in on_ingress):
+        if in_mesh.isdisjoint((port, limit.protocol) for port in limit.ports):
             continue
         for source, subnet in product(sources, ipv4(ingress)):
             if source.overlaps(subnet):

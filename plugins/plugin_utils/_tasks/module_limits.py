@@ -14,7 +14,7 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.table import Document, Json
 from ...module_utils._base.core.waiting import look_until
 from ...module_utils._base.core.wording import list_names
-from ...module_utils._firewall.limits import is_enforced
+from ...module_utils._firewall.limits import unenforced
 from ...module_utils._firewall.rules.model import Published, parse_published
 from ...module_utils._services.spec.ports import Port
 from .._roles.firewall_role.limits import WAY_AROUND, cut_to, down_problems, requested_limits
@@ -39,7 +39,7 @@ def _new_ports(ports: Mapping[str, Port], report: Document, role: str) -> list[P
 def _lacking(limits: Sequence[Published], ports: Mapping[str, Port], report: Document, role: str) -> list[str]:
     """Return the limits of new ports that the report of a host does not show."""
     current = parse_published(report.get("_limits") or ())
-    return [limit.subject for limit in cut_to(limits, _new_ports(ports, report, role)) if not is_enforced(limit, current)]
+    return [limit.subject for limit in unenforced(cut_to(limits, _new_ports(ports, report, role)), current)]
 
 
 def _valid_ports(entries: Sequence[Json], role: str) -> dict[str, Port]:

@@ -12,13 +12,14 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 
 from ...module_utils._base.core.bridge_subnets import ipv4
+from ...module_utils._base.core.item import grouped
 from ...module_utils._base.core.values import host_part
 from ...module_utils._networks.definitions.model import BUILT_IN, is_encrypted
 from .._inventory.source import located, where
 from .._model.run import Run
 from .._roles.cluster_role.member_addresses import ADDRESSES
 from .entries import Entry
-from .existing import used_objects
+from .existing import REFERENCES, used_objects
 from .report import Report
 
 _INTERFACE = re.compile(r"[a-z][\w-]*(\.\d+)?")
@@ -26,8 +27,9 @@ _INTERFACE = re.compile(r"[a-z][\w-]*(\.\d+)?")
 
 def check_absent_objects(services: Sequence[Entry], listed: Mapping[str, Sequence[Entry]], report: Report) -> None:
     """Refuse a service that uses what another entry removes."""
+    by_name = grouped(((kind, entry.name), entry) for kind in REFERENCES for entry in listed[kind])
     for (kind, name), users in used_objects(services).items():
-        entries = [entry for entry in listed[kind] if entry.name == name]
+        entries = by_name.get((kind, name), ())
         if not entries or any(entry.is_present for entry in entries):
             continue
         noun = kind.removesuffix("s")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from ...module_utils._base.core.errors import place_of
@@ -42,7 +42,7 @@ class Entry:
         """The options that the user wrote, and that are unknown or not valid."""
         return self.dropped | self.removed
 
-    @property
+    @cached_property
     def name(self) -> str:
         return _identity(self.options)
 
@@ -122,8 +122,8 @@ def find_problems(
                 as_written = replace(place, index=positions[entry])
                 yield entry.place(*place.keys), f"{as_written}{message.removeprefix(str(place))}"
             refused.append((entry, option))
-        for entry, option in dict.fromkeys(refused):
-            _remove(entries, entry, option, spec)
+        unusable = {entry for entry, option in dict.fromkeys(refused) if not _remove_option(entry, option, spec)}
+        entries[:] = [entry for entry in entries if entry not in unusable]
         has_changed = bool(refused)
 
 
@@ -131,7 +131,7 @@ def with_place(entries: Sequence[Entry], name: str, message: str) -> str:
     """Return a message with the place of the entry of the list `name` that it is about, if there is one."""
     if place := place_of(message):
         return located(entries[place.index].place(), message) if place.option == name else message
-    named = [entry for entry in entries if mentions(message, entry.name)]
+    named = [entry for entry in entries if entry.name in message and mentions(message, entry.name)]
     if not named:
         return message
     if not message.startswith("port "):
@@ -140,13 +140,13 @@ def with_place(entries: Sequence[Entry], name: str, message: str) -> str:
     return located(first, f"{message} See also {', '.join(others)}." if any(others) else message)
 
 
-def _remove(entries: list[Entry], entry: Entry, option: str, spec: Json) -> None:
-    """Remove an option. Remove its entry if that needs the option, or if the problem names none."""
-    if option in entry.options and option not in IDENTITY and not spec[option].get("required"):
-        del entry.options[option]
-        entry.removed.add(option)
-    elif entry in entries:
-        entries.remove(entry)
+def _remove_option(entry: Entry, option: str, spec: Json) -> bool:
+    """Remove an option. Returns False if its entry needs it, or if the problem names none."""
+    if option not in entry.options or option in IDENTITY or spec[option].get("required"):
+        return False
+    del entry.options[option]
+    entry.removed.add(option)
+    return True
 
 
 def _identity(entry: Any) -> str:

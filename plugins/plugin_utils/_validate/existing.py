@@ -6,10 +6,10 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._base.core.similar import similar_name
 from ...module_utils._base.core.wording import list_names
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._services.secrets.model import SOURCES
@@ -59,13 +59,13 @@ def used_objects(services: Sequence[Entry]) -> dict[tuple[str, str], list[Entry]
 
 def undefined_objects(services: Sequence[Entry], listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]:
     """Yield each network, secret and config that services use, and that has no entry."""
-    names = {kind: {entry.name for entry in listed[kind]} for kind in REFERENCES}
+    names = {kind: frozenset(entry.name for entry in listed[kind]) for kind in REFERENCES}
     for (kind, name), users in used_objects(services).items():
         if name in names[kind] or (kind == "networks" and name in PREDEFINED):
             continue
         noun = "service" if len(users) == 1 else "services"
         reason = f"the inventory has no {kind.removesuffix('s')} {name}, so it must already exist."
-        for similar in difflib.get_close_matches(name, sorted(names[kind]), 1, 0.75):
+        if similar := similar_name(name, names[kind], 0.75):
             reason += f" Did you mean {similar}?"
         yield located(users[0].place(kind), f"{noun} {list_names([user.name for user in users])}: {reason}")
 

@@ -41,11 +41,12 @@ def check_on_nodes(run: Run, services: Sequence[Entry], networks: Sequence[Entry
         elif entry.lost.isdisjoint(("placement", "mode")):
             entries.append(entry)
     options = {**listeners_option(run), **shared_volumes(run), "services": [entry.options for entry in entries]}
-    known = module_messages("services", options)
     found = module_messages("services", options, Services(nodes=nodes, spaces=_spaces(networks, len(nodes))))
+    known = module_messages("services", options) if found.problems or found.warnings else found
 
     def placed(messages: Sequence[str], reported: Sequence[str]) -> list[str]:
-        return [with_place(entries, "services", text) for text in messages if text not in reported]
+        old = set(reported)
+        return [with_place(entries, "services", text) for text in messages if text not in old]
 
     report.warn(placed(found.warnings, known.warnings))
     # a warning without nodes depends on what only they know, such as their plugins

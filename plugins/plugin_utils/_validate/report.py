@@ -23,6 +23,7 @@ class Report:
     not_checked: list[str] = field(default_factory=list)
     counts: dict[str, int] = field(default_factory=dict)
     """How many objects the inventory has, by their noun."""
+    _seen: set[tuple[str, str]] = field(default_factory=set, repr=False, compare=False)
 
     @property
     def summary(self) -> str:
@@ -39,24 +40,24 @@ class Report:
             if PASSWORD_OPTIONS in message or STILL_ENCRYPTED in message:
                 self.skip(message)
             else:
-                _add(self.problems, message)
+                self._add("problems", message)
 
     def warn(self, messages: Iterable[str]) -> None:
         """Add warnings."""
         for message in messages:
-            _add(self.warnings, message)
+            self._add("warnings", message)
 
     def skip(self, message: str) -> None:
         """Add something that the inventory alone cannot show."""
-        _add(self.not_checked, message)
+        self._add("not_checked", message)
+
+    def _add(self, kind: str, message: str) -> None:
+        # the template behind a placeholder is already listed as not checked
+        if (kind, message) not in self._seen and UNKNOWN not in message:
+            self._seen.add((kind, message))
+            getattr(self, kind).append(str(message))
 
 
 def counted(number: int, noun: str) -> str:
     """Return "1 host" or "3 hosts"."""
     return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
-
-
-def _add(messages: list[str], message: str) -> None:
-    # the template behind a placeholder is already listed as not checked
-    if message not in messages and UNKNOWN not in message:
-        messages.append(str(message))

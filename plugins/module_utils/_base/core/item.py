@@ -6,13 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypeVar
 
 from .errors import InvalidOption, OptionErrors, at, entry_at
 from .table import Table, parse
 
+Key = TypeVar("Key")
+Value = TypeVar("Value")
 OUR_LABELS = "io.meshwork.swarm."
 """The prefix of this collection's own labels. An update of the labels by the user neither compares nor removes them."""
 OWNER_LABEL = OUR_LABELS + "owned"
@@ -61,6 +63,14 @@ def parse_items(table: Table, entries: Sequence[Mapping[str, Any]], option: str,
             items.append(Item(name, parse(table, entry, where), state, where))
     errors.check()
     return tuple(items)
+
+
+def grouped(pairs: Iterable[tuple[Key, Value]]) -> dict[Key, list[Value]]:
+    """Return the values of each key, in their order."""
+    found: dict[Key, list[Value]] = {}
+    for key, value in pairs:
+        found.setdefault(key, []).append(value)
+    return found
 
 
 def owned(labels: Mapping[str, str]) -> bool:

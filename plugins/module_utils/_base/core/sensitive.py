@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from .private import CHANGED, HIDDEN, PRIVATE, Sensitive, entry_name, hide, is_shown
+from .text_index import TextIndex
 
 OPTION = "_sensitive"
-KNOWN: set[str] = set()
+KNOWN = TextIndex()
 """The secrets of this process. A module gets only those that are in its options."""
 FREE_TEXTS = ("command", "args", "healthcheck.test", "labels", "container_labels", "hostname", "user", "working_dir")
 """The options of services and containers that are hidden as a whole if they have a secret."""
@@ -57,8 +59,7 @@ def secrets_in(value: Any, skipped: Collection[str] = ()) -> set[str]:
 
 def _known_in(value: Any, skipped: Collection[str] = ()) -> set[str]:
     text = " ".join(texts_in(value, skipped)) if KNOWN else ""
-    found = {secret for secret in KNOWN if secret in text}
-    return {secret for secret in found if len(secret) >= SHORT or _is_word(secret, text)}
+    return {secret for secret in KNOWN.found_in(text) if len(secret) >= SHORT or _is_word(secret, text)}
 
 
 def _is_word(secret: str, text: str) -> bool:
@@ -156,9 +157,14 @@ def _concealed_entries(entries: Sequence[Any], others: Sequence[Any], differing:
     if not KNOWN:
         return list(entries)
     by_name = {entry_name(other): other for other in others if entry_name(other)}
-    replaced = next((other for other in others if other not in entries and rare_secrets_in(other)), None)
+    own, theirs = set(map(_as_key, entries)), set(map(_as_key, others))
+    replaced = next((other for other in others if _as_key(other) not in own and rare_secrets_in(other)), None)
     found = []
     for entry in entries:
-        other = entry if entry in others else by_name.get(entry_name(entry), replaced)
+        other = entry if _as_key(entry) in theirs else by_name.get(entry_name(entry), replaced)
         found.append(_concealed(entry, other, differing))
     return found
+
+
+def _as_key(entry: Any) -> str:
+    return json.dumps(entry, sort_keys=True, default=str)

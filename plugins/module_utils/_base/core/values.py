@@ -11,6 +11,7 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from decimal import Decimal
+from functools import lru_cache
 from ipaddress import ip_address
 from typing import Any
 
@@ -350,9 +351,12 @@ def loopback_address(registry: str) -> str:
     return "127.0.0.1" if name == "localhost" else ""
 
 
+_network = lru_cache(maxsize=1024)(ipaddress.ip_network)
+
+
 def overlap(one: str, other: str) -> bool:
     """Return whether two subnets in CIDR notation have a common address."""
-    first, second = ipaddress.ip_network(one), ipaddress.ip_network(other)
+    first, second = _network(one), _network(other)
     return first.version == second.version and first.overlaps(second)
 
 

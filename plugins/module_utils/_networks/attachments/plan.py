@@ -7,11 +7,13 @@
 from __future__ import annotations
 
 import ipaddress
+from collections import Counter
 from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Any
 
-from ..._base.core.item import Item
+from ..._base.core.item import Item, grouped
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, differences, write
 from ..definitions.model import SHORT_ID
@@ -51,6 +53,11 @@ class Attachments:
     complete: bool = False
     former: Mapping[str, Container] = field(default_factory=dict)
 
+    @cached_property
+    def by_start_of_id(self) -> dict[str, list[str]]:
+        """The sorted names of the networks by each beginning of their ID."""
+        return grouped((info.id[:end], name) for name, info in sorted(self.networks.items()) for end in range(len(info.id) + 1))
+
 
 @dataclass(frozen=True)
 class Connect(Call):
@@ -69,9 +76,11 @@ def plan_attachments(requested: Sequence[RequestedAttachment], exclusive: bool, 
     disconnects: list[Step] = []
     connects: list[Step] = []
     after = dict(current.containers)
+    released = _released_addresses(requested, current)
+    needed = Counter((network, item.values.get("ipv4_address")) for _name, network, item in requested)
     for name, network, item in requested:
         container = current.containers.get(name)
-        problems += _problems(name, network, item, current, _released_addresses(requested, network, current))
+        problems += _problems(name, network, item, current, released.get(network, set()))
         if container is None or problems:
             continue
         existing = read_attachment(container, network) if network in container.networks else None
@@ -85,8 +94,9 @@ def plan_attachments(requested: Sequence[RequestedAttachment], exclusive: bool, 
         if changes is None:
             continue
         if existing:
-            needed = {other.values.get("ipv4_address") for _name, on, other in requested if on == network and other is not item}
-            steps = disconnects if existing.document.get("IPAddress") in needed else connects
+            address = existing.document.get("IPAddress")
+            by_others = needed[network, address] - (item.values.get("ipv4_address") == address)
+            steps = disconnects if by_others else connects
             steps.append(_disconnect_step(container, network, changes))
         problems += ambiguous_name(item, container, network, current)
         step = _connect_or_restore_step(container, current.former.get(name, container), network, item, current)
@@ -103,15 +113,15 @@ def _must_start(container: Container) -> bool:
     return bool(container.start_error) and not container.task
 
 
-def _released_addresses(requested: Sequence[RequestedAttachment], network: str, current: Attachments) -> set[str]:
-    """Return the IDs of containers that release their address on a network before others connect: they leave it, or get another address."""
-    released = set()
-    for name, on, item in requested:
+def _released_addresses(requested: Sequence[RequestedAttachment], current: Attachments) -> dict[str, set[str]]:
+    """Return the IDs of containers that release their address before others connect, by network. They leave it, or get another address."""
+    released: dict[str, set[str]] = {}
+    for name, network, item in requested:
         container = current.containers.get(name)
-        if on == network and container is not None and network in container.networks:
+        if container is not None and network in container.networks:
             new, old = item.values.get("ipv4_address"), container.networks[network].get("IPAddress")
             if item.state == "absent" or (new and new != old):
-                released.add(container.id)
+                released.setdefault(network, set()).add(container.id)
     return released
 
 
@@ -164,7 +174,7 @@ def _network_with_similar_id(network: str, current: Attachments) -> str:
     If no container on a host uses a network of the swarm, the Engine first looks for an ID that begins with its name, and connects the
     container to that network (seen with Engine 20.10).
     """
-    return next((name for name, info in sorted(current.networks.items()) if name != network and info.id.startswith(network)), "")
+    return next((name for name in current.by_start_of_id.get(network, ()) if name != network), "")
 
 
 def ambiguous_name(item: Item, container: Container, network: str, current: Attachments) -> list[Problem]:

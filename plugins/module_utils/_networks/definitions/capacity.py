@@ -171,8 +171,9 @@ def check_capacity(
     if not nodes:
         return [], []
     demands: dict[str, Demand] = {}
+    ingress = [name for name, space in networks.items() if space.nodes and space.pools]
     for item in services:
-        for name in _shared_networks(item, networks):
+        for name in _shared_networks(item, networks, ingress):
             demands.setdefault(name, Demand()).add(item, tasks[item.name], suitable(item))
     problems = []
     warnings = []
@@ -231,11 +232,9 @@ def _uses_ingress(values: Mapping[str, Any]) -> bool:
     return any(port.mode == "ingress" for port in values.get("publish") or ())
 
 
-def _shared_networks(item: Item, networks: Mapping[str, NetworkSpace]) -> list[str]:
+def _shared_networks(item: Item, networks: Mapping[str, NetworkSpace], ingress: Iterable[str]) -> list[str]:
     """Return the networks on which a service needs addresses. Unknown networks, such as host, are left out."""
-    names = []
-    if _uses_ingress(item.values):
-        names += [name for name, space in networks.items() if space.nodes and space.pools]
+    names = list(ingress) if _uses_ingress(item.values) else []
     attached = [entry["name"] for entry in item.values.get("networks") or ()]
     names += [name for name in attached if name in networks and networks[name].pools]
     return names

@@ -11,17 +11,19 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.errors import about
-from ..._base.core.item import Item, owned
+from ..._base.core.item import Item, grouped, owned
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
-from ..._base.core.table import Json, Values, differences, dig
+from ..._base.core.table import Json, differences, dig
 from ..._networks.attachments.aside import REPLACED, aside, entry_name
 from ..._networks.attachments.model import Container
 from ..._networks.attachments.plan import Attachments, address_fault, ambiguous_name, network_problems
 from ..._networks.definitions.model import TASK_LABEL
+from ..._networks.definitions.traits import Traits
 from ..images.plan import listed_as, pull_step
 from ..spec.dead_ports import why_unbound
 from ..spec.local_data import ABANDON_LABEL
 from .boot import boot_steps
+from .conflicts import Needs
 from .model import CONTAINER
 from .mounts import left_behind, other_options
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
@@ -91,8 +93,9 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     problems: list[Problem] = []
     warnings: list[str] = []
     after: dict[str, Item] = {}
+    families = grouped((entry_name(container.name, container.id), container) for container in found.items.values())
     for entry in requested.items:
-        family = [container for container in found.items.values() if entry_name(container.name, container.id) == entry.name]
+        family = families.get(entry.name, [])
         previous = next((container for container in family if container.name == aside(entry.name, REPLACED, container.id)), None)
         # after an interruption, the previous container can be the only one
         old = found.items.get(entry.name) or previous
@@ -114,8 +117,8 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
             after[entry.name] = replace(result, where=entry.where)
     new = [after[step.name] for step in steps if step.action in ("create", "replace")]
     starting = [after[step.name] for step in steps if step.action in ("create", "replace", "start") and is_running(after[step.name])]
-    problems += [problem for item in new for problem in (*_network_problems(item, found), *_dead_ports(item, found))]
-    problems += [problem for item in starting for problem in _conflicts(item, starting, after, found)]
+    problems += _problems_of_new(new, found)
+    problems += _conflicts(starting, after, found)
     problems += _availability_problems(requested.availability, steps, after, found)
     images = dict.fromkeys(item.values["image"] for item in new if item.values["image"])
     pulls = [pull_step(image, requested.credentials) for image in images if listed_as(image) not in found.images]
@@ -240,11 +243,12 @@ def _in_order(steps: Sequence[Step], after: Mapping[str, Item]) -> list[Step]:
     A container that is recreated later stops early if another one needs its port or its address.
     """
     first = [step for step in steps if step.action in ("remove", "stop") and _ends(step, after)]
-    rest = [step for step in steps if not any(step is early for early in first)]
+    early = set(map(id, first))
+    rest = [step for step in steps if id(step) not in early]
+    needs = Needs([after[step.name].values if step.call.entry else {"publish": ()} for step in rest])
     for index, step in enumerate(rest):
         if step.action == "replace" and is_running(step.call.old):
-            earlier = {place: other for place, other in enumerate(rest[:index]) if other.call.entry and other.name != step.name}
-            needing = [place for place, other in earlier.items() if _shared(after[other.name].values, step.call.old.values)]
+            needing = [place for place in needs.shared_with(step.call.old.values) if place < index and rest[place].name != step.name]
             if needing:
                 first.append(_stop(step.call.old, rest[needing[0]].name))
             for place in needing:
@@ -289,10 +293,17 @@ def _old_problems(entry: Item, old: Item, steps: Sequence[Step], recreate: bool)
     return []
 
 
-def _network_problems(item: Item, found: Containers) -> Iterator[Problem]:
-    container = Container(item.id, item.name, running=False)
+def _problems_of_new(new: Sequence[Item], found: Containers) -> Iterator[Problem]:
     # the entries are compared with each other
     released = {existing.id for existing in found.items.values()}
+    known = {name: info.traits for name, info in found.networks.networks.items() if info.traits}
+    for item in new:
+        yield from _network_problems(item, found, released)
+        yield from _dead_ports(item, known)
+
+
+def _network_problems(item: Item, found: Containers, released: set[str]) -> Iterator[Problem]:
+    container = Container(item.id, item.name, running=False)
     for network in item.values["networks"]:
         name, attachment = network["name"], Item(item.name, network, where=item.where)
         if name in ALONE and item.values["publish"]:
@@ -302,8 +313,7 @@ def _network_problems(item: Item, found: Containers) -> Iterator[Problem]:
             yield from ambiguous_name(attachment, container, name, found.networks)
 
 
-def _dead_ports(item: Item, found: Containers) -> Iterator[Problem]:
-    known = {name: info.traits for name, info in found.networks.networks.items() if info.traits}
+def _dead_ports(item: Item, known: Mapping[str, Traits]) -> Iterator[Problem]:
     priorities = {name: (endpoint or {}).get("GwPriority") or 0 for name, endpoint in _endpoints(item).items()}
     cause = why_unbound(list(priorities), known, priorities=priorities)
     if cause and item.values["publish"]:
@@ -324,32 +334,21 @@ def _availability_problems(availability: str, steps: Sequence[Step], after: Mapp
             yield Problem(item.where, reason, "Set `swarm_availability: active`, or run with `--skip-tags containers`")
 
 
-def _shared(ours: Values, theirs: Values) -> str:
-    """Return a port or an address that both containers need, "" if none."""
-    ports = [f"port {one.published}/{one.protocol}" for one in ours["publish"] for other in theirs["publish"] if one.collides(other)]
-    addresses = [f"address {address}" for _network, address in sorted(_addresses(ours) & _addresses(theirs))]
-    return next(iter(ports + addresses), "")
-
-
-def _addresses(values: Values) -> set[tuple[str, str]]:
-    networks = values.get("networks", ())
-    return {(network["name"], network[key]) for network in networks for key in ("ipv4_address", "ipv6_address") if network.get(key)}
-
-
-def _conflicts(item: Item, starting: Sequence[Item], after: Mapping[str, Item], found: Containers) -> Iterator[Problem]:
-    """Yield the ports and addresses of a container that others have. Of two new containers, the later one has the problem."""
-    later = [other.name for other in starting[starting.index(item) :]]
-    users = {name: other.values for name, other in after.items() if is_running(other) and name not in later}
+def _conflicts(starting: Sequence[Item], after: Mapping[str, Item], found: Containers) -> Iterator[Problem]:
+    """Yield the ports and addresses of containers that others have. Of two new containers, the later one has the problem."""
+    users = {name: other.values for name, other in after.items() if is_running(other)}
     users.update({name: {"publish": ports} for name, ports in found.ports.items()})
-    reasons = []
-    for name, values in users.items():
-        shared = _shared(item.values, values)
-        if shared:
-            reasons.append(f"{shared} is in use by container {name}")
-    # the program with the port can be a container on the network host that this run ends
-    if not reasons and not any("host" in _endpoints(old) and after.get(name, item).id != old.id for name, old in found.items.items()):
-        reasons = [found.unavailable[port] for port in item.values["publish"] if port in found.unavailable]
-    yield from (Problem(item.where, reason, "Use another one") for reason in reasons[:1])
+    names, needs = list(users), Needs(list(users.values()))
+    later = {item.name for item in starting}.difference(found.ports)
+    on_host = {name: old for name, old in found.items.items() if "host" in _endpoints(old)}
+    for item in starting:
+        conflicts = needs.shared_with(item.values).items()
+        reasons = [f"{shared} is in use by container {names[index]}" for index, shared in conflicts if names[index] not in later]
+        later.discard(item.name)
+        # the program with the port can be a container on the network host that this run ends
+        if not reasons and not any(after.get(name, item).id != old.id for name, old in on_host.items()):
+            reasons = [found.unavailable[port] for port in item.values["publish"] if port in found.unavailable]
+        yield from (Problem(item.where, reason, "Use another one") for reason in reasons[:1])
 
 
 def unready(item: Item) -> str:

@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.item import Item
+from ..._base.core.item import Item, grouped
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import dig
 from ..._base.core.wording import list_names
@@ -30,15 +30,17 @@ def with_mesh_impacts(plan: Plan[Any], checks: Collection[Check]) -> Plan[Any]:
     for port in requested.keys() - old.keys():
         new.setdefault(requested[port], []).append(port)
     others = sorted(set(requested.values()).difference(new))
+    private = {service.name for service in plan.after.items if not service.values["publish"]}
+    listening = grouped((check.port, check.service) for check in checks if check.service in private)
     steps = []
     for step in plan.steps:
         # an update without an impact starts no task
         opens = step.name in new and (step.action == "create" or (step.action == "update" and step.impact))
-        steps.append(with_impacts(step, _limits(new[step.name], others, plan.after, checks)) if opens else step)
+        steps.append(with_impacts(step, _limits(new[step.name], others, plan.after, listening)) if opens else step)
     return replace(plan, steps=tuple(steps))
 
 
-def _limits(new: Sequence[Port], others: Sequence[str], after: Any, checks: Iterable[Check]) -> Iterator[str]:
+def _limits(new: Sequence[Port], others: Sequence[str], after: Any, listening: Mapping[int, Sequence[str]]) -> Iterator[str]:
     if others and nodes_with(CLOSES_OTHER_PORTS, after.nodes):
         yield f"a few new connections to {list_names(others)} can time out while the port opens"
     if any(port.protocol == "udp" for port in new) and nodes_with(DROPS_DATAGRAMS, after.nodes):
@@ -47,14 +49,15 @@ def _limits(new: Sequence[Port], others: Sequence[str], after: Any, checks: Iter
     if any(":" in (dig(node.document, ("Status", "Addr")) or "") for node in with_chain):
         yield "before Engine 29.8, IPv6 clients need `mode: host`"
     if with_chain:
-        yield from _opened_to_containers(new, after.items, checks)
+        yield from _opened_to_containers(new, listening)
 
 
-def _opened_to_containers(new: Iterable[Port], services: Sequence[Item], checks: Iterable[Check]) -> Iterator[str]:
-    private = {service.name for service in services if not service.values["publish"]}
+def _opened_to_containers(new: Iterable[Port], listening: Mapping[int, Sequence[str]]) -> Iterator[str]:
+    """`listening` has the services without a published port, by the port of their check."""
     numbers = {port.published for port in new if port.protocol == "tcp"}
-    for number, name in sorted({(check.port, check.service) for check in checks if check.service in private and check.port in numbers}):
-        yield f"opens port {number} between all containers of a node, and service {name} listens on it"
+    for number in sorted(numbers):
+        for name in sorted(set(listening.get(number, ()))):
+            yield f"opens port {number} between all containers of a node, and service {name} listens on it"
 
 
 def _mesh(services: Sequence[Item]) -> dict[Port, str]:

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Collection, Mapping, Sequence
 
 from ..._base.core.errors import at
 from ..._base.core.item import STACK_LABEL, Item, owned
 from ..._base.core.plan import Problem, Step
+from ..._base.core.similar import similar_name
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Difference
 from ..._base.core.wording import value_text
@@ -38,21 +38,21 @@ def missing_objects(item: Item, existing: Mapping[str, Collection[str]] | None, 
     if existing is None:
         return []
     return [
-        _missing_object(item, kind, name, sorted(existing[kind]))
+        _missing_object(item, kind, name, existing[kind])
         for kind, names in references.items()
         for name in names
         if name not in existing[kind] and name not in planned.get(f"{kind}s", ())
     ]
 
 
-def _missing_object(item: Item, kind: str, name: str, existing: Sequence[str]) -> Problem:
-    similar = difflib.get_close_matches(name, existing, 1)
+def _missing_object(item: Item, kind: str, name: str, existing: Collection[str]) -> Problem:
+    similar = similar_name(name, existing)
     fix = "create it first"
     if similar:
-        fix = f"use {similar[0]}, or create {name} first"
+        fix = f"use {similar}, or create {name} first"
     elif existing:
         others = f" and {len(existing) - SHOWN_NAMES} more" if len(existing) > SHOWN_NAMES else ""
-        fix = f"create it first, or use an existing {kind}: {', '.join(existing[:SHOWN_NAMES])}{others}"
+        fix = f"create it first, or use an existing {kind}: {', '.join(sorted(existing)[:SHOWN_NAMES])}{others}"
     return Problem(item.where, f"{kind} {name!r} does not exist in the swarm", fix, f"planned.{kind}s")
 
 

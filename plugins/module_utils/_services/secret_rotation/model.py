@@ -56,6 +56,7 @@ class RequestedContents:
     updated_later: frozenset[str] = frozenset()
     without_previous: frozenset[str] = frozenset()
     whole_run: bool = False
+    check_mode: bool = False
     vault_texts: Mapping[str, bytes] = field(default_factory=dict)
 
 
@@ -75,7 +76,7 @@ class Move:
 class Draft:
     """The parts of the plan, while it is built. `replaced` has pairs of an old object and its successor, `names` all names in use.
 
-    `lost` has the names of removed objects that services still use, by ID.
+    `lost` has the names of removed objects that services still use, by ID. `entries` has the requested names.
     """
 
     family: Family
@@ -92,6 +93,7 @@ class Draft:
     warnings: list[str] = field(default_factory=list)
     replaced: list[tuple[Item, Item]] = field(default_factory=list)
     names: set[str] = field(default_factory=set)
+    entries: set[str] = field(default_factory=set)
     lost: Mapping[str, str] = field(default_factory=dict)
 
     def named(self, item: Item) -> str:

@@ -60,12 +60,14 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
     current = generations(found.items)
     names = {item.name for item in requested.items}
     draft = Draft(family, found.services, requested.updated_later, found.outdated)
+    draft.entries = names
     draft.names = {item.name for item in found.items}
     draft.lost = lost_objects(found.services, family.noun, {item.id for item in found.items})
     others = [name for name, objects in current.items() if name not in names and requested.exclusive and owned(labels_of(objects[-1]))]
     draft.problems += empty_exclusive_list(family.plural, [item for item in requested.items if item.state == "present"], others)
+    unlisted = set(others)
     for name, objects in current.items():
-        if name in others:
+        if name in unlisted:
             remove_all(draft, Item(name, where=f"{family.noun} {name}"), objects, requested.updated_earlier)
         elif name not in names:
             draft.kept += objects
@@ -92,7 +94,7 @@ def _in_order(kept: Sequence[Item], found: Sequence[Item]) -> tuple[Item, ...]:
 def _plan_present(draft: Draft, item: Item, objects: Sequence[Item], requested: RequestedContents) -> None:
     """Keep the newest object, or create a newer one. The other objects are replaced."""
     newest = objects[-1] if objects else None
-    lost = _lost_versions(draft, item, requested)
+    lost = _lost_versions(draft, item)
     reasons = _reasons(draft, item, newest, requested)
     if newest is None or reasons:
         created = _new_object(draft, item, newest, requested)
@@ -113,11 +115,11 @@ def _plan_present(draft: Draft, item: Item, objects: Sequence[Item], requested: 
     draft.replaced += [(old, newest) for old in (*lost, *objects[:-1])]
 
 
-def _lost_versions(draft: Draft, item: Item, requested: RequestedContents) -> list[Item]:
+def _lost_versions(draft: Draft, item: Item) -> list[Item]:
     """Return the removed objects of an entry that services still use. Only their names are left."""
     versions = []
     for identity, name in draft.lost.items():
-        taken = name in draft.names or any(entry.name == name for entry in requested.items)
+        taken = name in draft.names or name in draft.entries
         if name == item.name or (not taken and re.fullmatch(rf"{re.escape(item.name)}-[0-9]+", name)):
             versions.append(Item(f"{name} (removed)", id=identity))
     return versions
@@ -166,11 +168,14 @@ def _content_body(family: Family, item: Item, newest: Item | None, requested: Re
     return {} if content is None else {"Data": base64.b64encode(content).decode()}
 
 
-def _free_name(draft: Draft, item: Item, newest: Item | None, requested: RequestedContents) -> str:
+def _free_name(draft: Draft, item: Item, newest: Item | None) -> str:
     """Return the name of a new object. It is not the name of another object or entry."""
-    others = draft.names | {other.name for other in requested.items if other.name != item.name}
+
+    def is_taken(name: str) -> bool:
+        return name in draft.names or (name != item.name and name in draft.entries)
+
     count = generation(newest) + 1 if newest else 1
-    while object_name(item.name, count) in others:
+    while is_taken(object_name(item.name, count)):
         count += 1
     name = object_name(item.name, count)
     if len(name) > LONGEST_NAME:
@@ -181,7 +186,7 @@ def _free_name(draft: Draft, item: Item, newest: Item | None, requested: Request
 
 def _new_object(draft: Draft, item: Item, newest: Item | None, requested: RequestedContents) -> Item:
     """Return a new object with the options of the entry, the other options of the newest object, and the labels of this collection."""
-    name = _free_name(draft, item, newest, requested)
+    name = _free_name(draft, item, newest)
     kept: Json = {}
     if newest is not None:
         kept = {**without_content(newest.document), "Labels": dict(labels_of(newest))}
@@ -193,7 +198,8 @@ def _new_object(draft: Draft, item: Item, newest: Item | None, requested: Reques
     labels.pop(DIGEST_LABEL, None)
     content = requested.contents.get(item.name)
     if content is not None and not draft.family.readable and item.name not in requested.without_digest:
-        labels[DIGEST_LABEL] = digest(content, requested.salt)
+        # a digest is slow on purpose. In check mode, one that all secrets share shows that this host can create them
+        labels[DIGEST_LABEL] = digest(b"" if requested.check_mode else content, requested.salt)
     document = {"ID": f"(new {draft.family.noun} {name})", "Version": {"Index": 0}, "Spec": {**spec, "Name": name, "Labels": labels}}
     return read_content(draft.family, document)
 
@@ -220,10 +226,11 @@ def _plan_moves(draft: Draft) -> tuple[Mapping[str, Any], ...]:
     """Plan one update for each service that uses old objects. Returns all services as they will be."""
     noun = draft.family.noun
     successors = {old.id: (new.id, new.name) for old, new in draft.replaced}
+    old_names = {old.id: old.name for old, _new in draft.replaced}
     after: list[Mapping[str, Any]] = []
     updated: list[Mapping[str, Any]] = []
     for service in draft.services:
-        own = {identity: successors[identity] for identity in sorted(used(service["Spec"], noun) & set(successors))}
+        own = {identity: successors[identity] for identity in sorted(used(service["Spec"], noun) & successors.keys())}
         if not own or service["Spec"]["Name"] in draft.updated_later:
             after.append(service)
             continue
@@ -231,7 +238,7 @@ def _plan_moves(draft: Draft) -> tuple[Mapping[str, Any], ...]:
         # a rollback to a removed object never ends
         if not own.keys() & draft.lost.keys():
             draft.waits += _wait_for_update(service)
-        draft.moves.append(_move(draft, service, {identity: name for identity, (_id, name) in own.items()}))
+        draft.moves.append(_move(draft, service, old_names, {identity: name for identity, (_id, name) in own.items()}))
         status = {"UpdateStatus": {"State": "completed"}, "PreviousSpec": service["Spec"]}
         after.append({**service, "Spec": with_successors(service["Spec"], noun, own), **status})
     awaited = [service for service in updated if not is_job(service)]
@@ -263,8 +270,7 @@ def _wait_for_update(service: Mapping[str, Any]) -> list[Step]:
     return [Step("wait", f"service {name}", description, wait, awaits=f"{ENDED}:{name}", name=name)]
 
 
-def _move(draft: Draft, service: Mapping[str, Any], successors: Mapping[str, str]) -> Step:
-    old = {item.id: item.name for item, _new in draft.replaced}
+def _move(draft: Draft, service: Mapping[str, Any], old: Mapping[str, str], successors: Mapping[str, str]) -> Step:
     name = str(service["Spec"]["Name"])
     changes = ", ".join(f"{draft.family.noun} {old[identity]} -> {successor}" for identity, successor in successors.items())
     tasks = int((service.get("ServiceStatus") or {}).get("DesiredTasks") or 0)

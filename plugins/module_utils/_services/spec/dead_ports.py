@@ -69,10 +69,10 @@ def dead_port_problems(where: str, spec: Document, known: Mapping[str, Traits]) 
 
 def dead_alias_problems(where: str, spec: Document, known: Mapping[str, Traits]) -> list[Problem]:
     """Return the problem for the aliases that the user has written. A stack adds the short name of each service."""
-    drivers = {name: traits.driver for name, traits in {**known, **PREDEFINED_TRAITS}.items()}
     written = {}
     for network, aliases in aliases_of(spec, {}).items():
         written[network] = [alias for alias in aliases if not spec["Name"].endswith(f"_{alias}") and not accepts(spec, alias)]
+    drivers = {name: traits.driver for name, traits in _traits_of(written, known).items()}
     cause = dead_aliases(spec["Name"], written, drivers)
     return [Problem(where, cause.reason, f"{cause.fix}. If no client needs it, {to_accept('ALIAS')}")] if cause else []
 
@@ -129,6 +129,10 @@ def dead_service_ports(ports: Sequence[Port], used: Sequence[str], known: Mappin
     return dead
 
 
+def _traits_of(names: Iterable[str], known: Mapping[str, Traits]) -> dict[str, Traits]:
+    return {name: traits for name in names if (traits := PREDEFINED_TRAITS.get(name) or known.get(name))}
+
+
 def why_unbound(
     used: Sequence[str], known: Mapping[str, Traits], in_mesh: bool = False, priorities: Mapping[str, int] | None = None
 ) -> Cause | None:
@@ -138,7 +142,7 @@ def why_unbound(
     the highest priority is used, then one with IPv6, then the first by name. Without one, an overlay network brings docker_gwbridge
     (moby libnetwork: Endpoint.Less, needDefaultGW). Current Engines give a macvlan or ipvlan network without a parent no gateway.
     """
-    traits = {**known, **PREDEFINED_TRAITS}
+    traits = _traits_of(used, known)
     if not all(name in traits and traits[name].driver in ("overlay", "bridge", *ON_PARENT) for name in used):
         return None
     traits = {name: with_config(traits[name], known) for name in used}

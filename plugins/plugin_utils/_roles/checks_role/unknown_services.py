@@ -6,9 +6,7 @@
 
 from __future__ import annotations
 
-import difflib
-from collections.abc import Collection
-
+from ....module_utils._base.core.similar import by_short_name, similar_name
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..entries import names, present
@@ -29,24 +27,20 @@ def check_problems(run: Run) -> list[str]:
     services = {entry["service"] for entry in entries if entry.get("service")}.difference(
         own, existing, names(present(whole.services_list))
     )
-    services = {name for name in services if not name.startswith(tuple(f"{stack}_" for stack in unread))}
+    prefixes = tuple(f"{stack}_" for stack in unread)
+    services = {name for name in services if not name.startswith(prefixes)}
     stacks = {entry["stack"] for entry in entries if entry.get("stack")}.difference(own.values(), existing.values(), unread)
     if whole.problems:
         return []
     is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
     knows_swarm = "services" in run.info or is_new
     problems = []
-    for kind, unknown, known in (("service", services, set(own)), ("stack", stacks, set(own.values()))):
+    for kind, unknown, known in (("service", services, frozenset(own)), ("stack", stacks, frozenset(own.values()))):
+        full_names = by_short_name(known)
         for name in sorted(unknown):
-            meant = _meant(name, known, knows_swarm)
+            meant = full_names.get(name) or (similar_name(name, known, 0.65) if knows_swarm else "")
             # another play can have deployed it, and a mistake in the check of another stack stops no deploy
             if meant or (knows_swarm and (not run.selection or name.partition("_")[0] in own.values())):
                 fix = f"Write `{kind}: {meant}`, or" if meant else f"Add the {kind} to the inventory, or"
                 problems.append(f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix} remove the check.")
     return problems
-
-
-def _meant(name: str, known: Collection[str], is_missing: bool) -> str:
-    """Return the name with the prefix of its stack, or a similar one if the name certainly `is_missing`."""
-    meant = sorted(other for other in known if other.endswith(f"_{name}"))
-    return next(iter(meant or difflib.get_close_matches(name, known if is_missing else (), 1, cutoff=0.65)), "")

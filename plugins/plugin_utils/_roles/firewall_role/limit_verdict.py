@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from ....module_utils._base.core.errors import sentence
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._base.core.wording import list_names
-from ....module_utils._firewall.limits import is_enforced
+from ....module_utils._firewall.limits import unenforced
 from ....module_utils._firewall.rules.model import Published, parse_published
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
@@ -160,7 +160,7 @@ def _failed_members(run: Run) -> dict[str, Document]:
 
 def _lacking(limits: Sequence[Published], reported: Sequence[Json]) -> list[str]:
     current = parse_published(reported)
-    return [limit.subject for limit in limits if not is_enforced(limit, current)]
+    return [limit.subject for limit in unenforced(limits, current)]
 
 
 def _cannot_set(subjects: Sequence[str], obstacle: str) -> str:

@@ -9,12 +9,13 @@ The run asks all nodes first, and changes none unless each one can get its limit
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
 from ....module_utils._base.core.errors import InvalidOption
 from ....module_utils._base.core.table import Document, Json
-from ....module_utils._firewall.limits import limit_of, within, without
+from ....module_utils._firewall.limits import by_port, within, without
 from ....module_utils._firewall.rules.model import Published, parse_published
 from ....module_utils._services.spec.ports import Port
 from ..._model.run import Run
@@ -60,7 +61,12 @@ def requested_limits(own: Variables) -> Sequence[Published]:
 
 def limits_for(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
     """Return the limits that apply to any of these ports."""
-    return [limit for limit in limits if any(limit_of([limit], port.published, port.protocol) for port in ports)]
+    numbers = sorted((port.protocol, port.published) for port in ports)
+
+    def has_port(limit: Published) -> bool:
+        return bisect_left(numbers, (limit.protocol, limit.port)) < bisect_left(numbers, (limit.protocol, limit.ports.stop))
+
+    return list(filter(has_port, limits))
 
 
 def cut_to(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
@@ -95,9 +101,9 @@ def misplaced_limits(run: Run, manager: str) -> list[str]:
 
 
 def _new_open_ports(own: Variables, report: Mapping[str, Any]) -> dict[str, Port]:
-    limits = [*requested_limits(own), *parse_published(report.get("_limits") or ())]
+    limits = by_port([*requested_limits(own), *parse_published(report.get("_limits") or ())])
     new = {name: port for name, port in requested_ports(own).items() if name not in report.get("_published", ())}
-    return {name: port for name, port in new.items() if not limits_for(limits, [port])}
+    return {name: port for name, port in new.items() if (port.published, port.protocol) not in limits}
 
 
 def new_limits(run: Run, host: str, name: str = "", nodes: Sequence[Document] = ()) -> list[Published]:

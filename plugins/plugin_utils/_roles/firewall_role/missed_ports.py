@@ -6,12 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from ....module_utils._base.core.item import grouped
 from ....module_utils._base.core.table import Document, Json, Unfit
 from ....module_utils._base.core.wording import list_names
-from ....module_utils._firewall.limits import ANY_CLIENT, limit_of, named_ports, without
+from ....module_utils._firewall.limits import ANY_CLIENT, by_port, named_ports, without
 from ....module_utils._firewall.rules.model import Published, parse_published, port_range
 from ....module_utils._services.spec.ports import Port, parse_ports
 from ..._inventory.source import located, where
@@ -40,6 +41,13 @@ class Scope(NamedTuple):
     services: Sequence[Json]
     containers: Sequence[Json]
     sets_limits: bool
+
+
+class Limits(NamedTuple):
+    """The limit of each port, by its number and protocol. `known` also has those that the run removes, and `later` does not."""
+
+    known: Mapping[tuple[int, str], Published]
+    later: Mapping[tuple[int, str], Published]
 
 
 def listed_services(own: Variables, *keys: str) -> list[Json]:
@@ -91,9 +99,9 @@ def _judge_mesh(found: Verdict, run: Run, manager: str, services: Sequence[Json]
         # another play or tool can manage the limits of a host that was not read
         if not limit_mistakes(own) and own.value("firewall_state") != "absent" and (own.source("firewall_published") or run.info_of(host)):
             in_force = parse_published(run.info_of(host).get("_limits") or ())
-            limits[host] = requested_limits(own) if own.source("firewall_published") else in_force
+            limits[host] = by_port(requested_limits(own) if own.source("firewall_published") else in_force)
     for name, port in ports_of(services).items():
-        of_port = {host: limit_of(own, port.published, port.protocol) for host, own in limits.items()}
+        of_port = {host: own.get((port.published, port.protocol)) for host, own in limits.items()}
         limiting = [host for host, limit in of_port.items() if limit and not limit.is_public]
         lacking = [host for host, limit in of_port.items() if not limit]
         if port.mode == "host" or not (limiting and lacking):
@@ -124,10 +132,11 @@ def _judge_host(found: Verdict, run: Run, manager: str, host: str, scope: Scope)
     ports = {**ports_of(scope.services), **container_ports(scope.containers)}
     existing = {*run.info_of(manager).get("_published", ()), *(listening_ports(report) if report.get("_listeners") else ())}
     in_force = parse_published(report.get("_limits") or ())
-    limits = requested_limits(run.site[host])
-    unlimited = [port for port in ports.values() if not limits_for(limits, [port])]
-    for limit in _idle_limits(run, manager, host):
-        if limits_for([limit], list(ports.values())):
+    limited = by_port(requested_limits(run.site[host]))
+    unlimited = [port for port in ports.values() if (port.published, port.protocol) not in limited]
+    numbers = {number for port in unlimited for number in (port.published, port.target)}
+    for limit in _unused(_idle_limits(run, manager, host), list(ports.values())):
+        if numbers.isdisjoint(limit.ports):
             continue
         is_new = scope.sets_limits and bool(without([limit], in_force))
         for name, text in _missed(run.site[host], limit, unlimited):
@@ -140,7 +149,12 @@ def _idle_limits(run: Run, manager: str, host: str) -> list[Published]:
     listening = dict.fromkeys(listening_ports(report) if report.get("_listeners") else ())
     in_use = [*swarm_ports(run.info_of(manager)).values(), *swarm_ports({"_published": listening}).values()]
     limits = [limit for limit in requested_limits(run.site[host]) if not limit.is_public and limit.subject != SSH.subject]
-    return [limit for limit in limits if not limits_for([limit], in_use)]
+    return _unused(limits, in_use)
+
+
+def _unused(limits: Sequence[Published], ports: Sequence[Port]) -> list[Published]:
+    """Return the limits that apply to none of these ports."""
+    return without(limits, limits_for(limits, ports))
 
 
 def _missed(own: Variables, limit: Published, unlimited: Sequence[Port]) -> Iterator[tuple[str, str]]:
@@ -169,35 +183,39 @@ def _missed(own: Variables, limit: Published, unlimited: Sequence[Port]) -> Iter
 
 def moved_services(own: Variables, report: Document, services: Sequence[Json]) -> Iterator[str]:
     """Yield a problem for each port of these services that leaves its limit. `report` is that of a manager."""
-    limits = requested_limits(own), parse_published(report.get("_limits") or ())
+    limits = _limits_of(own, report)
     for service in present(services):
         before = report.get("_service_ports", {}).get(service["name"], ())
-        yield from _moves(own, *limits, f"service {service['name']}", before, _all_ports(service))
+        yield from _moves(limits, f"service {service['name']}", before, _all_ports(service))
 
 
 def moved_containers(own: Variables, report: Document, containers: Sequence[Json]) -> Iterator[str]:
     """Yield a problem for each port of these containers that leaves its limit. `report` is that of their host."""
-    limits = requested_limits(own), parse_published(report.get("_limits") or ())
-    holders = (report.get("_listeners") or {}).get("containers", {})
+    limits = _limits_of(own, report)
+    held = grouped((holder, port) for port, holder in (report.get("_listeners") or {}).get("containers", {}).items())
     for container in present(containers):
-        before = named_ports(port for port, holder in holders.items() if holder == container["name"])
-        yield from _moves(own, *limits, f"container {container['name']}", before, list(container_ports([container]).values()))
+        before = named_ports(held.get(container["name"], ()))
+        yield from _moves(limits, f"container {container['name']}", before, list(container_ports([container]).values()))
 
 
-def _moves(
-    own: Variables, listed: Sequence[Published], in_force: Sequence[Published], subject: str, before: Sequence[Json], after: Sequence[Port]
-) -> Iterator[str]:
+def _limits_of(own: Variables, report: Document) -> Limits:
+    listed, in_force = by_port(requested_limits(own)), by_port(parse_published(report.get("_limits") or ()))
+    return Limits({**in_force, **listed}, listed if own.source("firewall_published") else in_force)
+
+
+def _moves(limits: Limits, subject: str, before: Sequence[Json], after: Sequence[Port]) -> Iterator[str]:
     """Yield a problem for each new port without a limit that replaces a limited one."""
-    later = listed if own.source("firewall_published") else in_force
     kept = {(port.published, port.protocol) for port in after}
     existing = {(old["port"], old["protocol"]) for old in before}
-    opened = [port for port in after if (port.published, port.protocol) not in existing and not limits_for(later, [port])]
+    opened = [
+        port for port in after if (port.published, port.protocol) not in existing and (port.published, port.protocol) not in limits.later
+    ]
     for old in before:
-        limit = limit_of([*listed, *in_force], old["port"], old["protocol"])
+        limit = limits.known.get((old["port"], old["protocol"]))
         if not limit or limit.is_public or (old["port"], old["protocol"]) in kept:
             continue
         # a user who deletes a port with its limit can add one for another purpose
-        is_retired = not limit_of(later, old["port"], old["protocol"])
+        is_retired = (old["port"], old["protocol"]) not in limits.later
         for port in opened:
             if old.get("target") in (None, port.target) or (port.published and not is_retired):
                 yield moved_message(subject, f"{old['port']}/{old['protocol']}", port)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ....module_utils._firewall.limits import is_enforced
+from ....module_utils._firewall.limits import unenforced
 from ....module_utils._firewall.rules.model import parse_published
 from ....module_utils._services.spec.ports import Port
 from ..._model.partial_entries import partial_entries
@@ -58,7 +58,7 @@ def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
     if reported is None or own.result(FIREWALL_RESULT).get("changed"):
         return bool(needed) and is_deploying_role(run)
     current = parse_published(reported)
-    return not all(is_enforced(limit, current) for limit in needed)
+    return bool(unenforced(needed, current))
 
 
 def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:

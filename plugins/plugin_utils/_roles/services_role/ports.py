@@ -12,6 +12,7 @@ from dataclasses import asdict, replace
 from typing import Any
 
 from ....module_utils._base.core.docker_names import PORT_HOLDERS
+from ....module_utils._base.core.item import grouped
 from ....module_utils._base.core.table import Json, Unfit
 from ....module_utils._hosts.daemon.series import may_be_mended
 from ....module_utils._services.spec.listeners import Listeners
@@ -133,8 +134,9 @@ def listeners_of(run: Run, name: str) -> Listeners:
 def _after_containers(host: Listeners, entries: Sequence[Json]) -> Listeners:
     """Leave out the ports that standalone containers release. `site` changes them before the services."""
     released = set()
+    held = grouped((container, port) for port, container in host.containers.items())
     for entry in entries:
-        own = {port for port, container in host.containers.items() if container == entry["name"]}
+        own = set(held.get(entry["name"], ()))
         if entry.get("state") == "absent" or entry.get("running") is False:
             released |= own
         elif entry.get("publish") is not None:

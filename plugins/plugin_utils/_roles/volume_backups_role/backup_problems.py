@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
+from ....module_utils._base.core.similar import by_short_name, similar_name
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._services.local_data.data_steps import unmounted_volumes
 from ....module_utils._services.local_data.database_mounts import Files
@@ -39,14 +39,15 @@ def unworkable(backups: Sequence[Document], defined: Sequence[Document], running
     """Compare backups with the services of the inventory, and with the names of those in the swarm if they are known."""
     services = {service["name"]: service for service in defined if service.get("state") != "absent"}
     absent = {service["name"] for service in defined}.difference(services)
-    names = sorted(set(running or ()).union(services) - absent)
+    names = frozenset(running or ()).union(services) - absent
+    full_names = by_short_name(names)
     for backup in backups:
         where = f"swarm_backups ({backup['name']})"
         service = backup.get("service")
-        of_stacks = [name for name in names if name.endswith(f"_{service}")]
-        if service and service not in names and (running is not None or of_stacks):
-            meant = of_stacks or difflib.get_close_matches(service, names, 1)
-            fix = f"Did you mean {meant[0]}?" if meant else "Deploy the service, or correct `service`."
+        of_stack = full_names.get(service or "")
+        if service and service not in names and (running is not None or of_stack):
+            meant = of_stack or similar_name(service, names)
+            fix = f"Did you mean {meant}?" if meant else "Deploy the service, or correct `service`."
             yield f"{where}: the swarm has no service {service} after this run, so nothing is saved. {fix}"
         elif backup.get("database") and service in services:
             mistake = _database_mistake(backup["database"], services[service])
