@@ -66,7 +66,9 @@ def commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
         for phase in phases:
             found.append(" ".join(phase.command))
             phase.seconds = 2.0
-            phase.log.write_text(json.dumps({"hosts": 5, "site": 2, "two pings": 1, "MiB": 90}))
+            logs = {"pairs": [{"job": "site", "ratio": "1.00"}], "waits": "port 8081 on node3"}
+            replayed = {"hosts": 5, "site": 2, "two pings": 1, "MiB": 90}
+            phase.log.write_text(json.dumps(logs.get(phase.log.stem.partition("-")[0], replayed)))
 
     for name in ("CHECKOUT", "FOLDER", "LOGS", "INVENTORY", "PEER"):
         monkeypatch.setattr(bench, name, tmp_path)
