@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import partial
@@ -24,7 +24,7 @@ from ...module_utils._site.read import site_module
 from .._compose.plan import planned_networks
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
-from .._members.local_networks import UNREAD, overlapping_ranges, parse_host
+from .._members.local_networks import UNREAD, overlapping_ranges, parse_host, shared_pools
 from .._members.shared_addresses import SharedAddresses
 from .._members.states import one_machine
 from .._model.groups import no_hosts
@@ -52,7 +52,7 @@ from .entries import Entry, entries_of, find_problems, names_placeholder, with_p
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
 from .nodes import INGRESS, check_on_nodes
 from .places import has_place, typed_value, variable_place
-from .planners import MODULES, module_messages
+from .planners import MODULES, Messages, module_messages
 from .report import Report
 from .stacks import stack_objects
 from .unknown import LOCKED_FILES, tolerant_template
@@ -173,7 +173,7 @@ def _compare_local_networks(run: Run, report: Report) -> None:
         # its phase has reported an option that is not valid
         with suppress(SwarmError):
             hosts.append(parse_host(name, requested_local(run.site[name]), UNREAD, False))
-    for one, other in combinations(without_fixed_pools(run, hosts), 2):
+    for one, other in combinations([host for host in without_fixed_pools(run, hosts) if any(shared_pools(host))], 2):
         for message in overlapping_ranges(one, other):
             place = variable_place(run.site[other.name], LISTS["local_networks"], message)
             report.refuse([located(place, message)])
@@ -195,8 +195,7 @@ class _PhaseCheck:
         run, name, module = self._run, self._phase.name, self._phase.module
         if not module:
             return
-        for message in self._phase.options.problems(run):
-            self._refuse("", message)
+        self._refuse(("", message) for message in self._phase.options.problems(run))
         if module == "stacks":
             self._check_stacks()
             return
@@ -211,9 +210,7 @@ class _PhaseCheck:
             options = {**options, "used_subnets": used_subnets(run)}
         problems, warnings = module_messages(module, options)
         self._report.warn(self._located("", message) for message in warnings)
-        for message in problems:
-            if not names_placeholder(message, options):
-                self._refuse("", message)
+        self._refuse(("", message) for message in problems if not names_placeholder(message, options))
         if name == "ingress" and options.get("subnets") and not problems:
             place = partial(where, typed_value(run.own, "ingress_network"))
             self._valid["networks"].append(Entry({"name": INGRESS, "subnets": options["subnets"]}, place))
@@ -245,23 +242,27 @@ class _PhaseCheck:
             # all objects of the swarm share its ports and subnets
             names = {entry.name for entry in entries}
             others = [entry for entry in self._valid[module] if entry.name not in names]
-        entries = [*entries, *others]
+        own, entries = set(entries), [*entries, *others]
+
+        rounds: list[Messages] = []
 
         def problems_of(requested: Sequence[Json]) -> Sequence[str]:
-            return module_messages(module, {**options, option: requested}).problems
+            rounds.append(module_messages(module, {**options, option: requested}))
+            return rounds[-1].problems
 
         spec, _build = site_module(module)
-        for place, message in find_problems(entries, option, spec[option]["options"], problems_of):
-            self._refuse(place, message)
-        remaining = {**options, option: [entry.options for entry in entries]}
-        for message in module_messages(module, remaining).warnings:
+        self._refuse(find_problems(entries, option, spec[option]["options"], problems_of))
+        # the last round has the remaining entries
+        for message in rounds[-1].warnings:
             self._report.warn([self._located("", with_place(entries, option, message))])
         if self._phase.name != "local_networks":
-            self._valid[module] += [entry for entry in entries if entry.is_present and entry not in others]
+            self._valid[module] += [entry for entry in entries if entry.is_present and entry in own]
 
-    def _refuse(self, place: str, message: str) -> None:
-        if message not in self._run.site.problems:
-            self._report.refuse([self._located(place, message)])
+    def _refuse(self, found: Iterable[tuple[str, str]]) -> None:
+        """Add problems, each with its place, unless the parser has reported them."""
+        problems = list(found)
+        reported = set(self._run.site.problems if problems else ())
+        self._report.refuse(self._located(place, message) for place, message in problems if message not in reported)
 
     def _located(self, place: str, message: str) -> str:
         own = self._run.own

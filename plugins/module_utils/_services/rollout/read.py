@@ -193,6 +193,7 @@ class ServiceList(ServiceDocuments):
 
         With `only_possible`, tasks that no active node can run now are not requested. With `again`, the tasks are read again.
         """
+        names = set(names)
         requested = [document for document in self.documents if document["Spec"]["Name"] in names]
         if not requested:
             return []
