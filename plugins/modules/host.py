@@ -103,7 +103,7 @@ notes:
     C(net.netfilter.nf_conntrack_max), which depends on the other workloads of the host. Use O(sysctls) for it.
   - The module fails if another file in C(/etc/sysctl.d) or C(/usr/lib/sysctl.d) would overwrite a required value at boot.
   - With systemd, C(/etc/sysctl.conf) has an effect at boot only through the link C(99-sysctl.conf), which is read before the file of this
-    module. But C(sysctl --system) reads it last. So the module warns if it has a different value.
+    module. But C(sysctl --system) reads it last. The playbook C(doctor) names the file if it turns forwarding off.
   - On a host that is a container, the module sets no kernel parameter that the outer host shares. It warns with the command for the outer
     host instead.
 seealso:

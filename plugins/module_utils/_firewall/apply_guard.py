@@ -46,8 +46,9 @@ FULL_CHECK_SECONDS = 180.0
 ERROR, WARNING, INFO = 3, 4, 6
 """The priorities of the journal (sd-daemon(3))."""
 HINT = f". Pause the guard with `systemctl stop {guard.NAME}`, or turn it off with `systemctl disable --now {guard.NAME}`."
-OWN_WORDS = (b"meshwork", b"policy")
-"""Each of our rules and sets has the first word, in its comment or name. Docker's rule that drops cleartext has the second one."""
+OWN_WORDS = (b"meshwork", b"policy", b"docker_gwbridge", b"docker0", b"br-")
+"""Each of our rules and sets has the first word, in its comment or name. Docker's rule that drops cleartext has the second one.
+Its rules in the table raw name a bridge."""
 
 
 class Schedule:

@@ -24,7 +24,7 @@ from .host_checks.checks_flows import flow_hints
 from .host_checks.checks_gwbridge import bridge_hints
 from .host_checks.checks_nameservers import nameserver_hints
 from .host_checks.checks_routes import nat_hints
-from .host_checks.checks_updates import update_hints
+from .host_checks.checks_updates import reload_hints, update_hints
 from .host_checks.failed_units import unit_notes
 from .network_checks.checks_encryption import ipsec_hints
 from .network_checks.checks_networks import ipv6_hints
@@ -54,6 +54,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         wide_route_hints,
         flow_hints,
         update_hints,
+        reload_hints,
         ipsec_hints,
         _unconfined,
         _unlimited,

@@ -16,8 +16,3 @@ DEFAULT_ROUTES = ("0.0.0.0/0", "::/0", "0.0.0.0/1", "128.0.0.0/1")
 def uplink(routes: Iterable[Document]) -> str:
     """Return the interface of the first default route, "" if there is none."""
     return next((str(route["interface"]) for route in routes if route["subnet"] in DEFAULT_ROUTES), "")
-
-
-def gwbridge_mtu_fix(mtu: int) -> str:
-    """Return how a member of a swarm gets a bridge with another MTU."""
-    return f"Set `mtu: {mtu}` in `swarm_gwbridge`, and run the playbook site with `--tags host -e host_gwbridge_replace=drained`"

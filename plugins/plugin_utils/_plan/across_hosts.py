@@ -29,6 +29,7 @@ from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, join
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
 from .._roles.engine_role.restarts import planned_restarts
 from .._roles.entries import absent
+from .._roles.exclusive import kept_by_site
 from .._roles.firewall_role.moved_ports import old_limits, plan_limits
 from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
@@ -54,7 +55,7 @@ def whole_plan(run: Run) -> SitePlan:
     manager = run.hosts.manager
     problems = _inventory_problems(run, results)
     warnings = list(site_warnings(run))
-    faults: list[str] = []
+    faults = kept_by_site(run)
     for found in (_plan_members(run, plans), _plan_nodes(run, plans), loose_databases(run, plans), plan_limits(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())

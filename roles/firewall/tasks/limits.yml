@@ -15,7 +15,19 @@
 - name: Limit the clients before the ports open
   meshwork.swarm.firewall:
     _phase: apply_limits
-  loop: "{{ __firewall_lacking.requests }}"
+  loop: "{{ __firewall_lacking.requests[:-1] }}"
+  loop_control:
+    loop_var: firewall_request
+    label: "{{ firewall_request.host }}"
+  delegate_to: "{{ firewall_request.host }}"
+  run_once: true
+  any_errors_fatal: true
+
+# A loop continues after a failure. The last node is the manager, whose rules show the next deploy that all nodes have the limits.
+- name: Limit the clients on the last node
+  meshwork.swarm.firewall:
+    _phase: apply_limits
+  loop: "{{ __firewall_lacking.requests[-1:] }}"
   loop_control:
     loop_var: firewall_request
     label: "{{ firewall_request.host }}"

@@ -7,16 +7,27 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.gaps import Gap
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_HOST_PLAN
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import exclusive
+from fakes.site import run_of
 
 from ..validate.validating import write
 from .test_own_plays import ONE, SERVICES, entries, in_project, options_of, playbook  # noqa: F401
-from .test_prune import owner, removed
+from .test_prune import owner
 
 PLAY = {
     "vars": {"swarm_services": entries("shop"), "swarm_published": [], "services_exclusive": True, "swarm_prune_follows": True},
     "roles": [SERVICES, "meshwork.swarm.firewall", "meshwork.swarm.prune"],
 }
 OWNERS = {"_owners": [owner("service", "blog")]}
+
+
+def assert_all_stays(done):
+    assert done.returncode and "so exclusive keeps service blog" in done.text, done.output
+    (options,) = (call.options for call in done.calls if call.module == "services")
+    assert not options["exclusive"] and [entry["name"] for entry in options["services"]] == ["shop"]
+    assert {port["port"] for port in done.of("firewall")["m1"]["_leaving"]} == {"1-65535"}
 
 
 @pytest.fixture
@@ -29,12 +40,19 @@ def folder(tmp_path, in_project):  # noqa: F811
     ("name", "text"),
     [("group_vars/swram.yml", "swarm_services: [{name: blog}]\nx: a: b"), ("teams/blog.yml", "blog:\n  vars: {apps: [")],
 )
-def test_a_run_in_doubt_warns_once_and_removes_nothing(play, folder, name, text):
+def test_a_run_in_doubt_removes_nothing_and_fails(play, folder, name, text):
     write({"teams/.gitkeep": "", name: text})
     done = play(playbook(PLAY), ONE, "-i", "teams", listing=OWNERS)
-    assert removed(done) == []
-    assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
-    assert done.text.count("inventory_ignore_patterns") == done.text.count("prune removes nothing") == 1
+    assert_all_stays(done)
+
+
+@pytest.mark.parametrize(("changes", "faults"), [({}, 1), ({"is_ours": False}, 0), ({"kind": "network"}, 0), ({"team": "other"}, 0)])
+def test_site_fails_only_for_what_exclusive_would_remove(monkeypatch, changes, faults):
+    plan = {"_unlisted": [{**owner("service", "blog", team="shop"), **changes}]}
+    run = run_of({"m1": {SITE_HOST_PLAN.name: plan, "services_exclusive": True, "services_exclusive_team": "shop"}})
+    assert exclusive.kept_by_site(run) == []
+    monkeypatch.setattr(exclusive, "inventory_gaps", lambda _own: [Gap("teams/blog.yml", "")])
+    assert len(exclusive.kept_by_site(run)) == faults
 
 
 def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, folder):
@@ -52,8 +70,7 @@ def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, 
 def test_nothing_is_removed_while_the_target_of_a_link_is_missing(play, folder):
     (folder / "all.yml").symlink_to("../shared/apps.yml")
     done = play(playbook(PLAY), ONE, listing=OWNERS)
-    assert removed(done) == []
-    assert {port["port"] for port in options_of(done, "firewall")[0]["_leaving"]} == {"1-65535"}
+    assert_all_stays(done)
     assert "group_vars/all.yml: the target of this link is missing" in done.text
 
 

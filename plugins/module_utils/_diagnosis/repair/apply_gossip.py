@@ -11,6 +11,7 @@ turns it on and off (moby daemon/reload.go, libnetwork/networkdb/networkdbdiagno
 from __future__ import annotations
 
 import os
+import shlex
 import socket
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager, nullcontext
@@ -40,9 +41,10 @@ SYNC_SECONDS = 35.0
 
 def join_gossip(host: Host, addresses: Sequence[str]) -> None:
     """Call the nodes, and give them the time to exchange their tasks. Raises SwarmError."""
-    with _diagnostic_server(host) as port:
+    timeout = RELOAD_SECONDS + CALL_SECONDS * len(addresses)
+    with _diagnostic_server(host, timeout) as port:
         try:
-            with closing(HTTPConnection(LOOPBACK, port, timeout=RELOAD_SECONDS + CALL_SECONDS * len(addresses))) as connection:
+            with closing(HTTPConnection(LOOPBACK, port, timeout=timeout)) as connection:
                 connection.request("GET", "/join?" + urlencode({"members": ",".join(addresses)}))
                 answer = connection.getresponse().read().decode(errors="replace")
         except (OSError, HTTPException) as error:
@@ -53,8 +55,8 @@ def join_gossip(host: Host, addresses: Sequence[str]) -> None:
 
 
 @contextmanager
-def _diagnostic_server(host: Host) -> Iterator[int]:
-    """Turn the server on, and yield its port. It has no authentication, so it must not stay on."""
+def _diagnostic_server(host: Host, seconds: float) -> Iterator[int]:
+    """Turn the server on for at most `seconds`, and yield its port. It has no authentication, so it must not stay on."""
     unit = read_service(host)
     arguments = process_arguments(host, unit["MainPID"]) or tuple(unit["ExecStart"][1:])
     path = argument(arguments, "--config-file") or DEFAULT_FILE
@@ -65,6 +67,8 @@ def _diagnostic_server(host: Host) -> Iterator[int]:
     with socket.socket() as unused:
         unused.bind((LOOPBACK, 0))
         port = int(settings.get(KEY) or unused.getsockname()[1])
+    timer = f"meshwork-swarm-gossip-{os.getpid()}"
+    host.output(_closing_timer(timer, seconds + 2 * RELOAD_SECONDS, path, port))
     try:
         with _changed_file(host, path, original, {KEY: port}):
             host.output(RELOAD)
@@ -80,6 +84,14 @@ def _diagnostic_server(host: Host) -> Iterator[int]:
                 f"The diagnostic server of Docker is still open on {LOOPBACK}:{port}, without authentication. "
                 "Correct the error of the reload in `journalctl -u docker`, and run `systemctl reload docker`."
             )
+        host.run(Command(("systemctl", "stop", f"{timer}.timer")))
+
+
+def _closing_timer(name: str, seconds: float, path: str, port: int) -> Command:
+    """Return the command for a timer that turns the server off if the module is killed. The file can then still have the port."""
+    turn_off = ("sed", "--in-place", "--follow-symlinks", f's/"{KEY}": {port}/"{KEY}": 0/', path)
+    options = ("--quiet", "--collect", f"--unit={name}", f"--on-active={seconds:.0f}", "--timer-property=AccuracySec=1s")
+    return Command(("systemd-run", *options, "/bin/sh", "-c", f"{shlex.join(turn_off)}; {shlex.join(RELOAD.argv)}"))
 
 
 @contextmanager

@@ -25,7 +25,18 @@ from ..ruleset.docker_rules import PREFIX
 from ..ruleset.iptables import split_table
 from ..ruleset.model import NFT
 from .apply_guard_overlay_table import IS_ACTIVE
-from .bridge_rules import CHAIN, JUMP, TABLE, BridgeRules, iptables_copy, needs_policy, nftables_copy, of_iptables, of_nftables
+from .bridge_rules import (
+    CHAIN,
+    JUMP,
+    TABLE,
+    BridgeRules,
+    exposed_bridges,
+    iptables_copy,
+    needs_policy,
+    nftables_copy,
+    of_iptables,
+    of_nftables,
+)
 from .read_lost_rules import StoredRules
 
 FAMILIES = {4: "ip", 6: "ip6"}
@@ -53,7 +64,8 @@ class Bridges:
             return []
         indexes = {name: index for index, name in socket.if_nameindex()}
         existing = [name for name in self._rules.closing if name in indexes and indexes[name] == self._indexes.get(name)]
-        lost = [name for name in existing if not set(self._rules.closing[name]) <= set(current.closing.get(name, ()))]
+        exposed = exposed_bridges(self._rules, stored.saved[self._family])
+        lost = [name for name in existing if name in exposed or not set(self._rules.closing[name]) <= set(current.closing.get(name, ()))]
         # another Docker can have other networks, another backend, or none
         is_replaced = process != self._process and (current.closing or not writes_rules(host, process, self._family))
         if is_replaced and needs_policy(self._rules, current) and wants_policy(host, process):

@@ -11,7 +11,7 @@ accepted before them. It lacks what these denied, because the guard does not not
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from ..._base.core.docker_names import DOCKER_TABLE
@@ -92,6 +92,25 @@ def _direct_access(raw: Mapping[str, SavedChain], bridges: Collection[str]) -> I
         elif rule.target in ("ACCEPT", "RETURN") or rule.calls in raw:
             # the kernel refuses some matches in FORWARD, such as rpfilter
             yield "-A PREROUTING -j RETURN" if rule.on("unknown") else _with_target(rule.text, "RETURN")
+
+
+def exposed_bridges(rules: BridgeRules, saved: str) -> set[str]:
+    """Return the bridges of the containers whose published ports have lost their protection in the table raw.
+
+    Such a rule also ends with its container, but Docker then forwards no port to its address.
+    """
+    if "Table `raw' is incompatible" in saved:
+        return set()
+    forwarding = "\n".join(line for name, chain in split_table(saved, "nat").items() if name.startswith(PREFIX) for line in chain.lines)
+    in_use = set(re.findall(r"--to-destination \[?([\w.:]+)\]?:\d", forwarding))
+    protected = _protected(_direct_access(split_table(saved, "raw"), rules.closing))
+    before = _protected(rules.chains.get(DIRECT_ACCESS_CHAIN, ()))
+    return {bridge for address, bridge in before.items() if address in in_use and address not in protected}
+
+
+def _protected(lines: Iterable[str]) -> dict[str, str]:
+    """Return the bridge of each address that these rules of the table raw protect."""
+    return dict(re.findall(r" -d ([\w.:]+)/\d+ ! -i (\S+) .*-j DROP", "\n".join(lines)))
 
 
 def _with_target(line: str, target: str) -> str:

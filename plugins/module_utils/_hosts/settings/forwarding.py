@@ -53,18 +53,5 @@ def overridden_files(settings: Sequence[Setting]) -> list[str]:
     return sorted(set(filter(_is_earlier, turned_off(settings).values())))
 
 
-def forwarding_warnings(settings: Sequence[Setting]) -> list[str]:
-    """Name the files that turn forwarding off, and that are read after the override."""
-    warnings = []
-    for key, path in turned_off(settings).items():
-        if not _is_earlier(path):
-            warnings.append(
-                f"{path} sets {dotted(key)} to 0, so `sysctl --system` can close the published "
-                "ports of this host. Remove the parameter from that file, or rename the file so "
-                f"that it sorts before {posixpath.basename(FORWARDING_FILE)}."
-            )
-    return warnings
-
-
 def _is_earlier(path: str) -> bool:
     return posixpath.basename(path) < posixpath.basename(FORWARDING_FILE)

@@ -34,7 +34,6 @@ class Observed:
     - `features`: the error of each feature's test, or None if the kernel supports it
     - `parameters`: kernel parameters by key
     - `settings`: the kernel parameters in the files of other owners, in the order in which they are read at boot
-    - `sysctl_conf`: those in /etc/sysctl.conf, which `sysctl --system` reads last
     - `files`: the content of this module's files, by path
     - `services`: network services, "active" or "enabled"
     - `managed`: Docker's interfaces that NetworkManager manages
@@ -55,7 +54,6 @@ class Observed:
     features: Mapping[str, FeatureError | None] = field(default_factory=dict)
     parameters: Mapping[str, str] = field(default_factory=dict)
     settings: tuple[Setting, ...] = ()
-    sysctl_conf: tuple[Setting, ...] = ()
     files: Mapping[str, str] = field(default_factory=dict)
     services: Mapping[str, str] = field(default_factory=dict)
     managed: tuple[str, ...] = ()

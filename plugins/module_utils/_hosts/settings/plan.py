@@ -40,7 +40,7 @@ from .files import (
     offload_text,
     sysctl_text,
 )
-from .forwarding import forwarding_files, forwarding_warnings, overridden_files
+from .forwarding import forwarding_files, overridden_files
 from .kernel_problems import kernel_problems
 from .model import FAULTY_DRIVER, FORWARDING, OFFLOADS, Desired, Parameter
 from .observed import Card, Observed
@@ -79,9 +79,7 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
     )
     if desired.prune_days and found.timer is None:
         problems += (NO_SYSTEMD,)
-    warnings = tuple(_warnings(parameters, found))
-    if found.lacks_memory_cgroup:
-        warnings += (f"{NO_MEMORY_CGROUP}.",)
+    warnings: tuple[str, ...] = (f"{NO_MEMORY_CGROUP}.",) if found.lacks_memory_cgroup else ()
     if found.outer:
         warnings += tuple(map(str, missing_settings(desired, found.outer, found.parameters)))
     return Plan(found, _after(found, steps), steps, problems, warnings, lost_at_boot(desired, found.blocks, found.loaded))
@@ -284,18 +282,6 @@ def _missing_ethtool(desired: Desired, found: Observed) -> tuple[Problem, ...]:
     return (
         Problem(cards[0].name, "ethtool is not installed, and the module needs it to turn off offloads", "install the package ethtool"),
     )
-
-
-def _warnings(parameters: tuple[Parameter, ...], found: Observed) -> tuple[str, ...]:
-    warnings = forwarding_warnings(found.settings)
-    for row in parameters:
-        setting = effective(row.key, found.sysctl_conf)
-        if setting is not None and not fulfilled(row, setting.value):
-            warnings.append(
-                f"{setting.path} sets {dotted(row.key)} to {setting.value}. This has no effect at boot, but `sysctl --system` and "
-                f"`sysctl -p` would overwrite the required value {row.value} ({row.reason}). Remove the parameter from that file."
-            )
-    return tuple(warnings)
 
 
 def _after(found: Observed, steps: tuple[Step, ...]) -> Observed:

@@ -96,7 +96,6 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         requestable=read_requestable(host) if outer else frozenset(),
         is_arm32_on_64=os.uname().machine in ARM64 and sys.maxsize < 2**32,
         settings=_settings(host, without=(SYSCTL_FILE, FORWARDING_FILE)),
-        sysctl_conf=read_settings(SYSCTL_CONF, host.read(SYSCTL_CONF) or ""),
         files=files,
         services=services,
         managed=managed,

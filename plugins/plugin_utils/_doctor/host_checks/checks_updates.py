@@ -45,3 +45,14 @@ def update_hints(cluster: Cluster) -> Iterator[Note]:
         text = updates.version_warning(host.engine.get("version", ""), host.membership.get("node_id", ""), nodes)
         if text:
             yield Note(HINT, host.name, "Docker Engine", text.removesuffix("."))
+
+
+def reload_hints(cluster: Cluster) -> Iterator[Note]:
+    """Name the files that close the published ports when an update or an administrator loads them again."""
+    for host in cluster.active:
+        settings = host.evidence.get("settings") or {}
+        for text in settings.get("nftables_hints", ()):
+            yield Note(HINT, host.name, "nftables", text.removesuffix("."))
+        for path in settings.get("against_forwarding", ()):
+            text = "it turns forwarding off, so `sysctl --system` can close the published ports. Remove the parameter from this file"
+            yield Note(HINT, host.name, path, text)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from ....module_utils._base.core.bridge_subnets import GWBRIDGE, OPTION, reported_gwbridge
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.model import DEFAULT_MTU, MTU_OPTION
-from ..._members.uplink import gwbridge_mtu_fix, uplink
+from ..._members.uplink import uplink
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import HOST_GWBRIDGE_RESULT
@@ -101,14 +101,16 @@ def fitted_mtu(run: Run) -> Json:
     return {"mtu": mtu} if mtu and _can_change(run) else {}
 
 
-def mtu_warnings(run: Run) -> list[str]:
-    """Return a warning if the bridge is too large and in use."""
+def mtu_faults(run: Run) -> list[str]:
+    """Return a fault if the bridge is too large and in use."""
     mtu = _needed_mtu(run)
     if not mtu or GWBRIDGE not in _mtus(run) or _can_change(run):
         return []
     return [
         f"{GWBRIDGE} has an MTU of {_mtus(run)[GWBRIDGE]}, but the default route has only {mtu}. Large packets between containers and "
-        f"other networks can be lost. {gwbridge_mtu_fix(mtu)}. This drains each node, and restarts its Docker."
+        f"other networks can be lost. Set `mtu: {mtu}` in `swarm_gwbridge`, and run the playbook site with "
+        "`--tags host -e host_gwbridge_replace=drained`. This drains each node, and restarts its Docker. "
+        f"If path MTU discovery works in your network, keep the bridge with `mtu: {_mtus(run)[GWBRIDGE]}`."
     ]
 
 
@@ -136,3 +138,6 @@ def _can_change(run: Run) -> bool:
     gets_docker = run.with_plan and run.selects("engine")
     can_be_used = GWBRIDGE in links and any(name.startswith("veth") for name in links)
     return membership["state"] == "inactive" and bool(membership["engine_version"] or gets_docker) and not can_be_used
+
+
+mtu_warnings = mtu_faults

@@ -304,8 +304,9 @@ def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Resul
 
 
 STOP_THE_SITE = ("AddressAssigned", "PortReachable")
-WARN_THE_SITE = ("PathMTU", "EngineVersions", "EngineVulnerable", "HostUnique", "DiskSpace")
-"""These stop no run of `site`: it can upgrade Docker, and an existing network can have an MTU that is not in the inventory."""
+WARN_THE_SITE = ("PathMTU", "EngineVersions", "EngineVulnerable")
+"""These stop no run of `site`: it can upgrade Docker, and an existing network can have an MTU that is not in the inventory.
+The doctor and the playbook preflight have the advice about names and disks."""
 
 
 def site_messages(results: Sequence[Result]) -> tuple[list[str], list[str]]:

@@ -19,6 +19,7 @@ from ..._model.tasks import decision, module_task
 from ..._model.without_effect import inventory_gaps
 from ..._results.objects import PRUNE_INFO
 from ..entries import names, present
+from ..exclusive import kept_by_gap
 from .calls import Call, absent_entries, recorded_calls
 
 OF_MOLECULE = ("notest", "molecule-notest", "molecule-idempotence-notest")
@@ -48,14 +49,17 @@ def choose_pruned(run: Run) -> Json:
     absent_configs = [entry["name"] for entries in local.values() for entry in entries]
     unlisted = {role: list(_unlisted(run, role, absent_configs)) for role in ("services", "networks")}
     warnings = []
-    if (obstacle := _obstacle(run)) and any((*unlisted.values(), *attachments.values())):
+    obstacle = _obstacle(run)
+    faults = [] if obstacle else kept_by_gap(run, [found for objects in unlisted.values() for found in objects])
+    if obstacle and any((*unlisted.values(), *attachments.values())):
         warnings.append(f"The role prune removes nothing that has no entry, because {obstacle}.")
+    if obstacle or inventory_gaps(run.own):
         unlisted, attachments = {"services": [], "networks": []}, {}
     problems = [problem for role, objects in unlisted.items() for problem in _problems(run, role, objects)]
     left = [name for call in _own_calls(run, "networks") for name in call.absent if name not in _listed("networks")]
     networks = absent_entries(list(dict.fromkeys([*left, *names(unlisted["networks"])])))
     entries = {"services": absent_entries(names(unlisted["services"])), "networks": networks, "local": local, "attachments": attachments}
-    return {**entries, "problems": problems, "warnings": warnings}
+    return {**entries, "problems": problems, "warnings": warnings, "faults": faults}
 
 
 def _listed(role: str) -> set[str]:
@@ -116,6 +120,4 @@ def _obstacle(run: Run) -> str:
     }
     if option := next((name for name, is_set in options.items() if is_set), ""):
         return f"{option} can have left out a call. Run the whole playbook"
-    if not all(call.is_valid for call in recorded_calls()):
-        return "a call has failed. Correct its entries"
-    return next((f"Ansible does not apply {gap.place}" for gap in inventory_gaps(run.own)), "")
+    return "" if all(call.is_valid for call in recorded_calls()) else "a call has failed. Correct its entries"

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import socket
+import subprocess
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from threading import Thread
 
@@ -23,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.re
 class ReloadingHost(Host):
     """Each reload turns the diagnostic server on or off, as the file says. With `is_stuck`, it stays on."""
 
-    server = None
+    server = timer = None
 
     def __init__(self, file, answer=b"OK\n", flags="", is_stuck=False):
         super().__init__()
@@ -38,10 +39,13 @@ class ReloadingHost(Host):
         self.handler = Handler
 
     def run(self, command):
+        if command.argv[0] == "systemd-run" or command.argv[1] == "stop":
+            self.timer = command.argv[-3:] if command.argv[0] == "systemd-run" else None
         if command != apply_gossip.RELOAD:
             return Finished(0, f"ExecStart=argv[]=dockerd --config-file={self.file} {self.flags} ; ignore_errors=no", "")
         port = json.loads(self.read(self.file) or "{}").get(apply_gossip.KEY)
         if port:
+            self.when_open = self.timer, self.read(self.file)
             self.server = HTTPServer(("127.0.0.1", port), self.handler)
             Thread(target=self.server.serve_forever, args=(0.01,), daemon=True).start()
         elif not self.is_stuck:
@@ -75,7 +79,20 @@ def test_the_engine_calls_the_nodes_and_nothing_remains(file, original, answer, 
         file.write_text(original)
     host = ReloadingHost(file, answer)
     assert host.failures() == failures and host.paths == ["/join?members=192.0.2.2%2C192.0.2.3"]
-    assert host.read(str(file)) == original and host.server is None
+    assert host.read(str(file)) == original and host.server is None and host.timer is None
+
+
+@pytest.mark.parametrize("has_port", [True, False], ids=["during the reload", "during the call"])
+def test_a_timer_closes_the_server_of_a_killed_module(file, has_port):
+    file.write_text('{"mtu": 1400}')
+    host = ReloadingHost(file)
+    host.failures()
+    (*shell, script), with_port = host.when_open
+    if has_port:
+        file.write_text(with_port)
+    ended = subprocess.run([*shell, f'systemctl() {{ echo "$@"; }}; {script}'], capture_output=True, text=True, check=True, timeout=60)
+    assert ended.stdout == "reload docker.service\n"
+    assert json.loads(file.read_text()) == {"mtu": 1400, **({apply_gossip.KEY: 0} if has_port else {})}
 
 
 def test_a_key_in_the_file_does_not_keep_the_server_on(file):

@@ -259,16 +259,16 @@ def test_the_last_rounds_are_short_only_if_all_packets_have_arrived(
     assert rounds == [is_short] * (9 if lost else 3)
 
 
-def test_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts) -> None:
+def test_the_site_stops_for_a_closed_port_and_leaves_a_full_disk_to_the_doctor(facts: Facts) -> None:
     """The plan of the networks reports the route."""
     close_esp(facts)
     add_route(facts)
     facts["node3"]["disks"][0]["free_space"] = 2.0
     preflight = Preflight(PEERS, facts, networks=NETWORKS)
-    (problem,), (warning,) = site_messages(run_checks(preflight))
+    (problem,), warnings = site_messages(run_checks(preflight))
     assert problem.startswith("PortReachable: esp between node2 and all other hosts")
-    assert warning.startswith("DiskSpace: node3")
-    assert site_messages(run_checks(preflight, ["PortReachable", "DiskSpace"])) == ([], [])
+    assert warnings == []
+    assert site_messages(run_checks(preflight, ["PortReachable"])) == ([], [])
 
 
 MEMBERS = tuple(replace(peer, member=True) for peer in PEERS)

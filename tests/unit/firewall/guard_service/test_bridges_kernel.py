@@ -19,6 +19,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished, RemoveFile, WriteFile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import PID_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.netfilter import RulesWatch
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.docker_process import DAEMON_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_guard
@@ -229,6 +230,25 @@ def test_a_part_of_a_flush_counts(guarded: Guarded, command: str) -> None:
     shell(f"{DIRECT_ROUTING}; iptables -P FORWARD ACCEPT")
     assert flush(guarded, command)
     assert guarded.blocks(UNPUBLISHED) and guarded.reaches(PUBLISHED)
+
+
+def test_a_flush_of_only_the_table_raw_counts(guarded: Guarded, tmp_path: Path) -> None:
+    shell(f"iptables-save -t raw >{tmp_path}/saved")
+    guarded.check()
+    watch = RulesWatch([], apply_guard.OWN_WORDS)
+    before = watch.fingerprint()
+    shell("iptables -t raw -F")
+    assert watch.fingerprint() != before and guarded.reaches(PUBLISHED)
+    # a container that starts later gets its rule
+    shell(f"iptables -t raw -A PREROUTING -d 172.18.0.9 ! -i {BRIDGE} -j DROP")
+    assert guarded.check() and guarded.blocks(PUBLISHED)
+    assert guarded.reaches((CLIENT, ADDRESS, 8080)) and guarded.reaches(OUTGOING)
+    shell(f"iptables-restore <{tmp_path}/saved")
+    assert guarded.check() == ["left the bridges to the rules of Docker (IPv4)"]
+
+
+def test_the_end_of_a_container_is_no_flush(guarded: Guarded) -> None:
+    assert flush(guarded, f"iptables-save | grep -v '{AGENT}[/:]' | iptables-restore") == []
 
 
 def test_a_flush_of_iptables_legacy(guarded: Guarded) -> None:

@@ -9,7 +9,6 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.files import FORWARDING_DROP_IN, FORWARDING_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.forwarding import (
     forwarding_files,
-    forwarding_warnings,
     overridden_files,
     turned_off,
 )
@@ -24,15 +23,15 @@ def test_an_earlier_file_is_overridden(key):
     files = forwarding_files(settings)
     assert not turned_off((*settings, *read_settings(FORWARDING_FILE, files[FORWARDING_FILE])))
     assert f"echo net.ipv4.{key}=1; }} >/run/sysctl.d/" in files[FORWARDING_DROP_IN]
-    assert (overridden_files(settings), forwarding_warnings(settings)) == ([HARDENING], [])
+    assert overridden_files(settings) == [HARDENING]
 
 
 def test_a_later_file_is_named():
     settings = read_settings("/etc/sysctl.d/cis.conf", "net.ipv4.ip_forward=0")
     assert not any(forwarding_files(settings).values())
-    assert forwarding_warnings(settings)[0].startswith("/etc/sysctl.d/cis.conf sets net.ipv4.ip_forward to 0")
+    assert list(turned_off(settings).values()) == ["/etc/sysctl.d/cis.conf"]
 
 
 def test_an_override_of_the_user_is_enough():
     settings = read_settings(HARDENING, "net.ipv4.ip_forward=0\nnet.ipv4.ip_forward=1")
-    assert not any(forwarding_files(settings).values()) and not forwarding_warnings(settings)
+    assert not any(forwarding_files(settings).values()) and not turned_off(settings)

@@ -171,11 +171,6 @@ def test_later_file_with_another_value_is_a_problem() -> None:
     assert not plan_host(desired(), replace(BARE, settings=before)).problems
 
 
-def test_other_value_in_sysctl_conf_is_a_warning() -> None:
-    (warning,) = plan_host(desired(), replace(BARE, sysctl_conf=read_settings("/etc/sysctl.conf", "net.ipv4.ip_forward=0"))).warnings
-    assert warning.startswith("/etc/sysctl.conf sets net.ipv4.ip_forward to 0. This has no effect at boot, but")
-
-
 @pytest.mark.parametrize(
     ("value", "keys"),
     [(2, {"all", "default"}), (1, {"all", "default", "eth0"}), (0, {"all", "default", "eth0"})],
