@@ -13,12 +13,12 @@ from datetime import datetime, timezone
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.model import majority
 from ...module_utils._cluster.membership.quorum import arithmetic, spread
-from ...module_utils._networks.definitions.capacity import NEARLY_FULL
 from .._doctor.findings.model import NOT_CHECKED
 from .picture import Network, Picture, natural
 from .sources import BAD, GOOD, UNKNOWN, WARNING, Sources, count
 
 DAY = 86_400
+NEARLY_FULL = 0.8
 RENEWED_BEFORE = 0.15
 """A node renews its certificate while 50 to 20 % of its lifetime are left (swarmkit ca/config.go). With less, the renewal fails."""
 ROOT_WARNING_DAYS = 180
