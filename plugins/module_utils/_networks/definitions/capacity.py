@@ -25,7 +25,6 @@ from ..._base.core.plan import Problem
 from ..._base.core.wording import list_names
 from .subnets import Pool
 
-NEARLY_FULL = 0.8
 ENDED_STATES = frozenset({"complete", "shutdown", "failed", "rejected", "remove", "orphaned"})
 """The addresses of a task are free when both its state and its desired state are one of these (swarmkit allocator: taskDead)."""
 
@@ -163,10 +162,10 @@ def check_capacity(
     changed: Iterable[str],
     suitable: Callable[[Item], frozenset[str]] = lambda _service: frozenset(),
 ) -> tuple[list[Problem], list[str]]:
-    """Return problems if services do not fit into their networks, and warnings about networks that are nearly full.
+    """Return problems if services do not fit into their networks, and warnings if their updates may not.
 
     `services` are all services after the run, with their number of `tasks`. Only services that the plan creates or changes (`changed`)
-    cause a problem. Without `nodes`, the swarm is not known and nothing is checked. `suitable` returns the active nodes for a service.
+    count. Without `nodes`, the swarm is not known and nothing is checked. `suitable` returns the active nodes for a service.
     """
     if not nodes:
         return [], []
@@ -179,25 +178,22 @@ def check_capacity(
     warnings = []
     changed_names = set(changed)
     for name, demand in sorted(demands.items()):
+        if changed_names.isdisjoint(demand.services):
+            continue
         size = count_addresses(networks[name].pools)
         needed = demand.without_updates(networks[name], nodes)
         shown = f"it has {size} addresses, and its services ({list_names(demand.services)}) need {needed}"
         if demand.extra:
             shown += f" and {demand.extra} more during updates"
-        if needed > size and changed_names & set(demand.services):
+        if needed > size:
             problems.append(
                 Problem(f"network {name}", f"{shown}, so some tasks would never start", "Run fewer tasks, or use a larger network")
             )
-        elif needed > size:
-            warnings.append(f"network {name}: {shown}, so some tasks cannot start. Run fewer tasks, or use a larger network.")
         elif needed + demand.extra > size:
             warnings.append(
                 f"network {name}: {shown}, so updates can stop halfway. Set `update_config.order: stop-first`, or use a larger network."
             )
-        elif needed >= size * NEARLY_FULL:
-            warnings.append(f"network {name}: {shown}. It is nearly full: use a larger network before you add tasks.")
-        if changed_names.intersection(demand.services):
-            warnings += _several_subnets(name, networks[name], demand, needed)
+        warnings += _several_subnets(name, networks[name], demand, needed)
     return problems, warnings
 
 

@@ -26,6 +26,7 @@ from .limits import RUN_THE_ROLE, WAY_AROUND, NeededLimits, deploys_services, li
 from .missed_ports import Verdict, judge_ports
 
 UNLISTED = "the node is not in the inventory"
+COMES_LAST = "this manager gets it last, because its rules show the next deploy that all nodes have it"
 
 
 @dataclass
@@ -38,6 +39,8 @@ class _Findings:
     warnings: dict[str, list[str]] = field(default_factory=dict)
     faults: dict[str, list[str]] = field(default_factory=dict)
     of_absent_nodes: list[str] = field(default_factory=list)
+    left_open: set[str] = field(default_factory=set)
+    """The limits that a running node lacks after the run."""
 
 
 @decision()
@@ -73,9 +76,10 @@ def _limits_of(request: NeededLimits) -> dict[str, Published]:
     return {limit.subject: limit for limit in parse_published(request["limits"])}
 
 
-def _of_existing_port(found: _Findings, run: Run, is_open: bool) -> dict[str, list[str]]:
+def _of_existing_port(found: _Findings, run: Run, left_open: Collection[str]) -> dict[str, list[str]]:
     """Return where the message about a port belongs that the run does not open. A restart or a rollback must pass in an incident."""
-    return found.faults if is_open and "action" not in run.selection else found.warnings
+    found.left_open.update(left_open)
+    return found.faults if left_open and "action" not in run.selection else found.warnings
 
 
 def _judge_read(found: _Findings, run: Run, answer: Document, nodes: Nodes, lacked_by_others: Collection[str]) -> None:
@@ -90,15 +94,19 @@ def _judge_read(found: _Findings, run: Run, answer: Document, nodes: Nodes, lack
         missing = lacks or lacked_by_others
         if request["without_swarm"]:
             missing = lacks or limits
-        messages = _of_existing_port(found, run, bool(lacks) and host not in nodes.down)
+        messages = _of_existing_port(found, run, () if host in nodes.down else lacks)
         if set(request["opens"]).intersection(missing):
             messages = found.problems
         messages.setdefault(_cannot_set(lacks or list(limits), obstacle), []).append(host)
-    elif lacks:
-        found.requests.append(request)
-        for subject in lacks:
-            clients = ", ".join(limits[subject].shown()["sources"]) or "the host itself"
-            found.steps.setdefault(f"limit {subject} to {clients}", []).append(host)
+        return
+    held = sorted(found.left_open.intersection(lacks).difference(request["opens"])) if host == run.hosts.manager else []
+    if held:
+        _of_existing_port(found, run, held).setdefault(_cannot_set(held, COMES_LAST), []).append(host)
+    if added := [subject for subject in lacks if subject not in held]:
+        found.requests.append({**request, "limits": [limit.shown() for subject, limit in limits.items() if subject not in held]})
+    for subject in added:
+        clients = ", ".join(limits[subject].shown()["sources"]) or "the host itself"
+        found.steps.setdefault(f"limit {subject} to {clients}", []).append(host)
 
 
 def _judge_unread(found: _Findings, run: Run, answer: Document, nodes: Nodes, lacked_by_others: Collection[str] | None) -> None:
@@ -113,8 +121,8 @@ def _judge_unread(found: _Findings, run: Run, answer: Document, nodes: Nodes, la
     elif opens and host in nodes.members:
         found.of_absent_nodes.append(absent_problem([host], opens, " ".join(error.split())))
         return
-    is_open = host not in nodes.down and not set(_limits_of(request)).isdisjoint(lacked_by_others or ())
-    messages = found.problems if opens else _of_existing_port(found, run, is_open)
+    left_open = () if host in nodes.down else set(_limits_of(request)).intersection(lacked_by_others or ())
+    messages = found.problems if opens else _of_existing_port(found, run, left_open)
     messages.setdefault(_cannot_set(list(_limits_of(request)), error), []).append(host)
 
 

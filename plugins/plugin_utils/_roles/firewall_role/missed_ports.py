@@ -113,7 +113,7 @@ def _judge_mesh(found: Verdict, run: Run, manager: str, services: Sequence[Json]
         )
 
 
-def _all_ports(service: Json) -> Sequence[Port]:
+def all_ports(service: Json) -> Sequence[Port]:
     """Return also the ports that Docker chooses. The plan of the services reports one that is not valid."""
     try:
         return parse_ports(service.get("publish") or ())
@@ -186,7 +186,7 @@ def moved_services(own: Variables, report: Document, services: Sequence[Json]) -
     limits = _limits_of(own, report)
     for service in present(services):
         before = report.get("_service_ports", {}).get(service["name"], ())
-        yield from _moves(limits, f"service {service['name']}", before, _all_ports(service))
+        yield from _moves(limits, f"service {service['name']}", before, all_ports(service))
 
 
 def moved_containers(own: Variables, report: Document, containers: Sequence[Json]) -> Iterator[str]:
