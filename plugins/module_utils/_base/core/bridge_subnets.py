@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from ipaddress import IPv4Network, ip_network
 from typing import Any
 
@@ -86,13 +87,15 @@ def parse_pools(entries: Any) -> Pools:
 
 def ipv4(texts: Iterable[str]) -> list[IPv4Network]:
     """Return the IPv4 addresses and subnets among the texts."""
-    found = []
-    for text in texts:
-        try:
-            found.append(IPv4Network(text, strict=False))
-        except ValueError:
-            continue
-    return found
+    return [network for network in map(_ipv4, texts) if network is not None]
+
+
+@lru_cache(maxsize=4096)
+def _ipv4(text: str) -> IPv4Network | None:
+    try:
+        return IPv4Network(text, strict=False)
+    except ValueError:
+        return None
 
 
 def free_subnets(pools: Pools, taken: Iterable[str]) -> Iterator[str]:

@@ -102,7 +102,8 @@ def needed_paths(run: Run, hosts: Hosts) -> list[Path]:
         paths += [Path(PROMOTION, host, manager, host, MANAGEMENT) for host in stranded_hosts(run)]
     if PROMOTION in steps:
         paths += [Path(PROMOTION, host, manager, host, MANAGEMENT) for host in promoted_hosts(run)]
-    paths = [path for path in paths if not (_opened_later(run, path.tester) or _opened_later(run, path.receiver))]
+    opened = {host for host in {name for path in paths for name in (path.tester, path.receiver)} if _opened_later(run, host)}
+    paths = [path for path in paths if path.tester not in opened and path.receiver not in opened]
     changes_swarm = run.changes_swarm if run.own_play else bool(run.selection) or manager in run.targeted
     if ENCRYPTION in steps and hosts.newly_encrypted and changes_swarm:
         # the hosts of the run exchange real packets

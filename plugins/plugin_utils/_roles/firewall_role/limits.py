@@ -13,7 +13,7 @@ from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
-from ....module_utils._base.core.errors import InvalidOption
+from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._firewall.limits import by_port, within, without
 from ....module_utils._firewall.rules.model import Published, parse_published
@@ -47,8 +47,8 @@ def limit_mistakes(own: Variables) -> list[str]:
         problems = own.problems_of("firewall_published")
         if not problems:
             parse_published(own.value("firewall_published") or ())
-    except InvalidOption as error:
-        return [with_variables(str(error), own.source)]
+    except SwarmError as error:
+        return [with_variables(line, own.source) for line in error.lines()]
     return problems
 
 
