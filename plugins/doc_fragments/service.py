@@ -157,6 +157,7 @@ options:
             pinned, and then the node of the services with the same volume or folder. Otherwise, it takes the node with the fewest pinned
             services.
           - Without this option, a service with one replica and writable local data is pinned for as long as it has this data.
+            More replicas then need this option. For a database, V(false) needs the label C(meshwork.swarm.abandon) to end this pin.
           - A change restarts no task. V(true) stays until this option is V(false), also with O(services[].exact).
         type: bool
         version_added: 1.3.0

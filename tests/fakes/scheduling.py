@@ -26,9 +26,10 @@ class Start:
 
 @dataclass
 class SchedulingEngine(FakeEngine):
-    """A new task gets the first suitable node."""
+    """A new task gets the first suitable node. With `spreads`, it gets the one with the fewest tasks of its service, as in Docker."""
 
     starts: list[Start] = field(default_factory=list)
+    spreads: bool = False
 
     @classmethod
     def with_three_nodes(cls) -> SchedulingEngine:
@@ -53,7 +54,8 @@ class SchedulingEngine(FakeEngine):
         occupied = [task["NodeID"] for task in (old if starts_first else kept)]
         sources = {mount["Target"]: mount.get("Source", "") for mount in spec["TaskTemplate"]["ContainerSpec"].get("Mounts") or ()}
         for slot, global_node in requested[len(kept) :]:
-            node = next(iter(nodes)) if slot else global_node
+            chosen = min(nodes, key=occupied.count) if self.spreads else next(iter(nodes))
+            node = chosen if slot else global_node
             self.starts.append(Start(nodes[node]["Description"]["Hostname"], sources, occupied.count(node)))
             occupied.append(node)
             swarm.begin(service, slot, node)

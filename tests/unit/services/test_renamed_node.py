@@ -88,7 +88,7 @@ def test_the_run_asks_if_the_service_has_started_on_the_node_that_took_the_name(
     swarm.rename("node2", "wrk-1")
     swarm.rename("node3", "node2")
     swarm.moved_by_docker("node2")
-    assert "refused: services[0] (db): it runs on node2 without the data that it had on wrk-1" in swarm.deploy(PINNED)
+    assert "failed: services[0] (db): it runs on node2 without the data that it had on wrk-1" in swarm.deploy(PINNED)
     swarm.deploy(PINNED | {"labels": {ABANDON: "node2"}})
     assert swarm.homes() == {"db": "wrk-1"}
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
 from fakes.container_host import Host
@@ -126,14 +127,18 @@ def test_the_first_plan_knows_an_nfs_volume_of_the_inventory(run_module):
     succeeds(run_module("services", SchedulingEngine.with_three_nodes(), options, check=True))
 
 
-def test_an_old_task_on_another_node_stops_no_rollback(run_module, tmp_path):
+@pytest.mark.parametrize("playbook", [App.rollback, App.restart])
+def test_an_old_task_on_another_node_stops_no_rollback_or_restart_and_stays_a_fault(run_module, tmp_path, playbook):
     """In version 1, each update could move a service with a volume."""
     app = app_with_files(run_module, tmp_path)
     succeeds(app.deploy())
     succeeds(app.deploy(APP_IMAGE="app:2"))
     forget_pins(app.engine)
     app.engine.managed().tasks[0]["NodeID"] = list(app.engine.managed().nodes)[2]
-    succeeds(app.rollback())
+    assert "without the data" in str(succeeds(playbook(app))["warnings"])
+    assert app.engine.starts[-1].hostname == "node2"
+    plan = plan_modules(app.load().entries)["stack_services"]
+    assert "it runs on node2 without the data that it had on node3" in str([plan["problems"], plan.get("faults")])
 
 
 def test_a_release_with_a_moved_tag_runs_one_build(shop):

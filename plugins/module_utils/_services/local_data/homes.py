@@ -5,7 +5,8 @@
 """Finds the node that has the data of a service, or chooses one for a service that has none yet.
 
 A label of the node outlives the service, as its data does, and it leads a pin to a new hostname. Its value is "true". After the removal
-of the service, it lists the volumes and folders, for a service that takes them over. If several nodes have it, each has a copy.
+of the service, it lists the volumes and folders, for a service that takes them over. If several nodes have it, each has a copy,
+and only the user chooses between them.
 """
 
 from __future__ import annotations
@@ -14,19 +15,33 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..._base.core.constraint import HOSTNAME, Constraint, canonical, named_node
+from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, Values, dig
 from ..._cluster.nodes.model import DATA_LABELS, current_nodes, has_rejoined, hostname, name_and_hostname, node_name
 from ..spec.auto_pin import has_auto_pin
-from ..spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, KEEP_LABEL, Storage, is_released, label_entries, local_data
+from ..spec.local_data import (
+    ABANDON_LABEL,
+    AWAITS_LABEL,
+    DISPOSABLE_LABEL,
+    KEEP_LABEL,
+    SHARED_LABEL,
+    Storage,
+    is_released,
+    label_entries,
+    local_data,
+)
 from ..spec.node_size import fits
 from ..spec.placement import matching_nodes, meets
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, last_created
-from .data_change import data_nodes, started_tasks, suitable_nodes
+from .data_change import data_nodes, requested_tasks, started_tasks, suitable_nodes
 from .database_mounts import database_mounts
 from .sharing import User, group_of
+
+RESERVED = "not yet"
+"""The value of the label for a service that was created without replicas, and has had none since. No volume can have this name."""
 
 
 def node_label(service: str) -> str:
@@ -37,6 +52,16 @@ def node_label(service: str) -> str:
 def labeled_nodes(service: str, nodes: Sequence[Item]) -> list[Item]:
     """List the nodes whose label says that they have the data of a service."""
     return current_nodes({node.id for node in nodes if node_label(service) in node.values["labels"]}, nodes)
+
+
+def has_never_run(service: str, tasks: Sequence[Document], nodes: Sequence[Item]) -> bool:
+    """Return whether the pin of a service only reserves a node, which has no data of it."""
+    return not tasks and any(node.values["labels"].get(node_label(service)) == RESERVED for node in nodes)
+
+
+def _replicas(spec: Document) -> int:
+    """Return the replicas of a service. One that awaits its restore counts as started."""
+    return requested_tasks(spec, ()) or int(AWAITS_LABEL in (spec.get("Labels") or {}))
 
 
 def _task_pins(task: Document) -> list[str]:
@@ -65,6 +90,14 @@ class Subject:
     def before(self) -> Document:
         return self.current.document["Spec"] if self.current else {}
 
+    @property
+    def replicas(self) -> int:
+        return _replicas(self.spec)
+
+    @property
+    def replicas_before(self) -> int:
+        return _replicas(self.before) if self.current else 0
+
     def abandons(self, node: Item) -> bool:
         return hostname(node) in label_entries(self.spec, ABANDON_LABEL)
 
@@ -83,10 +116,14 @@ class Homes:
     rolls_back: bool = False
     problems: list[Problem] = field(default_factory=list)
     faults: list[Problem] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    settles: bool = False
+    """Whether the run has applied its steps. A pin that becomes possible during its wait is left to the next run."""
 
     def __post_init__(self) -> None:
         self.labels = {node.id: dict(node.values["labels"]) for node in self.nodes}
         self._users: dict[str, User] = {}
+        self._undecided: set[str] = set()
 
     def steps(self) -> list[Step]:
         """Return the updates of the nodes whose labels change."""
@@ -103,7 +140,9 @@ class Homes:
         return by_name if matching == [node.id] else f"node.id == {node.id}"
 
     def remember(self, service: str, node: Item | None, value: str = "true") -> None:
-        """Plan the label of a service on this node, and on no other."""
+        """Plan the label of a service on this node, and on no other. While its user has not chosen a copy, each keeps the label."""
+        if service in self._undecided:
+            return
         for labels in self.labels.values():
             labels.pop(node_label(service), None)
         if node:
@@ -114,7 +153,10 @@ class Homes:
 
     def bound_copies(self, service: Subject, pin: str) -> list[Item]:
         """List the node that a pin means. After a new hostname, that is the one with the label."""
-        labeled = next(iter(labeled_nodes(service.name, self.nodes)), None)
+        known = labeled_nodes(service.name, self.nodes)
+        if len(known) > 1:
+            return _unique([*self.named_by(pin)[:1], *known])
+        labeled = next(iter(known), None)
         named = sorted(self.named_by(pin), key=lambda node: node != labeled)[:1]
         if labeled is None:
             # a default pin of version 1 has no label, so only a task shows the new hostname
@@ -196,40 +238,59 @@ class Homes:
                 ids.add(node.id)
         return [node for node in current_nodes(ids, self.nodes) if not any(rival.home == node for rival in rivals)]
 
-    def one_copy(self, service: Subject, copies: Sequence[Item]) -> Item | None:
-        """Choose between the copies of the data. Only the user knows which one counts, so without a label there is no answer."""
-        answer = label_entries(service.spec, KEEP_LABEL)
-        # clients have written since the label got its value, so it answers only one incident
-        is_old = answer == label_entries(service.before, KEEP_LABEL)
-        kept = [] if is_old else [node for node in copies if hostname(node) in answer]
-        remaining = kept or [node for node in copies if not service.abandons(node)] or copies
-        if len(remaining) == 1:
-            return remaining[0]
-        running = [node for node in self.running_on(service) if node in remaining]
-        others = [node for node in remaining if node not in running]
-        if running and self.rolls_back:
-            # in an incident, the service stays with the copy that it serves
-            return running[0]
-        reason = f"{', '.join(map(name_and_hostname, remaining))} each have their own copy of its data"
-        fix = f"Name the copy to keep with the service label {KEEP_LABEL}={' or '.join(map(hostname, remaining))}"
-        if running:
+    def one_copy(self, service: Subject, copies: Sequence[Item], bound: str = "") -> Item | None:
+        """Return the only copy of the data, or the one that the user has named.
+
+        Without an answer, each copy gets the label, since Docker forgets old tasks. A stop then passes. A restart or a rollback
+        stays with the copy in use. Any other run is refused if it starts a task, and fails if it does not.
+        """
+        remaining = self._not_given_up(service, copies)
+        if len(remaining) <= 1:
+            return next(iter(remaining), None)
+        self._undecided.add(service.name)
+        for node in remaining if service.current and not self.settles else ():
+            self.labels[node.id].setdefault(node_label(service.name), "true")
+        if not service.replicas:
+            return None
+        problem = self._question(service, remaining)
+        in_use = self.named_by(bound) if bound else data_nodes(service.tasks if service.replicas_before else (), self.nodes)
+        if len(in_use) == 1 and (self.rolls_back or "image" not in service.item.values):
+            self.warnings.append(about(service.item.where, f"{problem.reason}. Each deploy fails until you choose. {problem.fix}."))
+            return in_use[0]
+        if service.starts:
+            self.problems.append(problem)
+        elif self.running_on(service):
+            self.faults.append(problem)
+        return None
+
+    def _not_given_up(self, service: Subject, copies: Sequence[Item]) -> Sequence[Item]:
+        """Apply the labels with which the user chooses. Those of an earlier release, which a rollback brings back, are no choice."""
+        if self.rolls_back:
+            return copies
+        kept = [] if _has_old_answer(service) else [node for node in copies if hostname(node) in label_entries(service.spec, KEEP_LABEL)]
+        return kept or [node for node in copies if not service.abandons(node)] or copies
+
+    def _question(self, service: Subject, copies: Sequence[Item]) -> Problem:
+        """Ask which copy counts."""
+        reason = f"{', '.join(map(name_and_hostname, copies))} each have their own copy of its data"
+        fix = f"Name the copy to keep with the service label {KEEP_LABEL}={' or '.join(map(hostname, copies))}"
+        running = [node for node in self.running_on(service) if node in copies]
+        if service.replicas_before > service.replicas:
+            fix += f", in the same deploy as `replicas: {service.replicas}`"
+        elif len(running) == 1:
+            others = [node for node in copies if node not in running]
             places = ", ".join(map(name_and_hostname, others))
             reason = f"it runs on {name_and_hostname(running[0])} without the data that it had on {places}"
             fix = (
                 f"Name the copy to keep. To return, set the service label {KEEP_LABEL}={hostname(others[0])}. "
                 f"To stay, set it to {hostname(running[0])}"
             )
-        if answer and is_old:
+        if _has_old_answer(service):
             fix += ". Its present value is from an earlier choice. To choose the same node again, add a comma and today's date"
         if service.values.get("pinned") is False:
             fix += ". Also remove `pinned: false`"
         fix += f". No copy is deleted. If the data may be lost, name the mount in the label {DISPOSABLE_LABEL}"
-        # a new task can start on yet another node
-        if service.starts:
-            self.problems.append(Problem(service.item.where, reason, fix))
-        elif running:
-            self.faults.append(Problem(service.item.where, reason, fix))
-        return None
+        return Problem(service.item.where, reason, f"{fix}. If all nodes have the same files, use {SHARED_LABEL}")
 
     def emptiest(self, service: Subject) -> Item | None:
         """Choose the active node with the fewest pinned services."""
@@ -243,6 +304,12 @@ class Homes:
         return min(Candidates(self.nodes).active(service.values), key=load, default=None)
 
 
+def _has_old_answer(service: Subject) -> bool:
+    """Return whether KEEP_LABEL had its value before the run. Clients have written since, so a value answers only one incident."""
+    answer = label_entries(service.spec, KEEP_LABEL)
+    return bool(answer) and answer == label_entries(service.before, KEEP_LABEL)
+
+
 def _unique(nodes: Iterable[Item]) -> list[Item]:
     return list({node.id: node for node in nodes}.values())
 
@@ -250,7 +317,7 @@ def _unique(nodes: Iterable[Item]) -> list[Item]:
 def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
     before = node.values["labels"]
     names = sorted(name for name in {*labels, *before} if labels.get(name) != before.get(name))
-    changed = {name.removeprefix(DATA_LABELS): name in labels for name in names}
-    notes = [f"{'note' if has else 'forget'} that it has the data of service {name}" for name, has in changed.items()]
+    verbs = {None: "forget that it has", RESERVED: "note that it will have"}
+    notes = [f"{verbs.get(labels.get(name), 'note that it has')} the data of service {name.removeprefix(DATA_LABELS)}" for name in names]
     call = Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, {**node.document["Spec"], "Labels": dict(labels)})
     return Step("update", f"node {node_name(node)}", f"update the labels of node {node_name(node)}: {', '.join(notes)}", call)

@@ -6,6 +6,8 @@
 
 The constraint of the service decides which node that is, so a client that moves the data only replaces the constraint. It names the
 hostname, because a host that joins again keeps its data and gets a new ID.
+
+Where another number of replicas would choose between copies of the data, or decide whether several tasks share a node, the user decides.
 """
 
 from __future__ import annotations
@@ -22,8 +24,18 @@ from ..._base.core.table import Document, differences, dig, write
 from ..._cluster.nodes.model import hostname, name_and_hostname, node_name, takes_tasks
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
-from ..spec.auto_pin import AUTO, NEVER
-from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, label_entries, local_data, state_of, unknown_declarations
+from ..spec.auto_pin import AUTO, NEVER, has_auto_pin
+from ..spec.local_data import (
+    ABANDON_LABEL,
+    AWAITS_LABEL,
+    HOLD_LABEL,
+    SHARED_LABEL,
+    STOPPED_LABEL,
+    label_entries,
+    local_data,
+    state_of,
+    unknown_declarations,
+)
 from ..spec.model import JOBS, SERVICE, forced_updates
 from ..spec.placement import meets
 from ..spec.schedule import schedule_of
@@ -31,7 +43,7 @@ from ..spec.scheduling import Candidates
 from ..spec.spec import all_options, service_spec
 from .data_change import data_nodes, is_global, one_task_per_node, requested_tasks, suitable_nodes
 from .database_mounts import Files, database_mounts
-from .homes import Homes, Subject, labeled_nodes, node_label
+from .homes import RESERVED, Homes, Subject, has_never_run, labeled_nodes, node_label
 from .sharing import group_of, names_one_node, splits, user_of
 
 CONSTRAINTS = "placement.constraints"
@@ -63,9 +75,6 @@ class Pins(Homes):
     force: Mapping[str, int] = field(default_factory=dict)
     stale: Collection[str] = ()
     logins: Logins = field(default_factory=Logins)
-    settles: bool = False
-    """Whether the run has applied its steps. A pin that becomes possible during its wait is left to the next run."""
-    warnings: list[str] = field(default_factory=list)
     moves: dict[str, str] = field(default_factory=dict)
     """The impact of each pin that takes a running task to another node, by service."""
 
@@ -159,7 +168,9 @@ class Pins(Homes):
         changes = differences(SERVICE, all_options(item) if exact else item.values, current.values)
         starts = any(change.option.partition(".")[0] not in KEEPS_TASKS for change in changes)
         starts |= self.force.get(item.name, 0) > forced_updates(current.document) or current.id in self.stale
-        starts |= count > requested_tasks(current.document["Spec"], self.nodes)
+        count_before = requested_tasks(current.document["Spec"], self.nodes)
+        # Docker chooses which of several tasks stays, so the pin can replace it
+        starts |= count > count_before or count == 1 < count_before
         return Subject(item, current, spec, values, self.tasks.get(current.id, ()), starts and count > 0)
 
     def _requested_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
@@ -181,9 +192,8 @@ class Pins(Homes):
             node = self.emptiest(service)
             if self.nodes and not node:
                 self.problems.append(Problem(where, "it cannot be pinned, because no active node can run it", "check its `placement`"))
-            elif self._has_unknown_data(service) and len(Candidates(self.nodes).suitable(service.values)) > 1:
-                fix = "add the constraint `node.hostname == HOSTNAME` for one run"
-                self.problems.append(Problem(where, "it has no task that shows which node has its data", fix))
+            elif self._has_unknown_data(service):
+                self._ask_for_node(service)
         for constraint in service.values[CONSTRAINTS]:
             if node and not meets(constraint, node):
                 reason = f"it is pinned to {name_and_hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
@@ -192,20 +202,29 @@ class Pins(Homes):
 
     def _default_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
         """Return the option and the constraint without `pinned: true`. The rule for data judges a pin that ends or moves."""
-        if not self._needs_pin(service, bound):
+        if not self._needs_node(service):
             self.remember(service.name, None)
             return False, ""
         if service.values["pinned"] is False:
-            self.remember(service.name, None)
-            copies = self.copies(service) if not bound and database_mounts(service.spec) else []
-            if len(copies) > 1:
-                self.one_copy(service, copies)
-            return NEVER, ""
+            return self._no_pin(service, bound)
+        if service.replicas > 1 and not self._stay_together(service, bound):
+            if self._is_unused(service):
+                self.remember(service.name, None)
+            return False, ""
         if not self.nodes:
             # the plan of a new swarm has no nodes yet
             return _unchanged(service, bound) if service.current else (AUTO, "")
+        return self._pin_at_data(service, bound)
+
+    def _pin_at_data(self, service: Subject, bound: str) -> tuple[bool | str, str]:
+        """Return the option and the constraint for a service that needs the default pin."""
         copies = self._copies(service, bound)
         node = self._choose(service, copies, bound)
+        if service.current and not bound and not service.replicas and service.replicas_before != 1:
+            # the next start decides about the pin, and Docker deletes the tasks that show the node
+            if node and not self._follows_others(service.name):
+                self.remember(service.name, node)
+            return False, ""
         if (copies and not node) or (self.settles and service.current and not bound and not service.starts):
             return _unchanged(service, bound)
         if bound and not node and not {named_node(bound), bound} & set(label_entries(service.spec, ABANDON_LABEL)):
@@ -214,6 +233,8 @@ class Pins(Homes):
                 self.faults.append(Problem(service.item.where, "it waits for the node with its data, which has left the swarm", fix))
             return AUTO, bound
         if not node and not bound and self._has_unknown_data(service):
+            if service.starts and not service.replicas_before:
+                self._ask_for_node(service)
             return False, ""
         if not node or self._must_leave(service, node):
             node = self.emptiest(service)
@@ -221,7 +242,7 @@ class Pins(Homes):
             return _unchanged(service, bound)
         return AUTO, self._bind(service, node, bound)
 
-    def _needs_pin(self, service: Subject, bound: str) -> bool:
+    def _needs_node(self, service: Subject) -> bool:
         """Return whether Docker can start a task where the data of a service is not."""
         own = service.values[CONSTRAINTS]
         if service.name not in self._users or any(map(named_node, own)) or names_one_node(own, self.nodes):
@@ -231,11 +252,45 @@ class Pins(Homes):
             # a job without a schedule has no next run that could miss its files
             has_own = schedule_of({"Spec": service.spec}) and any(data.kind == "volume" for data in state)
             return bool(has_own or self._node_of_owners(service))
-        if requested_tasks(service.spec, self.nodes) > 1:
-            # more tasks of a pinned service need the same files, unless each has its own. So do those that read its volume
-            needs_files = (bound and state) or ((bound or service.starts) and self._node_of_owners(service))
-            return bool(needs_files) and not one_task_per_node(service.spec) and not any("{{" in data.source for data in state)
         return bool(state or self._node_of_owners(service))
+
+    def _no_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
+        """Return the option and the constraint for `pinned: false`. That alone does not end the default pin of a database."""
+        is_database = bool(database_mounts(service.spec))
+        if is_database and bound and has_auto_pin(service.before) and not self._is_unused(service):
+            homes = [hostname(node) for node in self.bound_copies(service, bound)] or [named_node(bound)]
+            if not set(homes) <= set(label_entries(service.spec, ABANDON_LABEL)):
+                reason = f"`pinned: false` removes the pin of its database on {', '.join(homes)}. Docker can then start it empty elsewhere"
+                fix = f"Remove `pinned: false`, or its name from `unpinned`. To accept that, add the service label {ABANDON_LABEL}="
+                self.problems.append(Problem(service.item.where, reason, fix + ",".join(homes)))
+                return AUTO, bound
+        if is_database and not bound and service.replicas == 1:
+            self.one_copy(service, self.copies(service))
+        self.remember(service.name, None)
+        return NEVER, ""
+
+    def _stay_together(self, service: Subject, bound: str) -> bool:
+        """Return whether several replicas have the default pin. They follow a volume that they read, and get none for their own data."""
+        state = state_of(service.spec, self.storage)
+        if one_task_per_node(service.spec) or any("{{" in data.source for data in state):
+            return False
+        if (bound or service.starts) and self._node_of_owners(service):
+            return True
+        has_data_there = bool(bound and state) and not self._is_unused(service)
+        # a new service starts on the node of its restore
+        if has_data_there and service.replicas_before <= 1 and not label_entries(service.before, AWAITS_LABEL):
+            reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
+            fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
+            self.problems.append(Problem(service.item.where, reason, fix))
+        return has_data_there
+
+    def _is_unused(self, service: Subject) -> bool:
+        return not service.current or (not service.replicas_before and has_never_run(service.name, service.tasks, self.nodes))
+
+    def _ask_for_node(self, service: Subject) -> None:
+        if len(Candidates(self.nodes).suitable(service.values)) > 1:
+            fix = "add the constraint `node.hostname == HOSTNAME` for one run"
+            self.problems.append(Problem(service.item.where, "it has no task that shows which node has its data", fix))
 
     def _copies(self, service: Subject, bound: str) -> list[Item]:
         followed = self._node_of_owners(service) if not (bound and service.values["pinned"] is True) else None
@@ -264,13 +319,8 @@ class Pins(Homes):
 
     def _choose(self, service: Subject, copies: Sequence[Item], bound: str) -> Item | None:
         """Choose the copy. If the user gives it up, find the one that a constraint names, or that of the services with the same data."""
-        node = self.one_copy(service, copies) if copies else None
-        if not node:
-            # Docker forgets old tasks, and the next run must still know the copies
-            for copy in copies if self.running_on(service) and not bound and not self.settles else ():
-                self.labels[copy.id].setdefault(node_label(service.name), "true")
-            return None
-        if not service.abandons(node):
+        node = self.one_copy(service, copies, bound)
+        if not node or not service.abandons(node):
             return node
         homes = self.named_by(*filter(named_node, service.values[CONSTRAINTS]))
         homes += [user.home for user in group_of(service.name, self._users) if user.home]
@@ -310,7 +360,7 @@ class Pins(Homes):
         if service.name in self._users:
             self._users[service.name].bind(node)
         if service.values["pinned"] is True or not self._follows_others(service.name):
-            self.remember(service.name, node)
+            self.remember(service.name, node, RESERVED if not service.replicas and self._is_unused(service) else "true")
         running = self.running_on(service)
         if running and node not in running:
             self.moves[service.name] = f"moves its task to {node_name(node)}"

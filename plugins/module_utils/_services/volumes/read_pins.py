@@ -53,4 +53,5 @@ def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Docu
             # a pin cannot help on a paused node, which gets no new task
             change = Change(spec, spec, pins.nodes, facts.tasks.get(service.id, ()), facts.storage)
             risks += [(change.name, risk) for risk in other_nodes(change)]
-    return replace(plan, steps=(*steps, *plan.steps), problems=(*pins.problems, *report(risks).problems))
+    problems = (*pins.problems, *report(risks).problems)
+    return replace(plan, steps=(*pins.steps(), *steps, *plan.steps), problems=problems, warnings=(*plan.warnings, *pins.warnings))
