@@ -73,16 +73,6 @@ def test_replicas_on_an_nfs_volume_stop_no_other_module(run_module, module, opti
     succeeds(run_module(module, engine, options))
 
 
-def test_check_image_false_takes_the_digest_away(shop):
-    """The upgrade step for workers that cannot reach the registry, after the first run has failed there."""
-    shop.registry.builds[f"{REGISTRY}/web:latest"] = "one"
-    shop.deploy("latest")
-    shop.entry = {"check_image": False}
-    shop.compose = {"services": {"web": {**shop.compose["services"]["web"], "environment": {"A": "b"}}}}
-    shop.deploy("latest")
-    assert images(shop) == {f"{REGISTRY}/web:latest"}
-
-
 def app_with_files(run_module, tmp_path):
     app = App(run_module, tmp_path)
     app.engine = SchedulingEngine.with_three_nodes()

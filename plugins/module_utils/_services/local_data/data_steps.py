@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.formats import read_json
-from ..._base.core.item import STACK_LABEL, Item
+from ..._base.core.item import STACK_LABEL, Item, grouped
 from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Document, dig
 from ..registries.logins import Logins, registry_for
@@ -21,6 +21,7 @@ from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, Storage, is_pinned, m
 from ..spec.model import is_job
 from .data_change import Change, requested_tasks
 from .data_rule import must_stop_first, risks_of, with_order
+from .database_mounts import Files
 from .homes import labeled_nodes
 from .layouts import name_and_tag
 from .lost_data import lost_data, misplaced_volume
@@ -77,21 +78,21 @@ def judge_steps(
     before = {name: service.document["Spec"] for name, service in current.items()}
     planned = {step.name: step.call.body for step in steps if step.action != "remove"}
     created = {step.name for step in steps if step.action == "create"}
-    with_data = [spec for spec in {**planned, **before}.values() if written_data(spec)]
+    databases_in = _databases_by_source({**planned, **before}.values(), facts.images)
     removed = [before[step.name] for step in steps if step.action == "remove" and step.name not in created]
     first_starts = {name: spec for name, spec in planned.items() if name not in before or _awaits_restore(before[name])}
+    new_specs = list(first_starts.values())
+    backups_of = grouped((backup.service, backup) for backup in facts.backups)
     risks: list[tuple[str, Risk]] = []
     flaws: list[tuple[str, Risk]] = []
     for entry in entries:
         after = planned.get(entry.name) or before[entry.name]
         service = current.get(entry.name)
-        backups = [backup for backup in facts.backups if backup.service == entry.name]
+        backups = backups_of.get(entry.name, [])
         risks += [(entry.name, risk) for risk in _unsaved(before.get(entry.name), after, backups)]
-        # the old tasks of a recreated service stop while its new ones start
         recreated = service is not None and entry.name in created
         tasks = facts.tasks.get(service.id, ()) if service else ()
         running_image = facts.running_images.get(service.id) if service else None
-        others = [spec for spec in with_data if recreated or spec["Name"] != entry.name]
         change = Change(
             before.get(entry.name),
             after,
@@ -100,7 +101,8 @@ def judge_steps(
             storage=facts.storage,
             replaces_all=recreated or bool(service and entry.name in planned and _replaces_all(service, after, logins)),
             dumped=any(backup.dump for backup in backups),
-            others=others,
+            databases_in=databases_in,
+            is_recreated=recreated,
             images=facts.images,
             running_image=running_image,
             reverts=bool(service and _reverts(service.document, after)),
@@ -108,12 +110,18 @@ def judge_steps(
         )
         if "mounts" in entry.values and not change.replaces_tasks and not is_job({"Spec": after}):
             flaws += [(entry.name, risk) for risk in misplaced_volume(change)]
-        old = predecessor(after, removed, [*first_starts.values()]) if entry.name in first_starts else None
-        if old and not is_job({"Spec": after}) and is_renamed(old, after, removed, [*first_starts.values()]):
+        old = predecessor(after, removed, new_specs) if entry.name in first_starts else None
+        if old and not is_job({"Spec": after}) and is_renamed(old, after, removed, new_specs):
             risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts)]
         else:
             risks += [(entry.name, risk) for risk in risks_of(change)]
     return DataReport(report(risks, urgent).problems, faults=report(flaws).problems)
+
+
+def _databases_by_source(specs: Iterable[Document], images: Mapping[str, Document]) -> dict[str, list[Files]]:
+    """Return the services that can have a database in each volume or folder."""
+    services = [Files(spec, images.get(image_of(spec), {})) for spec in specs if written_data(spec)]
+    return grouped((source, files) for files in services for source in {mount.source for mount in files.databases})
 
 
 def _risks_of_new_name(creation: Change, old: Item, facts: DataFacts) -> Iterator[Risk]:

@@ -13,10 +13,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from ..._base.core.constraint import HOSTNAME, Constraint, canonical, named_node
 from ..._base.core.errors import about
-from ..._base.core.item import Item
+from ..._base.core.item import Item, grouped
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, Values, dig
 from ..._cluster.nodes.model import DATA_LABELS, current_nodes, has_rejoined, hostname, name_and_hostname, node_name
@@ -38,7 +39,8 @@ from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, last_created
 from .data_change import data_nodes, requested_tasks, started_tasks, suitable_nodes
 from .database_mounts import database_mounts
-from .sharing import User, group_of
+from .sharing import User
+from .users import Users
 
 RESERVED = "not yet"
 """The value of the label for a service that was created without replicas, and has had none since. No volume can have this name."""
@@ -122,7 +124,8 @@ class Homes:
 
     def __post_init__(self) -> None:
         self.labels = {node.id: dict(node.values["labels"]) for node in self.nodes}
-        self._users: dict[str, User] = {}
+        self._users = Users()
+        self._other_labels = {key: sum(not name.startswith(DATA_LABELS) for name in own) for key, own in self.labels.items()}
         self._undecided: set[str] = set()
 
     def steps(self) -> list[Step]:
@@ -146,7 +149,7 @@ class Homes:
         for labels in self.labels.values():
             labels.pop(node_label(service), None)
         if node:
-            self.labels[node.id][node_label(service)] = value
+            self.labels[node.id][node_label(service)] = "true"
 
     def running_on(self, service: Subject) -> list[Item]:
         return data_nodes(list(filter(is_running, service.tasks)), self.nodes)
@@ -206,7 +209,7 @@ class Homes:
 
     def copies_for_first_start(self, service: Subject) -> list[Item]:
         """List the suitable nodes that have the data of a service without tasks: of the services beside it, or of removed ones."""
-        group = group_of(service.name, self._users)
+        group = self._users.group_of(service.name)
         suitable = [node for node in Candidates(self.nodes).suitable(service.values) if not service.abandons(node)]
         homes = self.named_by(self.planned.get(service.name, ""))
         # a service that only reads can run on a node with an empty copy
@@ -217,11 +220,11 @@ class Homes:
 
     def _nodes_with_volumes(self, name: str) -> list[Item]:
         """List the nodes that have the volumes of a service, unless these can belong to another server, such as its primary."""
-        user = self._users.get(name)
+        user = self._users.by_name.get(name)
         if user is None:
             return []
-        others = [other for other in self._users.values() if other is not user and not other.is_job]
-        if any(other.written & user.written and (other.serves or not user.serves) for other in others):
+        others = [other for other in self._users.find(writing=user.written) if other is not user and not other.is_job]
+        if any(other.serves or not user.serves for other in others):
             return []
         ids = {node for source in user.written for node in self.volume_nodes.get(source, ())}
         return [node for node in self.nodes if node.id in ids]
@@ -230,13 +233,17 @@ class Homes:
         """Return the nodes on which removed services have left the data of a group."""
         sources = {source for user in group for source in user.mounted}
         own_labels = {node_label(user.name) for user in group}
-        rivals = [user for user in self._users.values() if user.serves and user not in group and user.written & sources]
-        ids = set()
-        for node in self.nodes:
-            notes = {name: value for name, value in self.labels[node.id].items() if name.startswith(DATA_LABELS)}
-            if own_labels.intersection(notes) or sources.intersection(",".join(notes.values()).split(",")):
-                ids.add(node.id)
+        rivals = [user for user in self._users.find(writing=sources) if user.serves and node_label(user.name) not in own_labels]
+        ids = {key for key, labels in self.labels.items() if any(label in labels for label in own_labels)}
+        for source in sources:
+            ids.update(key for key, label in self._notes.get(source, ()) if source in self.labels[key].get(label, "").split(","))
         return [node for node in current_nodes(ids, self.nodes) if not any(rival.home == node for rival in rivals)]
+
+    @cached_property
+    def _notes(self) -> dict[str, list[tuple[str, str]]]:
+        """The IDs of the nodes and their labels that have listed each source. The plan notes all removals before its first pin."""
+        notes = [(key, label, value) for key, own in self.labels.items() for label, value in own.items() if label.startswith(DATA_LABELS)]
+        return grouped((source, (key, label)) for key, label, value in notes for source in value.split(","))
 
     def one_copy(self, service: Subject, copies: Sequence[Item], bound: str = "") -> Item | None:
         """Return the only copy of the data, or the one that the user has named.
@@ -294,11 +301,11 @@ class Homes:
 
     def emptiest(self, service: Subject) -> Item | None:
         """Choose the active node with the fewest pinned services."""
-        group = group_of(service.name, self._users)
+        group = self._users.group_of(service.name)
 
         def load(node: Item) -> tuple[bool, bool, int, int, bool, str]:
             excluded = sum(node not in user.suitable for user in group)
-            pins = sum(name.startswith(DATA_LABELS) for name in self.labels[node.id])
+            pins = len(self.labels[node.id]) - self._other_labels[node.id]
             return service.abandons(node), not fits(service.values, node), excluded, pins, node.values["role"] == "manager", hostname(node)
 
         return min(Candidates(self.nodes).active(service.values), key=load, default=None)

@@ -44,7 +44,8 @@ from ..spec.spec import all_options, service_spec
 from .data_change import data_nodes, is_global, one_task_per_node, requested_tasks, suitable_nodes
 from .database_mounts import Files, database_mounts
 from .homes import RESERVED, Homes, Subject, has_never_run, labeled_nodes, node_label
-from .sharing import group_of, names_one_node, splits, user_of
+from .sharing import names_one_node, user_of
+from .users import splits
 
 CONSTRAINTS = "placement.constraints"
 KEEPS_TASKS = frozenset({"replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
@@ -90,10 +91,10 @@ class Pins(Homes):
         for name in sorted(present, key=self._follows_others):
             present[name] = self._entry(present[name], known.get(name), name in exact)
         for service in removed:
-            self._users.pop(service.name, None)
-        pinned = [name for name, item in present.items() if item.values.get("pinned")]
+            self._users.by_name.pop(service.name, None)
+        pinned = {name for name, item in present.items() if item.values.get("pinned")}
         for names, problem in splits(pinned, self._users):
-            (self.faults if set(names) <= set(known) else self.problems).append(problem)
+            (self.faults if set(names) <= known.keys() else self.problems).append(problem)
         return tuple(present.get(item.name, item) for item in items)
 
     def home_of(self, item: Item, current: Item) -> str:
@@ -111,11 +112,11 @@ class Pins(Homes):
         old = current.document["Spec"] if current else {}
         spec = _spec_after(item, current, exact) if item else old
         if not is_global(spec):
-            self._users[name] = user_of(spec, old, self.tasks.get(current.id, ()) if current else (), self.nodes, self.storage)
+            self._users.add(user_of(spec, old, self.tasks.get(current.id, ()) if current else (), self.nodes, self.storage))
 
     def _note_removal(self, service: Item) -> None:
         """Let the label of its node say what a service leaves there."""
-        user = self._users.get(service.name)
+        user = self._users.by_name.get(service.name)
         if not user:
             return
         user.serves = False
@@ -128,7 +129,7 @@ class Pins(Homes):
 
     def _follows_others(self, name: str) -> bool:
         """Return whether a service belongs on the node of those whose data it mounts: it is a job, or only reads."""
-        user = self._users.get(name)
+        user = self._users.by_name.get(name)
         return bool(user and (user.is_job or not user.written))
 
     def _entry(self, item: Item, current: Item | None, exact: bool) -> Item:
@@ -143,7 +144,7 @@ class Pins(Homes):
         option = _option(item, before, exact)
         if option is True and not managed and "pinned" not in item.values:
             return item
-        if option is not True and item.name not in self._users and not before.get("pinned"):
+        if option is not True and item.name not in self._users.by_name and not before.get("pinned"):
             return item
         bound = _pin(before)
         own = item.values.get(CONSTRAINTS, ()) if managed else before.get(CONSTRAINTS, ())
@@ -151,8 +152,8 @@ class Pins(Homes):
             own = tuple(constraint for constraint in own if constraint != bound)
         service = self._subject(item, current, exact, {"pinned": option, CONSTRAINTS: own})
         pinned, pin = self._requested_pin(service, bound) if option is True else self._default_pin(service, bound)
-        if item.name in self._users and not pin:
-            self._users[item.name].is_bound = names_one_node(own, self.nodes)
+        if item.name in self._users.by_name and not pin:
+            self._users.by_name[item.name].is_bound = names_one_node(own, self.nodes)
         if not pin and not bound:
             return item if pinned == item.values.get("pinned", False) == before.get("pinned", False) else _with(item, {"pinned": pinned})
         return _with(item, {"pinned": pinned, CONSTRAINTS: tuple(sorted({*own, pin} - {""}))})
@@ -245,10 +246,10 @@ class Pins(Homes):
     def _needs_node(self, service: Subject) -> bool:
         """Return whether Docker can start a task where the data of a service is not."""
         own = service.values[CONSTRAINTS]
-        if service.name not in self._users or any(map(named_node, own)) or names_one_node(own, self.nodes):
+        if service.name not in self._users.by_name or any(map(named_node, own)) or names_one_node(own, self.nodes):
             return False
         state = state_of(service.spec, self.storage)
-        if self._users[service.name].is_job:
+        if self._users.by_name[service.name].is_job:
             # a job without a schedule has no next run that could miss its files
             has_own = schedule_of({"Spec": service.spec}) and any(data.kind == "volume" for data in state)
             return bool(has_own or self._node_of_owners(service))
@@ -306,8 +307,10 @@ class Pins(Homes):
         """Find the node of the pinned services whose data a job or a reader mounts, if it can run there."""
         if not self._follows_others(service.name):
             return None
-        follower = self._users[service.name]
-        owners = [user for user in self._users.values() if user.is_bound and not user.is_job and user.shared_with(follower)]
+        follower = self._users.by_name[service.name]
+        owners = [
+            user for user in self._users.find(writing=follower.mounted, mounting=follower.written) if user.is_bound and not user.is_job
+        ]
         if not follower.is_job:
             # a folder of the host often exists on each node
             owners = [user for user in owners if user.shared_volumes(follower)]
@@ -323,7 +326,7 @@ class Pins(Homes):
         if not node or not service.abandons(node):
             return node
         homes = self.named_by(*filter(named_node, service.values[CONSTRAINTS]))
-        homes += [user.home for user in group_of(service.name, self._users) if user.home]
+        homes += [user.home for user in self._users.group_of(service.name) if user.home]
         return next((home for home in homes if not service.abandons(home)), node)
 
     def _has_unknown_data(self, service: Subject) -> bool:
@@ -357,8 +360,8 @@ class Pins(Homes):
         """Note the node of a service, and return its constraint."""
         if node is None:
             return bound
-        if service.name in self._users:
-            self._users[service.name].bind(node)
+        if service.name in self._users.by_name:
+            self._users.by_name[service.name].bind(node)
         if service.values["pinned"] is True or not self._follows_others(service.name):
             self.remember(service.name, node, RESERVED if not service.replicas and self._is_unused(service) else "true")
         running = self.running_on(service)
