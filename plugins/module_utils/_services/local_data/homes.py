@@ -149,7 +149,7 @@ class Homes:
         for labels in self.labels.values():
             labels.pop(node_label(service), None)
         if node:
-            self.labels[node.id][node_label(service)] = "true"
+            self.labels[node.id][node_label(service)] = value
 
     def running_on(self, service: Subject) -> list[Item]:
         return data_nodes(list(filter(is_running, service.tasks)), self.nodes)

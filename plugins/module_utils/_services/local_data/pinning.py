@@ -6,8 +6,6 @@
 
 The constraint of the service decides which node that is, so a client that moves the data only replaces the constraint. It names the
 hostname, because a host that joins again keeps its data and gets a new ID.
-
-Where another number of replicas would choose between copies of the data, or decide whether several tasks share a node, the user decides.
 """
 
 from __future__ import annotations
@@ -24,12 +22,10 @@ from ..._base.core.table import Document, differences, dig, write
 from ..._cluster.nodes.model import hostname, name_and_hostname, node_name, takes_tasks
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
-from ..spec.auto_pin import AUTO, NEVER, has_auto_pin
+from ..spec.auto_pin import AUTO, NEVER
 from ..spec.local_data import (
     ABANDON_LABEL,
-    AWAITS_LABEL,
     HOLD_LABEL,
-    SHARED_LABEL,
     STOPPED_LABEL,
     label_entries,
     local_data,
@@ -38,16 +34,15 @@ from ..spec.local_data import (
 )
 from ..spec.model import JOBS, SERVICE, forced_updates
 from ..spec.placement import meets
-from ..spec.schedule import schedule_of
 from ..spec.scheduling import Candidates
 from ..spec.spec import all_options, service_spec
-from .data_change import data_nodes, is_global, one_task_per_node, requested_tasks, suitable_nodes
-from .database_mounts import Files, database_mounts
-from .homes import RESERVED, Homes, Subject, has_never_run, labeled_nodes, node_label
+from .data_change import data_nodes, is_global, requested_tasks, suitable_nodes
+from .database_mounts import Files
+from .default_pin import CONSTRAINTS, DefaultPins
+from .homes import RESERVED, Subject, labeled_nodes, node_label
 from .sharing import names_one_node, user_of
 from .users import splits
 
-CONSTRAINTS = "placement.constraints"
 KEEPS_TASKS = frozenset({"replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
 """Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
@@ -70,7 +65,7 @@ def _pin(values: Mapping[str, Any]) -> str:
 
 
 @dataclass
-class Pins(Homes):
+class Pins(DefaultPins):
     """Plans the pins. The run also replaces the tasks of the `stale` services (IDs), and those with a `force` count."""
 
     force: Mapping[str, int] = field(default_factory=dict)
@@ -126,11 +121,6 @@ class Pins(Homes):
             homes = [self.labels[user.home.id]]
         for labels in homes if note else ():
             labels[node_label(service.name)] = note
-
-    def _follows_others(self, name: str) -> bool:
-        """Return whether a service belongs on the node of those whose data it mounts: it is a job, or only reads."""
-        user = self._users.by_name.get(name)
-        return bool(user and (user.is_job or not user.written))
 
     def _entry(self, item: Item, current: Item | None, exact: bool) -> Item:
         """Return the entry with the label and the constraints of its pin. `pinned: true` stays until an entry has `pinned: false`."""
@@ -243,51 +233,6 @@ class Pins(Homes):
             return _unchanged(service, bound)
         return AUTO, self._bind(service, node, bound)
 
-    def _needs_node(self, service: Subject) -> bool:
-        """Return whether Docker can start a task where the data of a service is not."""
-        own = service.values[CONSTRAINTS]
-        if service.name not in self._users.by_name or any(map(named_node, own)) or names_one_node(own, self.nodes):
-            return False
-        state = state_of(service.spec, self.storage)
-        if self._users.by_name[service.name].is_job:
-            # a job without a schedule has no next run that could miss its files
-            has_own = schedule_of({"Spec": service.spec}) and any(data.kind == "volume" for data in state)
-            return bool(has_own or self._node_of_owners(service))
-        return bool(state or self._node_of_owners(service))
-
-    def _no_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
-        """Return the option and the constraint for `pinned: false`. That alone does not end the default pin of a database."""
-        is_database = bool(database_mounts(service.spec))
-        if is_database and bound and has_auto_pin(service.before) and not self._is_unused(service):
-            homes = [hostname(node) for node in self.bound_copies(service, bound)] or [named_node(bound)]
-            if not set(homes) <= set(label_entries(service.spec, ABANDON_LABEL)):
-                reason = f"`pinned: false` removes the pin of its database on {', '.join(homes)}. Docker can then start it empty elsewhere"
-                fix = f"Remove `pinned: false`, or its name from `unpinned`. To accept that, add the service label {ABANDON_LABEL}="
-                self.problems.append(Problem(service.item.where, reason, fix + ",".join(homes)))
-                return AUTO, bound
-        if is_database and not bound and service.replicas == 1:
-            self.one_copy(service, self.copies(service))
-        self.remember(service.name, None)
-        return NEVER, ""
-
-    def _stay_together(self, service: Subject, bound: str) -> bool:
-        """Return whether several replicas have the default pin. They follow a volume that they read, and get none for their own data."""
-        state = state_of(service.spec, self.storage)
-        if one_task_per_node(service.spec) or any("{{" in data.source for data in state):
-            return False
-        if (bound or service.starts) and self._node_of_owners(service):
-            return True
-        has_data_there = bool(bound and state) and not self._is_unused(service)
-        # a new service starts on the node of its restore
-        if has_data_there and service.replicas_before <= 1 and not label_entries(service.before, AWAITS_LABEL):
-            reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
-            fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
-            self.problems.append(Problem(service.item.where, reason, fix))
-        return has_data_there
-
-    def _is_unused(self, service: Subject) -> bool:
-        return not service.current or (not service.replicas_before and has_never_run(service.name, service.tasks, self.nodes))
-
     def _ask_for_node(self, service: Subject) -> None:
         if len(Candidates(self.nodes).suitable(service.values)) > 1:
             fix = "add the constraint `node.hostname == HOSTNAME` for one run"
@@ -302,23 +247,6 @@ class Pins(Homes):
         copies = self.copies(service)
         # each run of a job can have had another node, and the last one counts
         return copies[: 1 if service.values.get("mode") in JOBS else None] or self.copies_for_first_start(service)
-
-    def _node_of_owners(self, service: Subject) -> Item | None:
-        """Find the node of the pinned services whose data a job or a reader mounts, if it can run there."""
-        if not self._follows_others(service.name):
-            return None
-        follower = self._users.by_name[service.name]
-        owners = [
-            user for user in self._users.find(writing=follower.mounted, mounting=follower.written) if user.is_bound and not user.is_job
-        ]
-        if not follower.is_job:
-            # a folder of the host often exists on each node
-            owners = [user for user in owners if user.shared_volumes(follower)]
-        owners.sort(key=lambda user: (not user.written & follower.mounted, user.name))
-        homes = self.named_by(self.planned.get(service.name, ""))
-        homes += [user.home for user in owners if user.home]
-        suitable = Candidates(self.nodes).suitable(service.values)
-        return next((node for node in homes if node in suitable), None)
 
     def _choose(self, service: Subject, copies: Sequence[Item], bound: str) -> Item | None:
         """Choose the copy. If the user gives it up, find the one that a constraint names, or that of the services with the same data."""

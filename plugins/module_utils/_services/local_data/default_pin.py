@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which services get the default pin.
+
+Where another number of replicas would choose between copies of the data, or decide whether several tasks share a node, the user decides.
+"""
+
+from __future__ import annotations
+
+from ..._base.core.constraint import named_node
+from ..._base.core.item import Item
+from ..._base.core.plan import Problem
+from ..._cluster.nodes.model import hostname
+from ..spec.auto_pin import AUTO, NEVER, has_auto_pin
+from ..spec.local_data import (
+    ABANDON_LABEL,
+    AWAITS_LABEL,
+    SHARED_LABEL,
+    label_entries,
+    state_of,
+)
+from ..spec.schedule import schedule_of
+from ..spec.scheduling import Candidates
+from .data_change import one_task_per_node
+from .database_mounts import database_mounts
+from .homes import Homes, Subject, has_never_run
+from .sharing import names_one_node
+
+CONSTRAINTS = "placement.constraints"
+
+
+class DefaultPins(Homes):
+    """Decides whether a service without `pinned: true` has a pin. Pins then chooses its node."""
+
+    def _needs_node(self, service: Subject) -> bool:
+        """Return whether Docker can start a task where the data of a service is not."""
+        own = service.values[CONSTRAINTS]
+        if service.name not in self._users.by_name or any(map(named_node, own)) or names_one_node(own, self.nodes):
+            return False
+        state = state_of(service.spec, self.storage)
+        if self._users.by_name[service.name].is_job:
+            # a job without a schedule has no next run that could miss its files
+            has_own = schedule_of({"Spec": service.spec}) and any(data.kind == "volume" for data in state)
+            return bool(has_own or self._node_of_owners(service))
+        return bool(state or self._node_of_owners(service))
+
+    def _no_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
+        """Return the option and the constraint for `pinned: false`. That alone does not end the default pin of a database."""
+        is_database = bool(database_mounts(service.spec))
+        if is_database and bound and has_auto_pin(service.before) and not self._is_unused(service):
+            homes = [hostname(node) for node in self.bound_copies(service, bound)] or [named_node(bound)]
+            if not set(homes) <= set(label_entries(service.spec, ABANDON_LABEL)):
+                reason = f"`pinned: false` removes the pin of its database on {', '.join(homes)}. Docker can then start it empty elsewhere"
+                fix = f"Remove `pinned: false`, or its name from `unpinned`. To accept that, add the service label {ABANDON_LABEL}="
+                self.problems.append(Problem(service.item.where, reason, fix + ",".join(homes)))
+                return AUTO, bound
+        if is_database and not bound and service.replicas == 1:
+            self.one_copy(service, self.copies(service))
+        self.remember(service.name, None)
+        return NEVER, ""
+
+    def _stay_together(self, service: Subject, bound: str) -> bool:
+        """Return whether several replicas have the default pin. They follow a volume that they read, and get none for their own data."""
+        state = state_of(service.spec, self.storage)
+        if one_task_per_node(service.spec) or any("{{" in data.source for data in state):
+            return False
+        if (bound or service.starts) and self._node_of_owners(service):
+            return True
+        has_data_there = bool(bound and state) and not self._is_unused(service)
+        # a new service starts on the node of its restore
+        if has_data_there and service.replicas_before <= 1 and not label_entries(service.before, AWAITS_LABEL):
+            reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
+            fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
+            self.problems.append(Problem(service.item.where, reason, fix))
+        return has_data_there
+
+    def _is_unused(self, service: Subject) -> bool:
+        return not service.current or (not service.replicas_before and has_never_run(service.name, service.tasks, self.nodes))
+
+    def _follows_others(self, name: str) -> bool:
+        """Return whether a service belongs on the node of those whose data it mounts: it is a job, or only reads."""
+        user = self._users.by_name.get(name)
+        return bool(user and (user.is_job or not user.written))
+
+    def _node_of_owners(self, service: Subject) -> Item | None:
+        """Find the node of the pinned services whose data a job or a reader mounts, if it can run there."""
+        if not self._follows_others(service.name):
+            return None
+        follower = self._users.by_name[service.name]
+        owners = [
+            user for user in self._users.find(writing=follower.mounted, mounting=follower.written) if user.is_bound and not user.is_job
+        ]
+        if not follower.is_job:
+            # a folder of the host often exists on each node
+            owners = [user for user in owners if user.shared_volumes(follower)]
+        owners.sort(key=lambda user: (not user.written & follower.mounted, user.name))
+        homes = self.named_by(self.planned.get(service.name, ""))
+        homes += [user.home for user in owners if user.home]
+        suitable = Candidates(self.nodes).suitable(service.values)
+        return next((node for node in homes if node in suitable), None)
