@@ -20,7 +20,7 @@ from .._model.run import Run
 from .._roles.checks_role.unknown_services import check_problems
 from .._roles.exclusive import exclusive_problems
 from .._roles.host_role.bridges import bridge_warnings
-from .._roles.host_role.tasks import mtu_warnings
+from .._roles.host_role.tasks import mtu_faults
 from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
 from .phases import PHASES, Phase, selected
@@ -113,12 +113,13 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         lists = [evaluated(run.own, run.own.raw[source]) for source in sources if source]
         # the plan of the site has the step that creates the swarm
         warnings = [warning for warning in plan["warnings"] if warning != ASSUMED or not run.selects("cluster")]
+        faults = list(plan.get("faults", ()))
         if phase == "host":
-            warnings += mtu_warnings(run)
+            faults += mtu_faults(run)
             warnings += bridge_warnings(run)
         places = [record and EntryPlace(**record) for record in plan.get("_places", ())]
         problems = [_locate_ingress(run, locate(placed(place, text), lists)) for place, text in zip_longest(places, plan["problems"])]
-        messages = {"problems": problems, "warnings": warnings, "faults": plan.get("faults", ())}
+        messages = {"problems": problems, "warnings": warnings, "faults": faults}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]
         found[name] = {**plan, **messages, "phase": phase}
