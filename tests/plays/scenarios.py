@@ -47,12 +47,14 @@ class Stage:
         run("ip", "link", "add", "switch", "up", "type", "bridge")
 
     @contextmanager
-    def hosts(self, managers: Sequence[str] = ("node1",), workers: Sequence[str] = ("node2",)) -> Iterator[Mapping[str, Host]]:
+    def hosts(
+        self, managers: Sequence[str] = ("node1",), workers: Sequence[str] = ("node2",), kind: type[Swarm] = Swarm
+    ) -> Iterator[Mapping[str, Host]]:
         """Start new hosts with Docker, which are in no swarm."""
         for name in ("hosts", "project"):
             shutil.rmtree(self._folder / name, ignore_errors=True)
         self.project.mkdir()
-        self.swarm = Swarm.new(self._folder / "hosts", [*managers, *workers])
+        self.swarm = kind.new(self._folder / "hosts", [*managers, *workers])
         self.groups(managers, workers)
         with self.swarm.running([CHECKOUT, *(release.tree for release in self._releases.values())]) as hosts:
             yield hosts

@@ -16,6 +16,7 @@ import pytest
 
 from plays.hosts import run
 from plays.scenarios import TREE, Ended, Stage, play_scenario
+from plays.workload import Workload
 
 pytestmark = [pytest.mark.playbook, pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")]
 PORTS = (8081, 8082)
@@ -79,3 +80,24 @@ def test_a_limited_port_opens_only_on_purpose() -> None:
     assert "it moves from the limited port 8081/tcp to 8082/tcp" in texts["away"]
     assert "remove the limit of 8081/tcp, after its port has closed" in texts["moved"] and "its limit stays" not in texts["moved"]
     assert "Port 8082/tcp: its limit stays" in texts["retired"] and "8081" not in texts["retired"]
+
+
+def restore_a_retired_port(stage: Stage) -> tuple[Ended, Ended, list[bool]]:
+    with stage.hosts(kind=Workload):
+        addresses = [engine.address for engine in stage.swarm.engines.values()]
+        stage.prepare("site", inventory(8081, None))
+        stage.prepare("backup", inventory(8081, None), "-e", "backup_encrypt=false backup_allow_interruption=true")
+        reached = [answers(address, 8081) for address in addresses]
+        (archive,) = stage.project.glob("swarm-backups/*.tar.gz")
+        stage.prepare([{"hosts": "node1", "tasks": [{"meshwork.swarm.membership": {"state": "left", "force": True}}]}], {})
+        options = f"restore_node=node1 restore_archive={archive} restore_wait_timeout=20"
+        restored = stage.play("restore", inventory(None, None), "-e", options)
+        reached += [answers(address, 8081) for address in addresses]
+        return restored, stage.play("site", inventory(None, None)), reached
+
+
+@pytest.mark.programs("restic")
+def test_a_restore_keeps_a_retired_port_closed() -> None:
+    restored, applied, reached = play_scenario(TREE, restore_a_retired_port)
+    assert (restored.returncode, applied.returncode, reached) == (0, 0, [True, True, False, False]), restored.output + applied.output
+    assert "remove the limit of 8081/tcp, after its port has closed" in " ".join(applied.output.split()), applied.output

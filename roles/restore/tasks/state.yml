@@ -86,6 +86,29 @@
       register: restore_held
       when: not ansible_check_mode
 
+    - name: Read the published ports, and the address that other managers get for this host
+      meshwork.swarm.cluster_info:
+        gather: [_ports]
+      register: restore_info
+
+    - name: Find the ports of the archive that need a limit
+      meshwork.swarm._decide:
+        what: choose_restored_limits
+      register: __restore_needed
+
+    # one host must not stop the restore, so the run fails for it at the end
+    - name: Limit the clients before the isolation ends
+      meshwork.swarm.firewall:
+        _phase: apply_limits
+      loop: "{{ __restore_needed.requests }}"
+      loop_control:
+        loop_var: firewall_request
+        label: "{{ firewall_request.host }}"
+      delegate_to: "{{ firewall_request.host }}"
+      ignore_errors: true
+      ignore_unreachable: true
+      register: __restore_limits
+
     - name: End the isolation of the containers
       meshwork.swarm._data_manager:
         step: admit
@@ -103,11 +126,6 @@
   when:
     - restore_result.manifest.autolock
     - not ansible_check_mode
-
-- name: Read the address that other managers get for this host
-  meshwork.swarm.cluster_info:
-    gather: [_ports]
-  register: restore_info
 
 - name: Restore the availability that the node had before it was drained for the backup
   meshwork.swarm.nodes:

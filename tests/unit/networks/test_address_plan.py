@@ -180,9 +180,8 @@ SPACE = {
 }
 
 
-def test_unchanged_services_only_cause_a_warning() -> None:
-    problems, warnings = check_capacity([service("a")], {"a": 5}, SPACE, 2, [])
-    assert problems == [] and len(warnings) == 1
+def test_unchanged_services_are_left_to_the_doctor() -> None:
+    assert check_capacity([service("a")], {"a": 5}, SPACE, 2, []) == ([], [])
 
 
 def test_constrained_tasks_can_run_on_one_node() -> None:

@@ -100,8 +100,7 @@ def test_the_next_run_completes_it_without_new_consent(run_module, writes):
 def test_tasks_without_an_address_get_no_advice_about_the_order_of_updates(run_module):
     engine = swarm_with(run_module, web=5)
     run_module("services", engine, {"services": [{"name": "web", "replicas": 5, "networks": [{"name": "tiny"}]}]})
-    (warning,) = run_module.warnings
-    assert warning.endswith("so some tasks cannot start. Run fewer tasks, or use a larger network.")
+    assert not run_module.warnings
 
 
 def test_the_consent_reaches_the_networks_of_the_inventory_and_of_stacks(tmp_path):

@@ -6,23 +6,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from ....module_utils._backups.restic.records import read_record
 from ....module_utils._backups.restore_and_move.commands import command, start_command
 from ....module_utils._backups.restore_and_move.history import in_order, kept_entries
 from ....module_utils._backups.restore_and_move.model import Journal
 from ....module_utils._base.core.table import Json
+from ....module_utils._base.core.wording import list_names
 from ....module_utils._cluster.membership.model import instant
-from ....module_utils._firewall.limits import limit_of
+from ....module_utils._firewall.limits import kept_limits, named_ports, without
+from ....module_utils._firewall.rules.model import Published, parse_published
+from ..._inventory.gaps import ALL_PORTS
+from ..._inventory.whole import is_exact
 from ..._model.run import Run
 from ..._model.tasks import decision
-from ..._results.common import RESTORE_INFO
+from ..._results.common import RESTORE_INFO, RESTORE_LIMITS
 from ..._results.operations import RESTORE_HELD, RESTORE_STORED
 from ..._runtime.vault import is_vault_file
 from ..backup_role.tasks import controller_path
 from ..entries import present
-from ..firewall_role.limits import requested_limits
-from ..firewall_role.missed_ports import listed_services
-from ..services_role.ports import ports_of
+from ..firewall_role.limits import NeededLimits, cut_to, limits_for, requested_limits
+from ..firewall_role.missed_ports import all_ports, listed_services
+from ..services_role.ports import ports_of, swarm_ports
 
 
 @decision(in_any_play=True)
@@ -44,18 +50,45 @@ def find_moved_data(run: Run) -> Json:
     return {"moved": {entry.switch.service: entry.switch.target.id for entry in last if entry.time > created and entry.switch.pins}}
 
 
-def _reopened_ports(run: Run) -> list[str]:
-    """Return a fault for each port of the archive that the inventory has retired since. Its limit can be gone."""
-    if not run.own.source("firewall_published"):
-        return []
-    entries = {entry["name"]: entry for entry in listed_services(run.own)}
-    limits, faults = requested_limits(run.own), []
+def _retired_ports(run: Run) -> list[Published]:
+    """Return a limit without clients for each port of the archive that the entry of its service no longer has."""
+    entries = {entry["name"]: entry for entry in listed_services(run.own, "image", "exact", "stack")}
+    limits, retired = requested_limits(run.own), set()
     for service, ports in run.result(RESTORE_INFO).get("_service_ports", {}).items():
-        for port in ports if service in entries else ():
-            name = f"{port['port']}/{port['protocol']}"
-            if name not in ports_of([entries[service]]) and not limit_of(limits, port["port"], port["protocol"]):
-                faults.append(f"service {service}: the archive has opened {name} again to any client. Run site now, which closes it.")
-    return faults
+        entry = entries.get(service, {})
+        if not (entry.get("state") == "absent" or entry.get("publish") is not None or is_exact(entry)):
+            continue
+        # an old port exposes nothing new if the entry opens its target to any client
+        public = {port.target for own in present([entry]) for port in all_ports(own) if not limits_for(limits, [port])}
+        retired |= {f"{port['port']}/{port['protocol']}" for port in ports if port["target"] not in public}.difference(ports_of([entry]))
+    closed = parse_published([{"port": ports, "protocol": protocol, "sources": []} for ports, protocol in ALL_PORTS])
+    return kept_limits(closed, named_ports(retired))
+
+
+@decision(in_any_play=True)
+def choose_restored_limits(run: Run) -> Json:
+    """Return the limits that each host needs for the ports of the archive. A new host has none, and those of retired ports are gone."""
+    limited = [host for host in run.active if run.site[host].source("firewall_published") and not run.info_of(host).get("_lost")]
+    if not limited:
+        return {"requests": []}
+    ports, retired = list(swarm_ports(run.result(RESTORE_INFO)).values()), _retired_ports(run)
+    requests = []
+    for host in limited:
+        listed = requested_limits(run.site[host])
+        limits = [limit.shown() for limit in (*cut_to(listed, ports), *without(retired, listed)) if not limit.is_public]
+        if limits and run.site[host].value("firewall_state") != "absent":
+            is_node = host == run.host or bool(run.info_of(host).get("membership", {}).get("node_id"))
+            requests.append(NeededLimits(host=host, limits=limits, opens=[], without_swarm=is_node))
+    return {"requests": requests}
+
+
+def _open_ports(run: Run) -> Iterator[str]:
+    """Yield a fault for each host that has not got its limits."""
+    for answer in run.result(RESTORE_LIMITS).get("results", ()):
+        if answer.get("failed") or answer.get("unreachable"):
+            request: NeededLimits = answer["firewall_request"]
+            ports = list_names([limit.subject for limit in parse_published(request["limits"])])
+            yield f"{request['host']}: the archive publishes {ports}, and the run cannot set the limit there, see above. Run site now."
 
 
 @decision()
@@ -81,4 +114,4 @@ def list_steps_after_restore(run: Run) -> Json:
         "To join hosts, repair the ingress network, and apply restore_on_create: ansible-playbook meshwork.swarm.site",
         "Remove the nodes of lost hosts with the playbook remove_node and removal_force=true.",
     ]
-    return {"omitted": omitted, "next": following, "faults": _reopened_ports(run)}
+    return {"omitted": omitted, "next": following, "faults": list(_open_ports(run))}

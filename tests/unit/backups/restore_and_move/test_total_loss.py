@@ -9,7 +9,11 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply_isolation
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import AWAITS_LABEL
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_role.tasks import find_moved_data, list_steps_after_restore
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_role.tasks import (
+    choose_restored_limits,
+    find_moved_data,
+    list_steps_after_restore,
+)
 from fakes.data_swarm import DataSwarm
 from fakes.site import run_of
 
@@ -164,8 +168,34 @@ def test_the_hosts_remember_a_move_after_the_backup(tmp_path, monkeypatch, creat
     assert find_moved_data(run)["moved"] == ({"db": swarm.ids["node3"]} if moved else {})
 
 
-@pytest.mark.parametrize(("publish", "faults"), [([], 1), (["8081:80"], 0)])
-def test_a_restore_fails_for_a_port_that_the_inventory_has_retired(publish, faults):
-    info = {"_service_ports": {"admin": [{"port": 8081, "protocol": "tcp", "target": 80}]}}
-    variables = {"restore_info": info, "swarm_published": [], "swarm_services": [{"name": "admin", "image": "admin:1", "publish": publish}]}
-    assert len(list_steps_after_restore(run_of({"m1": variables}))["faults"]) == faults
+ARCHIVED = {"_service_ports": {"admin": [{"port": 8081, "protocol": "tcp", "target": 80}]}, "_published": {"8081/tcp": "ingress"}}
+CLOSED = {"port": "8081", "protocol": "tcp", "sources": []}
+OFFICE = {**CLOSED, "sources": ["192.0.2.0/24"]}
+
+
+@pytest.mark.parametrize(
+    ("entry", "listed", "expected"),
+    [
+        ({"image": "admin:1"}, [], [CLOSED]),
+        ({"state": "absent"}, [], [CLOSED]),
+        ({"image": "admin:1", "publish": ["8082:80"]}, [{**OFFICE, "port": 8082}], [CLOSED]),
+        ({"image": "admin:1"}, [OFFICE], [OFFICE]),
+        ({"image": "admin:1", "publish": ["8081:80"]}, [OFFICE], [OFFICE]),
+        ({"image": "admin:1", "publish": ["8081:80"]}, [], []),
+        ({"image": "admin:1", "publish": ["8082:80"]}, [], []),
+        ({"image": "admin:1", "publish": [{"target_port": 80}]}, [], []),
+        ({"replicas": 2}, [], []),
+        ({"name": "other", "image": "admin:1"}, [], []),
+    ],
+)
+def test_a_restore_limits_the_ports_of_the_archive_and_closes_the_retired_ones(entry, listed, expected):
+    variables = {"restore_info": ARCHIVED, "swarm_published": listed, "swarm_services": [{"name": "admin", **entry}]}
+    hosts = {"m1": {}, "w1": {}, "w2": {"live_manager_info": {"_lost": True}}}
+    limits = {request["host"]: request["limits"] for request in choose_restored_limits(run_of(hosts, common=variables))["requests"]}
+    assert limits == ({"m1": expected, "w1": expected} if expected else {})
+
+
+@pytest.mark.parametrize(("answer", "faults"), [({"failed": True}, 1), ({"unreachable": True}, 1), ({"changed": True}, 0)])
+def test_a_restore_fails_for_a_host_without_its_limits(answer, faults):
+    results = [{**answer, "firewall_request": {"host": "w1", "limits": [CLOSED]}}]
+    assert len(list_steps_after_restore(run_of({"m1": {"__restore_limits": {"results": results}}}))["faults"]) == faults

@@ -75,7 +75,7 @@ def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> 
         (ONE_DOWN, [LACKS, HAS], ["steps"]),
         ({**ONE_DOWN, **OPEN}, [DOWN, LACKS], ["steps", "warnings"]),
         (OPEN, [NO_ROOT, NO_ROOT], ["faults"]),
-        (OPEN, [DOWN, LACKS], ["steps", "faults"]),
+        (OPEN, [DOWN, LACKS], ["faults"]),
         (OPEN, [DOWN, HAS], ["warnings"]),
     ],
 )
@@ -83,6 +83,22 @@ def test_a_run_stops_only_if_it_would_open_the_port(swarm: Any, answers: Any, ki
     found = verdict(swarm, answers)
     assert [kind for kind in ("steps", "problems", "faults", "warnings") if found[kind]] == kinds
     assert all("--tags firewall" in text for text in found["problems"] + found["faults"] + found["warnings"])
+
+
+@pytest.mark.parametrize(
+    ("swarm", "of_worker", "changed"),
+    [(OPEN, NO_ROOT, []), (OPEN, DOWN, []), (OPEN, LACKS, ["w1", "m1"]), (OPEN, HAS, ["m1"]), ({**OPEN, **ONE_DOWN}, DOWN, ["m1"])],
+)
+def test_the_manager_shows_the_retry_that_a_running_node_lacks_a_limit(swarm: Any, of_worker: Any, changed: list[str]) -> None:
+    found = verdict({**swarm, "_limits": []}, [of_worker, LACKS])
+    assert [request["host"] for request in found["requests"]] == changed
+    assert bool(found["faults"]) == (not changed)
+
+
+def test_a_new_port_gets_its_limit_beside_one_that_a_node_lacks() -> None:
+    services = [{"name": "admin", "image": "admin:1", "publish": ["9000:80", "9001:81"]}]
+    found = verdict(OPEN, [NO_ROOT, {"_lacks": ["9000/tcp", "9001/tcp"]}], swarm_services=services, swarm_published=[LIMIT, OLD])
+    assert [(request["host"], request["limits"]) for request in found["requests"]] == [("m1", [OLD])]
 
 
 def test_a_host_outside_of_the_limit_does_not_change() -> None:

@@ -37,8 +37,6 @@ steps:
       Mode:
         Replicated:
           Replicas: 2
-warnings:
-  - 'network back: it has 8 addresses, and its services (a, b) need 8. It is nearly full: use a larger network before you add tasks.'
 gone: []
 after:
   a:

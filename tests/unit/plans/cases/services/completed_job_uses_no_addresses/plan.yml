@@ -17,8 +17,6 @@ steps:
       Mode:
         Replicated:
           Replicas: 1
-warnings:
-  - 'network back: it has 6 addresses, and its services (import, a) need 5. It is nearly full: use a larger network before you add tasks.'
 gone: []
 after:
   a:

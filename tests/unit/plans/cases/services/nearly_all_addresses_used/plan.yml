@@ -17,8 +17,6 @@ steps:
       Mode:
         Replicated:
           Replicas: 2
-warnings:
-  - 'network back: it has 6 addresses, and its services (a) need 6. It is nearly full: use a larger network before you add tasks.'
 gone: []
 after:
   a:
