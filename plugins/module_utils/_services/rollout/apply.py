@@ -52,6 +52,7 @@ from .old_objects import ContentRemoval
 from .on_failure import ROLLBACKS, awaited_rollbacks, found_paused, open_rollbacks, plan_rollback, requested_rollbacks
 from .other_clients import OtherClients
 from .plan import find_removed, plan_services
+from .port_answers import new_ports
 from .read import ServiceList
 from .read_history import Records
 from .read_images import Images
@@ -291,8 +292,8 @@ class ServicesWork(ManagerWork[Services]):
         self._state.release.note(step)
 
     def _before_new_ports(self, step: Step) -> Step:
-        """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
-        if step.action == "create" and step.name and mesh_ports(step.call.body.get("EndpointSpec")):
+        """If the step changes ports: note which ones answer, and renew the virtual IP if necessary."""
+        if step.action == "create" and step.name and new_ports({}, step.call.body):
             self._demand_ports(step.name)
         elif step.action == "update" and step.name in self._verification.recorded & self._verification.judged:
             self._demand_ports(step.name, self._verification.excused_ports(step.name))
@@ -300,8 +301,9 @@ class ServicesWork(ManagerWork[Services]):
             return step
         service, renews = self.listed.by_name[step.name], isinstance(step.call, PortChange)
         old, new = (read_ports(mesh_ports(spec.get("EndpointSpec"))) for spec in (service["Spec"], step.call.body))
+        is_tested = renews or old != new or (self._verification.tests_ports and new_ports(service["Spec"], step.call.body))
         # with a remote docker_host, the addresses of the nodes say nothing here
-        if (renews or old != new) and step.action == "update" and self.waits and self.engine.on_this_host:
+        if is_tested and step.action == "update" and self.waits and self.engine.on_this_host:
             self.waiting.ports.begin(service, self.listed.addresses())
         return renew_virtual_ip(self.engine, step, service["ID"], self.listed.mesh) if renews and self.listed.mesh else step
 

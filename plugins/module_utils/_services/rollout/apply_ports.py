@@ -2,11 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tests the ports of the routing mesh before and after their change."""
+"""Tests the published ports of a service before and after their change."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -50,18 +50,23 @@ class PortTests:
         nodes = dict(sorted(addresses.items())[:MOST_NODES])
         if self._tests_new_ports:
             before = {node: [(port, REFUSED) for port in excused] for node in nodes}
-            self._kept.setdefault(name, {"nodes": nodes, "before": before, "targets": []})
+            self._kept.setdefault(name, {"nodes": nodes, "before": before, "targets": [], "excused": [*excused]})
 
-    def note_cause(self, name: str, is_known: bool) -> None:
-        """Note whether the sockets of a task show a mistake. Otherwise, its program can be starting."""
-        self._kept[name]["has_cause"] = is_known
+    def limit_wait(self, name: str, is_limited: bool) -> None:
+        """Note whether `failure_timeout` ends the wait for the ports of a service. Otherwise, its program can be starting."""
+        self._kept[name]["is_limited"] = is_limited
 
     def judge_all(
-        self, running: Sequence[Progress], services: Mapping[str, Document], timeouts: Mapping[str, int], now: float
+        self,
+        running: Sequence[Progress],
+        services: Mapping[str, Document],
+        nodes_of: Callable[[str], Collection[str]],
+        timeouts: Mapping[str, int],
+        now: float,
     ) -> list[Progress]:
         """Test the changed ports of the services whose tasks run, all together. Return their progress, with the ports that are `closed`.
 
-        `services` are all of the swarm, by name.
+        `services` are all of the swarm, by name. `nodes_of` returns the nodes on which one of them runs.
         """
         taken = {port.get("PublishedPort") for service in services.values() for port in dig(service, ("Endpoint", "Ports")) or ()}
         judged = {progress.name: progress for progress in running}
@@ -80,24 +85,35 @@ class PortTests:
         answers = _answers(nodes, {port for ports in due.values() for port in ports})
         for name, ports in due.items():
             after = {node: {port: answers[node][port] for port in ports} for node in self._kept[name]["nodes"]}
-            judged[name] = self._judged(judged[name], services[name], after, timeouts[name], now)
+            silent = self._silent_on_hosts(services[name], nodes_of)
+            judged[name] = self._judged(judged[name], services[name], after, silent, timeouts[name], now)
         return list(judged.values())
 
     def _old_ports(self, name: str) -> set[int]:
         return {port for answers in self._kept[name]["before"].values() for port, _answer in answers}
 
-    def _judged(self, found: Progress, service: Document, after: Answers, timeout: int, now: float) -> Progress:
+    def _silent_on_hosts(self, service: Document, nodes_of: Callable[[str], Collection[str]]) -> list[int]:
+        """Test the new ports and targets in host mode. A node without a task refuses them, so only the others count."""
+        name = service["Spec"]["Name"]
+        test = self._kept[name]
+        skipped = {0, *test.get("excused", ()), *tcp_ports(service)}
+        ports = [port for port, target in _targets(service) if port not in skipped and [port, target] not in test["targets"]][:MOST_PORTS]
+        if not ports or not self._tests_new_ports:
+            return []
+        return unanswered(_answers({node: test["nodes"][node] for node in nodes_of(name) if node in test["nodes"]}, ports), ports)
+
+    def _judged(self, found: Progress, service: Document, after: Answers, on_hosts: Sequence[int], timeout: int, now: float) -> Progress:
         test = self._kept[found.name]
         before = {node: dict(pairs) for node, pairs in test["before"].items()}
         published = tcp_ports(service)
         new = set(published) - self._old_ports(found.name)
         waited = now - test.setdefault("since", now)
         wrong = wrong_answers(before, after, published)
-        if not wrong and self._tests_new_ports and (silent := unanswered(after, new)):
+        if not wrong and self._tests_new_ports and (silent := [*unanswered(after, new), *on_hosts]):
             wrong = f"port {ranges(silent)} does not answer"
         if wrong:
             # without a health check, a task runs long before a slow program listens
-            is_limited = test.get("has_cause") or health_check(service["Spec"]["TaskTemplate"])
+            is_limited = test.get("is_limited") or health_check(service["Spec"]["TaskTemplate"])
             return with_deadline(replace(found, closed=wrong), waited, timeout if is_limited else 0)
         del self._kept[found.name]
         return found

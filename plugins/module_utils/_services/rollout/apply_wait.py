@@ -73,7 +73,7 @@ class Waiting:
         self._services = listed.by_name
         running = [service for service in judged if service.done and service.running and not service.updating.startswith("rollback")]
         timeouts = {service.name: seconds_to_fail(self._timeouts[service.name]) for service in running}
-        with_ports = self.ports.judge_all(running, self._services, timeouts, now)
+        with_ports = self.ports.judge_all(running, self._services, listed.nodes_of, timeouts, now)
         due = [service for service in with_ports if service.done and service.name in changed]
         with_checks = self.checks.judge_all(due, engine, self._services, timeouts, now)
         latest = {service.name: service for service in (*judged, *with_ports, *with_checks)}
@@ -112,9 +112,11 @@ class Waiting:
             ports = ports_to_explain(engine, self._services[service.name])
             if ports and ports[0].node_id != here:
                 self._unread_ports[service.name] = ports
+                # the program can be starting there, so only the user's own limit counts
+                self.ports.limit_wait(service.name, self._timeouts[service.name] is not None)
                 continue
             explained = [port for port in read_causes(engine, ports) if port.cause]
-            self.ports.note_cause(service.name, any(not port.listens_nowhere for port in explained))
+            self.ports.limit_wait(service.name, any(not port.listens_nowhere for port in explained))
             if causes := sorted({port.cause for port in explained}):
                 self.found[index] = replace(service, closed=f"{service.closed} ({'; '.join(causes)})")
 

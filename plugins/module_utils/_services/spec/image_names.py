@@ -58,8 +58,8 @@ def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[s
     for service in services:
         entry = dict(service)
         image = str(entry.get("image") or "")
-        if image in references and references[image] != image:
-            entry["image"] = references[image]
+        if references.get(image) and references[image] != image:
+            entry["image"] = str(references[image])
             # no registry has an image that is copied to the nodes
             if entry["image"].startswith(f"{familiar(image)}-"):
                 entry["check_image"] = False
