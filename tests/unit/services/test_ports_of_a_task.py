@@ -41,3 +41,13 @@ def test_a_new_image_does_not_excuse_the_dead_port_of_an_unverified_release(run_
         stack = CheckedStack(run_module, server, tmp_path, on_failure="fail")
         stack.web["ports"].append(f"{closed.getsockname()[1]}:81")
         assert all("does not answer" in stack.deploy(tag)["msg"] for tag in ("1", "2", "2"))
+
+
+@pytest.mark.parametrize("mode", ["replicated-job", "global-job"])
+def test_a_module_does_not_wait_for_the_port_of_a_job(run_module, tmp_path, mode):
+    with http_server() as server, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        stack = CheckedStack(run_module, server, tmp_path, on_failure="fail")
+        stack.services["admin"] = {"image": "admin:1", "ports": [f"{closed.getsockname()[1]}:81"], "deploy": {"mode": mode}}
+        result = stack.deploy("1")
+        assert not result["failed"], result["msg"]

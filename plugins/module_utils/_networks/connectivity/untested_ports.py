@@ -61,7 +61,12 @@ def untested_reasons(
 
 
 def tested_ports(service: Document, asks_lowest: bool = False, connects: bool = True) -> list[Document]:
-    """Return the published TCP ports of a service that a test `connects` to, or whose sockets it reads, the lowest first."""
+    """Return the published TCP ports of a service that a test `connects` to, or whose sockets it reads, the lowest first.
+
+    The modules and the playbooks all take their ports from here. A job has none, since its tasks are meant to end.
+    """
+    if {"ReplicatedJob", "GlobalJob"}.intersection(dig(service, ("Spec", "Mode")) or ()):
+        return []
     ports = tcp_endpoints(service)
     numbers = [(port.get("PublishedPort") or 0, port.get("TargetPort") or 0) for port in ports]
     # in a Compose file, labels outside of `deploy` are those of the containers
