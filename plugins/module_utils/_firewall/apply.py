@@ -34,7 +34,7 @@ from .read_blocked import read_blocked
 from .read_published_ports import DockerRules, loss_message, open_to_all, read_docker_rules, read_losses
 from .read_stale_targets import removal_step
 from .rules import guard
-from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
+from .rules.model import ANY_SOURCE, ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
 from .rules.peers import Uses
 from .rules.plan import (
     ABSENT,
@@ -203,7 +203,9 @@ class FirewallWork(Reconciliation[Observed]):
             options["opens_output"] = options["opens_output"] or found.blocked.needs_outgoing_rules
             options["openings"] = found.blocked.outgoing.openings
         open_ports = [*FirewallContext.of(options).leaving, *named_ports(self._held or ())]
-        self._kept_limits = kept_limits(self._unlisted_limits(found), open_ports)
+        # a host without IPv6 has only the rule for IPv4 of a port that is open on purpose
+        unlisted = [limit for limit in self._unlisted_limits(found) if 6 in found.runtime or ANY_SOURCE[4] not in limit.sources[4]]
+        self._kept_limits = kept_limits(unlisted, open_ports)
         kept = [limit.shown() for limit in self._kept_limits]
         self._desired = parse_firewall({**options, "published": [*options["published"], *kept]})
 

@@ -141,6 +141,13 @@ def test_a_limit_stays_while_its_port_is_in_use(host: Any, options: Any, monkeyp
     assert planned(host, options, published=left).steps == ()
 
 
+def test_a_limit_that_closes_only_ipv6_stays_while_its_port_is_in_use(host: Any, options: Any, monkeypatch: Any) -> None:
+    monkeypatch.setattr(f"{FirewallWork.__module__}.programs", lambda: {"8500/tcp": "dockerd"})
+    apply(host, options, published=[limit(8500, "0.0.0.0/0")])
+    apply(host, options, published=[], _site={"opened": []})
+    assert planned(host, options, published=[limit(8500, "0.0.0.0/0")]).steps == ()
+
+
 def test_a_node_does_not_become_an_edge_host(host: Any, options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     apply(host, options)
     assert planned(host, options, role="edge").steps

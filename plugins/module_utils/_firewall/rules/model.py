@@ -125,8 +125,8 @@ class Published:
 
     @property
     def is_public(self) -> bool:
-        """Whether the entry only says that the port is open on purpose."""
-        return ANY_SOURCE[4] in self.sources[4]
+        """Whether the entry only says that the port is open on purpose. One that names only IPv4 closes it for IPv6."""
+        return all(ANY_SOURCE[family] in self.sources[family] for family in FAMILIES)
 
     def covers(self, port: int, protocol: str) -> bool:
         """Return whether the limit applies to a port."""
