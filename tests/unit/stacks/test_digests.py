@@ -10,9 +10,10 @@ import hashlib
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.pulls import DEPLOYED_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.old_formats.images import DEPLOYED_LABEL
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks
 
-from .test_releases import REGISTRY, WEB, Shop, shop
+from .test_releases import AFTER_MIGRATION, REGISTRY, WEB, Json, Shop, shop
 
 __all__ = ["shop"]
 
@@ -125,3 +126,181 @@ def test_without_its_registry_an_earlier_tag_gets_the_digest_that_the_nodes_have
     shop.registry.error = EngineUnreachable("timed out")
     shop.deploy("1")
     assert shop.images() == earlier
+
+
+APP = {"image": LATEST}
+WITH_DATA = {**APP, "volumes": ["data:/data"]}
+JOB = {**APP, "deploy": {"mode": "replicated-job"}}
+CHANGE = {"environment": {"A": "b"}}
+DEPLOY_AND_SITE = pytest.mark.parametrize("follows", [True, False], ids=["stack", "site"])
+
+
+def define(shop: Shop, **services: Json) -> None:
+    shop.compose = {"services": services, "volumes": {"data": {}}}
+
+
+def store(shop: Shop, name: str, image: str, labeled: str = "", **placement: object) -> None:
+    """Give a service and its tasks the image that another client or version has stored."""
+    swarm = shop.engine.managed()
+    (service,) = [service for service in swarm.services.values() if service["Spec"]["Name"] == name]
+    service["Spec"]["Labels"].update({DEPLOYED_LABEL: labeled} if labeled else {})
+    for template in (service["Spec"]["TaskTemplate"], *(task["Spec"] for task in swarm.tasks if task["ServiceID"] == service["ID"])):
+        template["ContainerSpec"]["Image"] = image
+        template.setdefault("Placement", {}).update(placement)
+
+
+def run_services(shop: Shop, *entries: Json, **options: object) -> Json:
+    return shop.run_module("services", shop.engine, {"services": list(entries), "registries": [shop.login], **options})
+
+
+@DEPLOY_AND_SITE
+def test_a_database_of_version_1_keeps_the_build_of_its_label(shop: Shop, follows: bool) -> None:
+    shop.options = {"_compare_tags": follows}
+    first = push(shop, "17")
+    define(shop, db=WITH_DATA)
+    shop.deploy()
+    store(shop, "shop_db", LATEST, first)
+    push(shop, "18")
+    assert shop.plan().changes == ()
+    define(shop, db={**WITH_DATA, **CHANGE})
+    assert ("has moved" in str(shop.plan().warnings)) == follows
+    assert first.partition("@")[2] in shop.deploy()[0]
+    assert shop.images() == {"shop_db": first}
+
+
+def test_a_task_without_an_image_keeps_the_build_of_version_1(shop: Shop) -> None:
+    first = push(shop, "one")
+    deploy_as_version_1(shop, first)
+    push(shop, "two")
+    assert not run_services(shop, {"name": "shop_web", "stack": "shop", "env": {"A": "b"}})["failed"]
+    assert shop.images() == {"shop_web": first}
+
+
+def test_a_failed_update_of_version_1_does_not_return_to_the_moved_tag(shop: Shop) -> None:
+    first = push(shop, "one")
+    deploy_as_version_1(shop, first)
+    push(shop, "two")
+    shop.options, shop.entry = {"_compare_tags": False}, {"on_failure": "rollback"}
+    define(shop, web={**WEB, "deploy": {"placement": {"constraints": ["node.role == manager"]}}, **CHANGE})
+    shop.engine.managed().failing[first] = 1
+    assert shop.apply("latest")["failed"]
+    assert shop.images() == {"shop_web": first}
+
+
+def test_the_plan_shows_the_build_that_replaces_an_unknown_one(shop: Shop) -> None:
+    deploy_as_version_1(shop, "")
+    newest = push(shop, "two")
+    shop.compose["services"]["web"] = NEW_ENV
+    assert shop.plan("latest").warnings == ()
+    assert shop.deploy("latest")[0].endswith(f"image gets the digest {newest.partition('@')[2]}")
+
+
+@DEPLOY_AND_SITE
+@pytest.mark.parametrize("web", [WITH_DATA, APP], ids=["data", "no data"])
+def test_a_new_migration_runs_the_build_of_its_application(shop: Shop, web: Json, follows: bool) -> None:
+    shop.options = {"_compare_tags": follows}
+    first = push(shop, "one")
+    define(shop, web=web)
+    shop.deploy()
+    second = push(shop, "two")
+    define(shop, web={**web, **CHANGE, **AFTER_MIGRATION}, migrate=JOB)
+    shop.deploy()
+    assert set(shop.images().values()) == {second if follows and web is APP else first}
+
+
+def test_a_new_service_outside_of_a_stack_gets_the_build_of_the_other_entries(shop: Shop) -> None:
+    first = push(shop, "one")
+    run_services(shop, {"name": "web", **APP})
+    push(shop, "two")
+    run_services(shop, {"name": "web", **APP}, {"name": "worker", **APP})
+    assert shop.images() == {"web": first, "worker": first}
+
+
+@pytest.mark.parametrize("exists", [True, False])
+def test_all_waves_get_the_build_of_the_plan(shop: Shop, exists: bool) -> None:
+    define(shop, web={**APP, **AFTER_MIGRATION}, migrate=JOB)
+    if exists:
+        shop.deploy()
+    planned = push(shop, "planned")
+    shop.plan()
+
+    def run_after_a_push(name: str, options: Json) -> Json:
+        push(shop, f"after {len(shop.registry.asked)} requests")
+        return shop.run_module(name, shop.engine, options)
+
+    assert not apply_stacks(shop.request, shop.plans, True, run_after_a_push).get("failed")
+    assert shop.images() == {"shop_web": planned, "shop_migrate": planned}
+
+
+def test_several_builds_in_a_stack_stop_only_a_release_of_these_services(shop: Shop) -> None:
+    other, first = push(shop, "other"), push(shop, "one")
+    define(shop, web=WITH_DATA, worker=APP)
+    shop.deploy()
+    store(shop, "shop_worker", other)
+    define(shop, web=WITH_DATA, worker={**APP, "deploy": {"replicas": 2}}, cache={"image": f"{REGISTRY}/cache:1"})
+    shop.deploy()
+    for options in ({"force": True}, {"replicas": 3}):
+        assert not run_services(shop, {"name": "shop_worker", "stack": "shop", **options})["failed"]
+    define(shop, web=WITH_DATA, worker={**APP, **CHANGE})
+    (problem,) = shop.plan().problems
+    assert f"{other.partition('@')[2]} in shop_worker" in problem and f"`image: {LATEST}@DIGEST`" in problem
+    define(shop, web={**WITH_DATA, "image": first}, worker={"image": first, **CHANGE})
+    shop.deploy()
+    assert set(shop.images().values()) == {first}
+
+
+def test_several_builds_stop_no_rollback(shop: Shop) -> None:
+    other, _first = push(shop, "other"), push(shop, "one")
+    for change in ({}, CHANGE):
+        define(shop, web={**APP, **change}, worker=APP)
+        shop.deploy()
+    store(shop, "shop_worker", other)
+    result = run_services(shop, {"name": "shop_web", "_earlier_release": True}, _compare_tags=True)
+    assert (result["failed"], result["changed"]) == (False, True), result
+
+
+def test_services_outside_of_a_stack_keep_their_own_builds(shop: Shop) -> None:
+    builds = {}
+    for name in ("cache", "queue"):
+        builds[name] = push(shop, name)
+        run_services(shop, {"name": name, **APP})
+    entries = [{"name": name, **APP, "env": {"A": "b"}} for name in builds]
+    assert not run_services(shop, *entries)["failed"] and shop.images() == builds
+    assert "several builds" in run_services(shop, *entries, {"name": "third", **APP})["msg"]
+
+
+@pytest.mark.parametrize("change", [{}, CHANGE], ids=["alone", "with a change"])
+@pytest.mark.parametrize("entry", [{}, {"prune": True}], ids=["default", "prune"])
+def test_check_image_false_takes_the_digest_from_a_stack(shop: Shop, entry: Json, change: Json) -> None:
+    shop.entry = entry
+    define(shop, web=APP)
+    shop.deploy()
+    shop.entry = {**entry, "check_image": False}
+    define(shop, web={**APP, **change})
+    shop.deploy()
+    assert shop.images() == {"shop_web": LATEST}
+
+
+def test_check_image_false_takes_the_digest_in_the_task_of_a_module(shop: Shop) -> None:
+    for more in ({}, {"check_image": False}):
+        assert not run_services(shop, {"name": "web", **APP, **more})["failed"]
+    assert shop.images() == {"web": LATEST}
+
+
+def test_the_digest_of_the_docker_cli_alone_replaces_no_task(shop: Shop) -> None:
+    first = push(shop, "one")
+    shop.options = {"_compare_tags": False}
+    define(shop, web=APP)
+    shop.deploy()
+    store(shop, "shop_web", first, Platforms=[{"OS": "linux"}])
+    push(shop, "two")
+    assert shop.plan().changes == ()
+    shop.entry = {"check_image": False}
+    (problem,) = shop.plan().problems
+    assert f"`image: {first}`" in problem
+    define(shop, web={"image": first})
+    plan = shop.plan()
+    assert (plan.problems, plan.changes) == ((), ())
+    define(shop, web={**APP, **CHANGE})
+    shop.deploy()
+    assert shop.images() == {"shop_web": LATEST}

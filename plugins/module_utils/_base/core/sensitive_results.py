@@ -37,7 +37,7 @@ MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs"
 FOR_LATER_TASKS = frozenset(
     {
         *("ansible_facts", "results_file", "ansible_job_id"),
-        *("results", "pruned", "removed_last", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted", "_receipt"),
+        *("results", "pruned", "removed_last", "awaited", "periodic", "unproved", "_pins", "_builds", "_digests", "_unlisted", "_receipt"),
         *(
             "kept",
             "baseline",

@@ -12,15 +12,11 @@ from dataclasses import dataclass
 from enum import Enum
 
 from ..._base.core.errors import EngineError, about
-from ..._base.core.item import OUR_LABELS
 from ..._base.core.plan import Problem
-from ..._base.core.table import Document, Json, dig
+from ..._base.core.table import Document
 from ..._base.core.wording import list_names
-from ..spec.image_names import HUB, familiar, image_of, registry_of
+from ..spec.image_names import HUB, familiar, registry_of
 
-DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
-"""Versions 1.x stored no digest in the image of a service. This label has the image with the digest that its tag had."""
-FOLLOW_ALL = "With `swarm_images: {digests: true}`, each run follows all tags."
 WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry"
 # The Engine returns some answers of a registry as HTTP 500, with their text.
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
@@ -182,47 +178,6 @@ def judge_architecture(pull: Pull, answer: Answer, targets: Sequence[Target], un
 
 def _node_names(targets: Sequence[Target]) -> str:
     return list_names(sorted(target.name for target in targets))
-
-
-def deployed_digest(spec: Document) -> str:
-    """Return the digest with which a service was deployed. It is empty if the spec does not say."""
-    image, _at, digest = image_of(spec).partition("@")
-    if digest:
-        return digest
-    labeled_image, _at, digest = str(dig(spec, ("Labels", DEPLOYED_LABEL)) or "").partition("@")
-    return digest if labeled_image == image else ""
-
-
-def with_image(spec: Json, reference: str) -> Json:
-    """Return the spec with this reference of its image, which has a digest."""
-    labels = {name: text for name, text in (spec.get("Labels") or {}).items() if name != DEPLOYED_LABEL}
-    container = {**spec["TaskTemplate"]["ContainerSpec"], "Image": reference}
-    return {**spec, "Labels": labels, "TaskTemplate": {**spec["TaskTemplate"], "ContainerSpec": container}}
-
-
-def with_earlier_build(previous: Document, current: Document) -> Json | None:
-    """Return a previous spec without a digest with that of its build if the tag has moved, since a rollback would pull the new one."""
-    digest, tag = deployed_digest(previous), image_of(previous)
-    if not digest or "@" in tag or deployed_digest(current) in ("", digest):
-        return None
-    same_tag = familiar(tag) == familiar(image_of(current).partition("@")[0])
-    return with_image(dict(previous), f"{tag}@{digest}") if same_tag else None
-
-
-def judge_tag(where: str, tag: str, deployed: str, answer: Answer, has_data: bool) -> tuple[bool, str]:
-    """Return whether a deploy follows the tag of a service from the digest `deployed` to another build, and a warning."""
-    unknown = f"it is not known whether the tag {tag} has moved"
-    if answer.reply is not Reply.FOUND:
-        return False, about(where, f"{unknown}, since the request to its registry has failed ({answer.error}).") if deployed else ""
-    if answer.digest == deployed:
-        return False, ""
-    fix = f"To deploy its newest build, write `image: {tag}@{answer.digest}`."
-    if not deployed:
-        return False, about(where, f"{unknown}, until its next update stores a digest. {fix}")
-    if has_data:
-        reason = f"the tag {tag} has moved, but the service keeps its build, which runs on local data"
-        return False, about(where, f"{reason}. {fix} {FOLLOW_ALL}")
-    return True, ""
 
 
 def runs_on(architecture: str | None, machines: Sequence[str]) -> bool:

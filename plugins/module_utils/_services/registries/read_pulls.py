@@ -7,24 +7,21 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from functools import cached_property
 
 from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.reconcile import PARALLEL_STEPS
-from ..._base.core.stack import stack_of
-from ..._base.core.table import Document, dig, parse
+from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
 from ..spec.image_names import HUB, familiar, image_of, registry_of, repository
-from ..spec.local_data import Storage, state_of
-from ..spec.model import SERVICE
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, same_template
+from .builds import deployed_digest
 from .logins import Logins
 from .pulls import (
     Answer,
@@ -32,14 +29,11 @@ from .pulls import (
     Pull,
     Reply,
     Target,
-    deployed_digest,
     judge_architecture,
     judge_pull,
     judge_rate_limit,
-    judge_tag,
     read_answer,
     read_refusal,
-    with_image,
 )
 from .read_machines import read_machines
 
@@ -57,36 +51,22 @@ class PullTests:
         self._answers: dict[str, Answer] = {}
         self._silent: dict[str, Answer] = {}
         self._on_this_node: dict[str, bool] = {}
-        self._references: dict[str, str] = {}
-        """The image with its digest, for each service whose entry has only a tag."""
-        self._tag_warnings: dict[str, str] = {}
 
-    def with_moved_tags(self, entries: Sequence[Item], names: Collection[str], current: Sequence[Item], storage: Storage) -> list[Item]:
-        """Return the entries. Those with these names get the digest of their tag if it has moved to another build."""
-        services = {service.name: service for service in current}
-        specs = {}
-        for entry in entries:
-            if entry.name in names and entry.name in services and _keeps_tag(entry, services[entry.name]):
-                spec = services[entry.name].document["Spec"]
-                # without a digest to compare, only the tag that usually moves is worth a request
-                if deployed_digest(spec) or familiar(entry.values["image"]).endswith(":latest"):
-                    specs[entry.name] = spec
-        self._ask(entry.values["image"] for entry in entries if entry.name in specs)
-        # the services of one application that share a tag run one build
-        applications = {service.name: _application(service, names) for service in current}
-        with_data = {applications[service.name] for service in current if state_of(service.document["Spec"], storage)}
-        stays = {name: applications[name] in with_data for name in specs}
-        return [self._followed(entry, specs[entry.name], stays[entry.name]) if entry.name in specs else entry for entry in entries]
+    def answers(self, images: Iterable[str]) -> Mapping[str, Answer]:
+        """Ask for these images, and return all answers so far."""
+        unasked = sorted(set(images) - set(self._answers))
+        with ThreadPoolExecutor(PARALLEL_STEPS) as pool:
+            self._answers.update(zip(unasked, pool.map(self._read_answer, unasked)))
+        # the registry need not be asked again for the build that it has just named
+        for image in unasked:
+            if self._answers[image].digest and "@" not in image:
+                self._answers[f"{familiar(image)}@{self._answers[image].digest}"] = self._answers[image]
+        return self._answers
 
-    def _followed(self, entry: Item, spec: Document, has_data: bool) -> Item:
-        tag = entry.values["image"]
-        answer = self._answers[tag]
-        follows, self._tag_warnings[entry.name] = judge_tag(entry.where, tag, deployed_digest(spec), answer, has_data)
-        if not follows:
-            return entry
-        reference = f"{familiar(tag)}@{answer.digest}"
-        self._answers[reference] = answer
-        return replace(entry, values={**entry.values, **parse(SERVICE, {"image": reference}, entry.where)})
+    def digests(self, tags: Collection[str]) -> dict[str, str]:
+        """Return the digest of each tag, which is empty if it is not known."""
+        self.answers(tags)
+        return {tag: self._reference(tag).partition("@")[2] for tag in tags}
 
     def test(
         self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item]
@@ -96,16 +76,17 @@ class PullTests:
         after = {service.name: service for service in planned}
         specs = {step.item: step.call.body for step in steps if step.action in ("create", "update")}
         pulls = []
-        tags = {}
         for entry in entries:
             old_spec = before[entry.name].document["Spec"] if entry.name in before else {}
             spec = specs.get(f"service {entry.name}", old_spec)
             replaces_tasks = not old_spec or not same_template(old_spec, spec) or self._moves(before[entry.name], after[entry.name])
             registry = registry_of(image_of(spec))
+            # the tasks of a version 1.x have run this build under its tag
+            is_same_build = image_of(spec) == f"{familiar(image_of(old_spec))}@{deployed_digest(old_spec)}"
             pull = Pull(
                 entry.name,
                 entry.where,
-                image_of(spec),
+                image_of(old_spec if is_same_build else spec),
                 image_of(old_spec),
                 deployed_digest(old_spec),
                 has_login=registry in self._logins.headers,
@@ -115,19 +96,7 @@ class PullTests:
             )
             if replaces_tasks or pull.replaces_login:
                 pulls.append(pull)
-            # an entry without an image, as for a restart, is no release
-            if "image" in entry.values and not (old_spec and same_template(old_spec, spec)):
-                tags[entry.name] = pull.image
-        problems, warnings = self._judge(pulls, after)
-        self._references = {name: self._reference(tag) for name, tag in tags.items() if self._reference(tag) != tag}
-        # new tasks of a service without a digest get the newest build
-        warnings += [warning for name, warning in self._tag_warnings.items() if warning and name not in self._references]
-        return problems, warnings
-
-    def with_digest(self, step: Step) -> Step:
-        """Return a step that creates or updates a service with the digest of its image, so that all new tasks run one build."""
-        reference = self._references.get(step.name)
-        return replace(step, call=replace(step.call, body=with_image(step.call.body, reference))) if reference else step
+        return self._judge(pulls, after)
 
     def _reference(self, image: str) -> str:
         """Return an image with the digest of its tag, if that is known."""
@@ -151,7 +120,7 @@ class PullTests:
 
     def _judge(self, pulls: Sequence[Pull], services: dict[str, Item]) -> tuple[list[Problem], list[str]]:
         """Return at most one problem and one warning for each image, since services often share one."""
-        self._ask(pull.image for pull in pulls)
+        self.answers(pull.image for pull in pulls)
         problems: dict[str, Problem] = {}
         warnings: dict[str, str] = {}
         for pull in pulls:
@@ -185,7 +154,7 @@ class PullTests:
             return False
         # the tag can have moved to the new build
         old = f"{pull.old_image.partition('@')[0]}@{pull.old_digest}" if pull.old_digest else pull.old_image
-        self._ask([old])
+        self.answers([old])
         return self._answers[old].architectures == answer.architectures
 
     def _targets(self, service: Item, with_image: Collection[str] = ()) -> list[Target]:
@@ -201,11 +170,6 @@ class PullTests:
         reference = self._reference(image)
         nodes = {str(task.get("NodeID")) for task in self._started if _image_of_task(task) == reference}
         return {*nodes, self._here} if self._is_here(reference) else nodes
-
-    def _ask(self, images: Iterable[str]) -> None:
-        unasked = sorted(set(images) - set(self._answers))
-        with ThreadPoolExecutor(PARALLEL_STEPS) as pool:
-            self._answers.update(zip(unasked, pool.map(self._read_answer, unasked)))
 
     def _read_answer(self, image: str) -> Answer:
         registry = registry_of(image)
@@ -245,7 +209,7 @@ class PullTests:
         # with an expired token, the registry also refuses the current image
         if pull.has_login and pull.old_digest:
             return True
-        self._ask([pull.old_image])
+        self.answers([pull.old_image])
         return self._answers[pull.old_image].reply is Reply.FOUND
 
     def _is_here(self, image: str) -> bool:
@@ -269,14 +233,3 @@ class PullTests:
 
 def _image_of_task(task: Document) -> str:
     return str(dig(task, ("Spec", "ContainerSpec", "Image")) or "")
-
-
-def _application(service: Item, deployed: Collection[str]) -> tuple[str | bool, str]:
-    """Return the stack of a service, or whether this deploy has it, with its tag."""
-    return stack_of(service.document) or service.name in deployed, familiar(service.values["image"].partition("@")[0])
-
-
-def _keeps_tag(entry: Item, service: Item) -> bool:
-    """Return whether an entry names the tag that its service has, and no digest."""
-    tag = entry.values.get("image") or ""
-    return bool(tag) and "@" not in tag and familiar(tag) == familiar(service.values["image"].partition("@")[0])

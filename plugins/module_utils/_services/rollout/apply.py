@@ -99,7 +99,7 @@ class ServicesWork(ManagerWork[Services]):
         self.timeout_name = self._context.timeout_name
         self.listed = ServiceList(self.engine, has_swarm=False)
         self._others = OtherClients(self._state.others)
-        self._images = Images(entries, self._context.compare_tags, bool(self.watch and self.watch.applied), self._pull_tests)
+        self._images = Images(entries, self._context, bool(self.watch and self.watch.applied), self._pull_tests)
         self._cutovers = Cutovers(self.engine, module.params, self._state.cutovers)
         self._listeners = cache(partial(known_listeners, self.engine, self._context.listeners))
         self._verification = Verification(module.params, items, self._state.taken, self._progress)
@@ -139,7 +139,7 @@ class ServicesWork(ManagerWork[Services]):
         removed, _unlisted = find_removed(self.requested, services)
         settles = bool(self._state.updated or self._state.created or self._state.removed)
         services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed], settles))
-        self.requested = self._images.with_moved_tags(self.requested, services)
+        self.requested = self._images.with_releases(self.requested, services)
         self._verification.read(self._records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
@@ -213,7 +213,9 @@ class ServicesWork(ManagerWork[Services]):
         awaited = [service.name for service in self.waiting.found if not service.done]
         unverified = self._verification.unverified()
         periodic = [name for name, service in self.listed.by_name.items() if is_periodic(service["Spec"])]
-        return {"awaited": awaited, "periodic": periodic, "unproved": {name: record.before for name, record in unverified.items()}}
+        unproved = {name: record.before for name, record in unverified.items()}
+        builds = {name: [*build] for name, build in self._images.builds.items()}
+        return {"awaited": awaited, "periodic": periodic, "unproved": unproved, "_builds": builds}
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, PortRelease):

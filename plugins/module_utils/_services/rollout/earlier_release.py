@@ -17,7 +17,7 @@ from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, differences, read
 from ..local_data.database_mounts import Files
-from ..registries.pulls import with_earlier_build
+from ..registries.builds import with_earlier_build
 from ..secrets.model import CONFIG, SECRET, Named, logical_name, names_by_id
 from ..secrets.use import references
 from ..spec.auto_pin import without_auto_pin

@@ -18,8 +18,8 @@ from ..._base.core.private import HIDDEN, hide
 from ..._base.core.sensitive import is_sensitive, rare_secrets_in
 from ..._base.core.stack import IMAGE_LABEL
 from ..._base.core.table import Document, Json, read
+from ..._base.old_formats.images import DEPLOYED_LABEL
 from ..jobs.entries import without_additions
-from ..registries.pulls import DEPLOYED_LABEL
 from ..spec.auto_pin import without_auto_pin
 from ..spec.hidden_options import PREFIX
 from ..spec.local_data import AWAITS_LABEL

@@ -16,7 +16,7 @@ from ..._base.core.plan import Step, Wait
 from ..._base.core.table import Document, dig
 from ..endpoints.port_change import PortChange, as_port_change
 from ..local_data.data_steps import correction_of_rollback
-from ..registries.pulls import with_earlier_build
+from ..registries.builds import with_earlier_build
 from ..spec.auto_pin import has_auto_pin, with_pin_of
 from ..spec.image_names import image_of
 from ..spec.model import JOBS, forced_updates, with_forced

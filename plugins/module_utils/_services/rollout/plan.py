@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Step, Wait
+from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.stack import stack_problems
 from ..._base.core.table import Difference, Json, differences, merged
 from ..._networks.definitions.parallel import without_moving_options
@@ -34,7 +34,6 @@ from ..spec.spec import (
     without_old_platforms,
 )
 from ..spec.suspended_ports import has_suspended_ports
-from ..spec.takeover import DEFINED_BY
 from ..spec.writes import write_service
 from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
 from .draft import Draft
@@ -138,10 +137,12 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     """Plan an entry for an existing service: no change, an update, or a removal and a new service."""
     exact = item.name in requested.exact
     values = all_options(item) if exact else item.values
-    if item.name in requested.untested and _has_our_digest(item, current):
-        # so the image differs from its tag. A node finds an image that was loaded there only by the tag
-        current = replace(current, values={**current.values, "image": current.values["image"].partition("@")[2]})
+    stored = current
+    if item.name in requested.untested:
+        current = _without_tag(item, current)
     changes = differences(SERVICE, values, current.values)
+    if current is not stored and item.name not in requested.force and not requested.rolls_back:
+        draft.problems += _check_foreign_digest(item, stored, changes)
     if changes and (losses := check_takeover(written, current, changes, requested, found)):
         draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes) or losses
         draft.refused.add(item.name)
@@ -192,11 +193,22 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     draft.updates.append(replace(step, impact=move, replaces_tasks=True) if move and not step.impact else step)
 
 
-def _has_our_digest(item: Item, current: Item) -> bool:
-    """Return whether a run has added a digest to the tag of an entry."""
-    is_ours = DEFINED_BY in (current.document["Spec"].get("Labels") or {})
-    tag, _at, digest = current.values["image"].partition("@")
-    return bool(is_ours and digest) and familiar(item.values.get("image", "")) == familiar(tag)
+def _without_tag(item: Item, current: Item) -> Item:
+    """Return a service with a digest so that it differs from an entry with only its tag. A node finds a loaded image only by the tag."""
+    tag, at, digest = current.values["image"].partition("@")
+    if not digest or familiar(item.values.get("image", "")) != familiar(tag):
+        return current
+    return replace(current, values={**current.values, "image": at + digest})
+
+
+def _check_foreign_digest(item: Item, current: Item, changes: Sequence[Difference]) -> list[Problem]:
+    """Refuse to replace tasks only to remove the digest of the docker CLI, which stores the platforms of the image with it."""
+    is_foreign = current.values["placement.platforms"] and "placement.platforms" not in item.values
+    if not is_foreign or any(change.option.partition(".")[0] not in {"image", *TASK_OPTIONS} for change in changes):
+        return []
+    reason = "`check_image: false` would replace its tasks, only to remove the digest that another client has stored"
+    removal = f"docker service update --no-resolve-image --image {item.values['image']} {item.name}"
+    return [Problem(item.where, reason, f"To keep its build, write `image: {current.values['image']}`. Otherwise, run `{removal}`")]
 
 
 def _binds_new_tasks(changes: Sequence[Difference], is_forced: bool) -> bool:

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service api: secret db -> db-2'
+    description: 'update service api: secret db -> db-2; its image gets the digest sha256:1'
     call: POST /services/apiid/update
     query:
       version: 40

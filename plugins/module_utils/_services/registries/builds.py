@@ -1,0 +1,155 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which build of its tag a service gets. The services of a stack that share a tag get one: the deployed one, or the newest."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from ..._base.core.errors import about
+from ..._base.core.item import STACK_LABEL, Item
+from ..._base.core.plan import Problem
+from ..._base.core.stack import stack_of
+from ..._base.core.table import Document, Json
+from ..._base.core.wording import list_names
+from ..._base.old_formats.images import DEPLOYED_LABEL, labeled_digest
+from ..spec.image_names import familiar, image_of
+from ..spec.local_data import Storage, state_of
+from .pulls import Answer, Reply
+
+FOLLOW_ALL = "With `swarm_images: {digests: true}`, each run follows all tags."
+
+
+class Build(NamedTuple):
+    """The digest for the new tasks of a service. If it `is_release`, it is also a reason for new tasks."""
+
+    digest: str
+    is_release: bool = False
+
+
+@dataclass
+class Group:
+    """The entries of a stack that have one `tag` and no digest, and the services of this stack that keep the tag."""
+
+    stack: str
+    tag: str
+    follows: bool
+    entries: list[Item] = field(default_factory=list)
+    deployed: dict[str, str] = field(default_factory=dict)
+    """The digest of each service, empty if it is not known."""
+    has_data: bool = False
+
+    @property
+    def digests(self) -> set[str]:
+        return set(self.deployed.values()) - {""}
+
+    @property
+    def asks(self) -> bool:
+        """Whether the deploy looks for a newer build. Without a digest to compare, only the tag that usually moves is worth a request."""
+        return self.follows and bool(self.digests or (self.deployed and self.tag.endswith(":latest")))
+
+
+@dataclass
+class Decision:
+    """By the name of the service. One without a build gets that of the registry. Its problem counts only if it gets new tasks."""
+
+    builds: dict[str, Build] = field(default_factory=dict)
+    problems: dict[str, Problem] = field(default_factory=dict)
+    warnings: dict[str, str] = field(default_factory=dict)
+
+
+def find_groups(
+    entries: Sequence[Item], current: Sequence[Item], tagged: Collection[str], following: Collection[str], storage: Storage
+) -> list[Group]:
+    """Return the groups of the `tagged` entries. Those without a stack belong together, as a stack does."""
+    services = {service.name: service for service in current}
+    groups: dict[tuple[str, str, bool], Group] = {}
+    for entry in entries:
+        if entry.name in tagged:
+            labels = entry.values.get("labels") or {}
+            stack = stack_of(services[entry.name].document) if entry.name in services else labels.get(STACK_LABEL, "")
+            key = (stack, tag_of(entry.values["image"]), entry.name in following)
+            groups.setdefault(key, Group(*key)).entries.append(entry)
+    decided = {entry.name for entry in entries if entry.state == "absent" or "image" in entry.values}
+    others = [service for service in current if service.name not in decided]
+    for group in groups.values():
+        members = [services[entry.name] for entry in group.entries if entry.name in services]
+        members += [service for service in others if group.stack and stack_of(service.document) == group.stack]
+        specs = {service.name: service.document["Spec"] for service in members if tag_of(service.values["image"]) == group.tag}
+        group.deployed = {name: deployed_digest(spec) for name, spec in specs.items()}
+        group.has_data = group.follows and any(state_of(spec, storage) for spec in specs.values())
+    return list(groups.values())
+
+
+def decide(groups: Sequence[Group], answers: Mapping[str, Answer]) -> Decision:
+    """Return the builds of the entries. `answers` has the tag of each group that `asks`."""
+    decision = Decision()
+    for group in groups:
+        answer = answers[group.tag] if group.asks else None
+        has_moved = bool(answer and answer.reply is Reply.FOUND and group.digests - {answer.digest})
+        for entry in group.entries:
+            if answer and has_moved and not group.has_data:
+                decision.builds[entry.name] = Build(answer.digest, is_release=entry.name in group.deployed)
+                continue
+            own = group.deployed.get(entry.name, "")
+            # services outside of a stack are also deployed one by one, so their builds can differ
+            digests = {own} if own and not group.stack else group.digests
+            if len(digests) > 1:
+                decision.problems[entry.name] = _several_builds(group)
+            elif digests:
+                decision.builds[entry.name] = Build(min(digests))
+            if answer and entry.name in group.deployed:
+                decision.warnings[entry.name] = _why_it_stays(entry.where, group.tag, own, answer)
+    return decision
+
+
+def _several_builds(group: Group) -> Problem:
+    users = {digest: sorted(name for name, own in group.deployed.items() if own == digest) for digest in sorted(group.digests)}
+    builds = "; ".join(f"{digest} in {list_names(names)}" for digest, names in users.items())
+    reason = f"the tag {group.tag} runs as several builds ({builds}), so it is not clear which one new tasks need"
+    where = f"stack {group.stack}" if group.stack else "services"
+    return Problem(where, reason, f"Write `image: {group.tag}@DIGEST` for each service with this tag")
+
+
+def _why_it_stays(where: str, tag: str, deployed: str, answer: Answer) -> str:
+    """Return the warning for a service that a deploy does not give the newest build of its tag; empty if it has this one."""
+    unknown = f"it is not known whether the tag {tag} has moved"
+    if answer.reply is not Reply.FOUND:
+        return about(where, f"{unknown}, since the request to its registry has failed ({answer.error}).") if deployed else ""
+    if answer.digest == deployed:
+        return ""
+    fix = f"To deploy its newest build, write `image: {tag}@{answer.digest}`."
+    if not deployed:
+        return about(where, f"{unknown}, until its next update stores a digest. {fix}")
+    return about(where, f"the tag {tag} has moved, but the service keeps its build, which runs on local data. {fix} {FOLLOW_ALL}")
+
+
+def tag_of(image: str) -> str:
+    """Return an image without its digest."""
+    return familiar(image.partition("@")[0])
+
+
+def deployed_digest(spec: Document) -> str:
+    """Return the digest with which a service was deployed. It is empty if the spec does not say."""
+    image, _at, digest = image_of(spec).partition("@")
+    return digest or labeled_digest(spec.get("Labels") or {}, image)
+
+
+def with_image(spec: Json, reference: str) -> Json:
+    """Return the spec with this reference of its image, which has a digest."""
+    labels = {name: text for name, text in (spec.get("Labels") or {}).items() if name != DEPLOYED_LABEL}
+    container = {**spec["TaskTemplate"]["ContainerSpec"], "Image": reference}
+    return {**spec, "Labels": labels, "TaskTemplate": {**spec["TaskTemplate"], "ContainerSpec": container}}
+
+
+def with_earlier_build(previous: Document, current: Document) -> Json | None:
+    """Return a previous spec without a digest with that of its build, since a rollback would pull the newest one of the same tag."""
+    digest, tag = deployed_digest(previous), image_of(previous)
+    is_unchanged = "@" not in image_of(current) and deployed_digest(current) in ("", digest)
+    if not digest or "@" in tag or is_unchanged or tag_of(tag) != tag_of(image_of(current)):
+        return None
+    return with_image(dict(previous), f"{tag}@{digest}")
