@@ -29,7 +29,7 @@ from .blocked import Blocked, ClosedPort
 from .guard_service.read_networks import read_unprotected
 from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, named_ports, without
-from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
+from .read_backend import Active, choose, previous_backends, read_active
 from .read_blocked import read_blocked
 from .read_published_ports import DockerRules, loss_message, open_to_all, read_docker_rules, read_losses
 from .read_stale_targets import removal_step
@@ -107,7 +107,6 @@ class FirewallWork(Reconciliation[Observed]):
         if self._name == "firewalld" and uses_nftables(host):
             self._backend = FirewalldOnNftables(host, FirewallContext.of(options).only_limits, FirewallContext.of(options).can_install)
         self._previous = self._previous_backends(self._active)
-        self._file_warnings = nftables_file_warnings(host, self._active) if self._desired.present and options["role"] != "edge" else ()
         self._systemd = host.exists("/run/systemd/system")
         # None leaves the guard as it is
         self._guard: bool | None = options.get("keep_rules") if self._desired.present and self._systemd else False
@@ -183,7 +182,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._closed_ports = list(blocked.unused)
         if not complete.problems:
             has_no_guard = self._options.get("keep_rules") and self._desired.present and not self._systemd and not self._is_encrypted
-            warnings = (*self._file_warnings, *docker.warnings, *blocked.warnings(), *([guard.NO_SYSTEMD_WARNING] if has_no_guard else ()))
+            warnings = (*docker.warnings, *blocked.warnings(), *([guard.NO_SYSTEMD_WARNING] if has_no_guard else ()))
             faults = (*blocked.faults(has_steps=bool(own.steps)), *self._cleartext(found))
             complete = replace(complete, warnings=warnings, faults=faults)
         if self._desired.present or FirewallContext.of(self._options).without_swarm:
