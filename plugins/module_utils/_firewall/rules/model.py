@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ipaddress
 import re
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -295,13 +296,14 @@ def _check_swarm_ports(desired: Desired) -> None:
 def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ...]:
     """Parse the published ports, and sort them by number. Raises InvalidOption."""
     found: dict[tuple[int, str], Published] = {}
+    taken: dict[str, bytearray] = defaultdict(lambda: bytearray(2**16))
     for index, entry in enumerate(entries):
         ports, protocol = port_range(entry["port"]), entry.get("protocol") or "tcp"
         where = at(entry_at("published", index), "port")
         # "80:8080" is the syntax of `publish`, and would close all ports between the two
         if not ports or ":" in str(entry["port"]):
             raise InvalidOption(where, "a port from 1 to 65535, or a range such as 8000-8009", entry["port"])
-        for other in found.values():
+        for other in found.values() if any(taken[protocol][ports.start : ports.stop]) else ():
             shared = range(max(ports.start, other.ports.start), min(ports.stop, other.ports.stop))
             if shared and other.protocol == protocol:
                 raise InvalidOption(where, "each port only once", f"{range_text(shared)}/{protocol}", "List all its sources in one entry")
@@ -312,6 +314,7 @@ def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ..
                 sources[subnet.version].append(str(subnet.network_address) if subnet.num_addresses == 1 else str(subnet))
         ordered = {family: tuple(sorted(set(subnets), key=_subnet_number)) for family, subnets in sources.items()}
         found[ports.start, protocol] = Published(protocol, ports.start, ordered, PEERS in entry["sources"], len(ports))
+        taken[protocol][ports.start : ports.stop] = b"\1" * len(ports)
     return tuple(found[key] for key in sorted(found))
 
 

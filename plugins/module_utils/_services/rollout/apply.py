@@ -448,4 +448,5 @@ class ServicesWork(ManagerWork[Services]):
         return {"ports": {name: show_ports(published) for name, published in ports.items()}}
 
     def _requested(self, state: Services) -> list[Item]:
-        return [item for entry in self.requested.items for item in state.items if item.name == entry.name]
+        by_name = {item.name: item for item in state.items}
+        return [by_name[entry.name] for entry in self.requested.items if entry.name in by_name]

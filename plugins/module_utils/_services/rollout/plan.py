@@ -86,7 +86,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     items = jobs.entries(pins.entries(items, known, exact, removed), by_name)
     requested = replace(requested, items=items, exact=exact)
     present = [item for item in requested.items if item.state == "present"]
-    remaining = {item.name: item for item in found.items if item not in removed}
+    gone = {item.name for item in removed}
+    remaining = {item.name: item for item in found.items if item.name not in gone}
     draft = Draft(remaining, pins, pins.problems, [*interrupted, *pins.warnings], costs=jobs.costs)
     asking = set(requested.defined_by) - requested.consents
     draft.problems += [*mistakes, *unlisted.problems, *check_teams(requested.items, found.items, requested.reach, asking)]
