@@ -48,22 +48,27 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
     unshown: Mapping[str, Any] = {"registries": [_without_password(entry) for entry in registries]}
     if module == "daemon_config":
         unshown = options
+    # a step of a secret names its object, and not its entry. So all entries can be shared
+    shared_text, hides_shared = _text(shared), _hides(shared)
     found = []
     for step in plan.steps:
         own = {name: changed[name] for name in _names(step) if name in changed}
-        objects = {**shared, **own}
         call = [step.call.method, step.call.path, _unsalted(step.call.body)] if isinstance(step.call, Call) else []
-        values = ["meshwork.swarm plan", module, step.item, call, objects]
-        hidden = _hides(objects) or _has_content(call) or bool(options.get("registries")) or _text(hide(unshown)) != _text(unshown)
-        digests = {"digest": _digest(key, [*values, unshown]), "hidden": hidden}
+        objects = _text({**shared, **own}) if own else shared_text
+        values = [*map(_text, ("meshwork.swarm plan", module, step.item, call)), objects, _text(unshown)]
+        hidden = (
+            hides_shared or _hides(own) or _has_content(call) or bool(options.get("registries")) or _text(hide(unshown)) != _text(unshown)
+        )
+        digests = {"digest": _digest(key, values), "hidden": hidden}
         if registries:
             digests["only_credentials"] = isinstance(step.call, NewCredentials) and not step.impact
         found.append(digests)
     return found
 
 
-def _digest(key: bytes, values: Any) -> str:
-    return hmac.new(key, _text(values).encode(), "sha256").hexdigest() if key else ""
+def _digest(key: bytes, values: list[str]) -> str:
+    """Return the digest of a list, whose values are given as JSON."""
+    return hmac.new(key, f"[{', '.join(values)}]".encode(), "sha256").hexdigest() if key else ""
 
 
 def _without_password(registry: Mapping[str, Any]) -> dict[str, Any]:

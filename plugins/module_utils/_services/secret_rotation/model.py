@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from ..._base.core.item import Item
@@ -15,6 +16,7 @@ from ..._base.core.plan import Problem, Step
 from ..secrets.model import (
     Family,
 )
+from ..secrets.use import by_object
 
 UPDATED = "updated"
 ENDED = "ended"
@@ -95,6 +97,10 @@ class Draft:
     names: set[str] = field(default_factory=set)
     entries: set[str] = field(default_factory=set)
     lost: Mapping[str, str] = field(default_factory=dict)
+
+    @cached_property
+    def services_of(self) -> dict[str, list[Mapping[str, Any]]]:
+        return by_object(self.services, self.family.noun)
 
     def named(self, item: Item) -> str:
         return f"{self.family.noun} {item.name}"

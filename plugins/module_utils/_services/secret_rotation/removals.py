@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.item import Item
+from ..._base.core.item import Item, grouped
 from ..._base.core.plan import Problem, Step, Wait
 from ..._base.core.table import dig
 from ..rollout.old_objects import removal
@@ -20,9 +20,9 @@ from ..secrets.model import (
 from ..secrets.use import (
     CAN_ROLL_BACK,
     IN_PROGRESS,
+    by_object,
     previous_users,
     used,
-    used_with_previous,
     users,
 )
 from .model import ENDED, Draft, RequestedContents, services_text
@@ -32,15 +32,16 @@ def remove_all(draft: Draft, item: Item, objects: Sequence[Item], updated_earlie
     """Remove all objects of a name. A problem if a service uses one of them, or can roll back to it."""
     noun = draft.family.noun
     ids = [content.id for content in objects]
-    using = {name for identity in ids for name in users(draft.services, noun, identity)} - updated_earlier
-    returning = {name for identity in ids for name in _can_roll_back_to(draft.services, noun, identity, CAN_ROLL_BACK)} - updated_earlier
+    services = [service for identity in ids for service in draft.services_of.get(identity, ())]
+    using = {name for identity in ids for name in users(services, noun, identity)} - updated_earlier
+    returning = {name for identity in ids for name in _can_roll_back_to(services, noun, identity, CAN_ROLL_BACK)} - updated_earlier
     if using:
         fix = f"remove the {noun} from {'this service' if len(using) == 1 else 'these services'} first"
         draft.problems.append(Problem(item.where, f"the {noun} is in use by {services_text(using)}", fix))
     elif returning:
         reason = f"the update of {services_text(returning)} has not ended and could roll back to this {noun}"
         draft.problems.append(Problem(item.where, reason, "run again after the update"))
-    draft.removals += [_removal(draft, content, draft.services) for content in objects]
+    draft.removals += [_removal(draft, content, draft.services_of.get(content.id, ())) for content in objects]
 
 
 def _completed(service: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -51,11 +52,15 @@ def plan_removals(draft: Draft, services: Sequence[Mapping[str, Any]], requested
     """Plan the removal of old objects after no update can roll back to them. Returns the services as they will be then."""
     noun = draft.family.noun
     awaited: set[str] = set()
-    later = [service for service in services if service["Spec"]["Name"] in draft.updated_later]
-    others = [service for service in services if service["Spec"]["Name"] not in draft.updated_later]
+    services_of = by_object(services, noun)
+    versions = grouped((newest.id, old.id) for old, newest in draft.replaced)
+    moved = {move.name for move in draft.moves}
     for old, newest in draft.replaced:
         if old.id in draft.lost:
             continue
+        own = services_of.get(old.id, [])
+        later = [service for service in own if service["Spec"]["Name"] in draft.updated_later]
+        others = [service for service in own if service["Spec"]["Name"] not in draft.updated_later]
         paused = _can_roll_back_to(others, noun, old.id, set(CAN_ROLL_BACK) - set(IN_PROGRESS))
         if paused:
             reason = (
@@ -65,7 +70,10 @@ def plan_removals(draft: Draft, services: Sequence[Mapping[str, Any]], requested
             draft.kept.append(old)
             continue
         awaited |= set(_can_roll_back_to(others, noun, old.id, IN_PROGRESS))
-        if logical_name(old) not in requested.without_previous and _stays_for_rollback(draft, old, newest, services):
+        using = {name for identity in (*versions[newest.id], newest.id) for name in users(services_of.get(identity, ()), noun, identity)}
+        # only a release removes it, so that an update by another client is no drift
+        stays_for_rollback = own or (using and using.isdisjoint(moved))
+        if stays_for_rollback and logical_name(old) not in requested.without_previous:
             draft.kept.append(old)
             continue
         needed_by = [*users(later, noun, old.id), *_can_roll_back_to(later, noun, old.id, CAN_ROLL_BACK)]
@@ -75,25 +83,12 @@ def plan_removals(draft: Draft, services: Sequence[Mapping[str, Any]], requested
                 impact = f"after the update of {services_text(needed_by)}, which then cannot roll back"
                 draft.removals.append(replace(removal(draft.family, old), call=Wait("the updates have ended"), impact=impact))
             continue
-        draft.removals.append(_removal(draft, old, services))
+        draft.removals.append(_removal(draft, old, own))
     if awaited:
         description = f"wait until the update of {services_text(awaited)} has ended"
         wait = Step("wait", draft.family.plural, description, Wait("the updates have ended"), awaits=f"{ENDED}:{' '.join(sorted(awaited))}")
         draft.removals.insert(0, wait)
     return [_completed(service) if service["Spec"]["Name"] in awaited else service for service in services]
-
-
-def _stays_for_rollback(draft: Draft, old: Item, newest: Item, services: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether an old object stays until a later release. `services` are as they will be."""
-    noun = draft.family.noun
-    if any(old.id in used_with_previous(service, noun) for service in services):
-        return True
-    # only a release removes it, so that an update by another client is no drift
-    using: set[str] = set()
-    for version, successor in draft.replaced:
-        if successor.id == newest.id:
-            using.update(users(services, noun, version.id), users(services, noun, newest.id))
-    return bool(using) and not any(move.name in using for move in draft.moves)
 
 
 def _removal(draft: Draft, content: Item, services: Sequence[Mapping[str, Any]]) -> Step:

@@ -13,6 +13,7 @@ import copy
 from collections.abc import Container, Iterable, Mapping
 from typing import Any
 
+from ..._base.core.item import grouped
 from ..._base.core.table import Json, dig
 
 IN_PROGRESS = ("updating", "rollback_started")
@@ -54,6 +55,11 @@ def with_successors(spec: Mapping[str, Any], noun: str, successors: Mapping[str,
 def used_with_previous(service: Mapping[str, Any], noun: str) -> set[str]:
     """Return the IDs of the objects that a service uses now, or would use after a rollback."""
     return used(service["Spec"], noun) | used(service.get("PreviousSpec") or {}, noun)
+
+
+def by_object(services: Iterable[Mapping[str, Any]], noun: str) -> dict[str, list[Mapping[str, Any]]]:
+    """Return the services that use each object now, or would after a rollback, by its ID."""
+    return grouped((identity, service) for service in services for identity in used_with_previous(service, noun))
 
 
 def previous_users(services: Iterable[Mapping[str, Any]], noun: str, identity: str) -> list[Mapping[str, Any]]:

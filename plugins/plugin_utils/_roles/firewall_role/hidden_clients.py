@@ -59,6 +59,6 @@ def _ports_on_ingress(run: Run, manager: str) -> set[tuple[int, str]]:
     services = [*own.services_list, *own.stack_services] if run.planning else []
     for service in services:
         ports = ports_of([service]).values()
-        modes = {port.mode for port in ports}
-        uses_mesh.update({(port.published, port.protocol): "ingress" in modes for port in ports})
+        in_mesh = any(port.mode == "ingress" for port in ports)
+        uses_mesh.update({(port.published, port.protocol): in_mesh for port in ports})
     return {key for key, uses in uses_mesh.items() if uses}
