@@ -33,6 +33,10 @@ def test_junk_gets_one_message_with_its_line(line):
     assert_messages(problems, ("swarm.yml:2", JUNK[line]))
 
 
+def test_an_image_without_a_reference_stays():
+    assert project("swarm_services: [{name: a, image: a}]", "services_image_references: {a: }").problems == []
+
+
 @pytest.mark.parametrize(
     ("correct", "wrong", "place"),
     [

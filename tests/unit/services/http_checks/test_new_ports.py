@@ -266,6 +266,44 @@ def test_on_failure_returns_from_a_wrong_new_target(swarm, variables):
     assert result["failed"] and swarm.images() == ["web:1"]
 
 
+def run_alone(swarm, node, ports, **options):
+    """Return the result of a user's task with the module, and its seconds."""
+    entry = {"name": "web", "image": "web:1", "check_image": False, "placement": {"constraints": [f"node.hostname=={node}"]}}
+    started = swarm.run_module.clock.now
+    result = swarm.run_module("services", swarm.engine, {"services": [{**entry, "publish": ports, **options}]})
+    return result, swarm.run_module.clock.now - started
+
+
+@pytest.mark.parametrize("mode", ["ingress", "host"])
+@pytest.mark.parametrize("before", [[], [(8002, 8080)], [(8003, 8080)]], ids=["new service", "new target", "new port"])
+@pytest.mark.parametrize(("node", "options"), [("node1", {}), ("node2", {"failure_timeout": 20})])
+def test_each_task_of_the_module_fails_for_a_wrong_target_within_the_failure_timeout(swarm, mode, before, node, options):
+    if before:
+        assert not run_alone(swarm, node, [port(*before[0], mode)])[0]["failed"]
+    for _attempt in range(2):
+        result, seconds = run_alone(swarm, node, [port(8002, 80, mode)], **options)
+        assert result["failed"] and "port 8002 does not answer" in result["msg"] and seconds < 60
+    assert not run_alone(swarm, node, [port(8002, 8080, mode)])[0]["failed"]
+
+
+def test_the_module_gives_a_slow_program_on_another_node_the_whole_timeout(swarm):
+    swarm.listens_at = swarm.run_module.clock.now + 70
+    result, seconds = run_alone(swarm, "node2", [port(8002, 8080, "host")])
+    assert not result["failed"] and seconds >= 70
+
+
+def test_the_module_asks_a_port_in_host_mode_only_on_the_nodes_of_its_tasks(swarm):
+    swarm.sockets = {}
+    swarm.blocked = {node["Status"]["Addr"] for node in swarm.engine.managed().nodes.values() if node["Description"]["Hostname"] == "node2"}
+    assert not run_alone(swarm, "node2", [port(8002, 8080, "host")])[0]["failed"], "a firewall can be meant to drop the test"
+
+
+def test_an_old_dead_port_in_host_mode_does_not_fail_a_later_task_of_the_module(swarm):
+    assert not run_alone(swarm, "node1", [port(8002, 8080, "host")])[0]["failed"]
+    swarm.sockets = {"81/tcp": ["0.0.0.0"]}
+    assert not run_alone(swarm, "node1", [port(8002, 8080, "host"), port(8003, 81, "host")])[0]["failed"]
+
+
 @pytest.mark.parametrize("ports", [[port(8002, 80)], [port(8002, 8080), port(8003, 80)]], ids=["new target", "new port"])
 def test_the_module_alone_fails_for_a_changed_port_with_a_known_cause(swarm, ports):
     entry = {"name": "web", "image": "web:1", "check_image": False, "placement": {"constraints": ["node.hostname==node1"]}}
