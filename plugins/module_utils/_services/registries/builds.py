@@ -111,8 +111,10 @@ def _several_builds(group: Group) -> Problem:
     users = {digest: sorted(name for name, own in group.deployed.items() if own == digest) for digest in sorted(group.digests)}
     builds = "; ".join(f"{digest} in {list_names(names)}" for digest, names in users.items())
     reason = f"the tag {group.tag} runs as several builds ({builds}), so it is not clear which one new tasks need"
-    where = f"stack {group.stack}" if group.stack else "services"
-    return Problem(where, reason, f"Write `image: {group.tag}@DIGEST` for each service with this tag")
+    fix = f"Write `image: {group.tag}@DIGEST` for each service with this tag"
+    if group.stack and not group.follows:
+        fix += ". Or run the playbook stack, which gives them the newest build unless one has local data"
+    return Problem(f"stack {group.stack}" if group.stack else "services", reason, fix)
 
 
 def _why_it_stays(where: str, tag: str, deployed: str, answer: Answer) -> str:
