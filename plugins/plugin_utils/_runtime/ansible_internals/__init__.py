@@ -14,7 +14,16 @@ its documented interface despite their underscore, so other files use them, too.
 from __future__ import annotations
 
 from .changes import UnsupportedAnsible
-from .inventory import hosts_in_limit, inventory_behind, inventory_of, inventory_variables, loader_of, parsed_sources, running_inventory
+from .inventory import (
+    hosts_in_limit,
+    inventory_alone,
+    inventory_behind,
+    inventory_of,
+    inventory_variables,
+    loader_of,
+    parsed_sources,
+    running_inventory,
+)
 from .kept_warnings import revise_warnings, task_warnings, warning_text
 from .module_runs import discard_output, modules_run_by, without_connection_output, without_log
 from .packed_modules import keep_packed_modules
@@ -40,6 +49,7 @@ __all__ = [
     "has_vault_password",
     "host_variables",
     "hosts_in_limit",
+    "inventory_alone",
     "inventory_behind",
     "inventory_of",
     "inventory_variables",

@@ -47,6 +47,18 @@ def inventory_variables(task: Any, host: str) -> Mapping[str, Any]:
     return found
 
 
+@needed_to("tell which variables are from the inventory")
+def inventory_alone(task: Any, host: str) -> Mapping[str, Any]:
+    """Return the variables that the inventory gives a host, also without `-e` and the fact cache, to which set_fact can write."""
+    inventory = inventory_of(task)
+    manager = VariableManager(task.get_loader(), inventory)
+    expect_members(manager, "_extra_vars")
+    manager._extra_vars = {}
+    found = manager.get_vars(host=inventory.get_host(host))
+    facts = found.get("ansible_facts", {})
+    return {name: value for name, value in found.items() if name not in facts or facts[name] != value}
+
+
 @reads_inventory
 def inventory_behind(variables: Mapping[str, Any]) -> Any:
     """Return the InventoryManager behind the variables of a host. None if they come from none."""
@@ -94,6 +106,7 @@ def probe_inventory() -> None:
     hostvars = HostVars(inventory=inventory, variable_manager=manager, loader=loader)
     expect(inventory_behind({"hostvars": hostvars}) is inventory, "hostvars has no inventory")
     expect_members(hostvars, "raw_get")
+    expect_members(manager, "_extra_vars")
     hosts_in_limit(SimpleNamespace(get_variable_manager=lambda: manager))
     loader_of(inventory)
     parsed_sources(inventory)

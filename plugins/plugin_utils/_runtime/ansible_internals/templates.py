@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Evaluates templates and files whose values are partly unknown, for the playbook validate."""
+"""Evaluates templates and files whose values are partly unknown."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Unresolved(NamedTuple):
     """Jinja has stopped at the part before, as at a condition."""
 
 
-@needed_to("validate templates without their hosts")
+@needed_to("evaluate templates without all of their variables")
 def with_replacements(templar: Any, replacement: Callable[[Unresolved], str | None]) -> Callable[[Any], Any]:
     """Return `templar.template` with a `replacement` for each part without a value. For None, the template fails as usual.
 
