@@ -195,7 +195,7 @@ def check_hostnames(cluster: Cluster) -> Iterator[Case]:
                 expected="each node has its own hostname",
                 cause="Docker does not refuse a node with the hostname of another one",
                 impact="placement constraints with node.hostname select several nodes",
-                fix="Run `hostnamectl set-hostname NAME` on this host, then restart Docker",
+                fix="Run `hostnamectl set-hostname NAME` on this host, restart Docker, and run site, so that pins follow the new name",
             )
             yield Case(finding, NODE, frozenset(hosts))
 
