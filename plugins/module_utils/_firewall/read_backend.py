@@ -66,34 +66,35 @@ def read_active(host: Host) -> Active:
     return Active(installed, running, host.has("ufw") and enabled is not None, nftables, ours, at_boot, docker)
 
 
-def nftables_file_warnings(host: Host, active: Active) -> tuple[str, ...]:
-    """Return the warnings about what the enabled nftables.service does when it loads its file."""
-    if "nftables.service" not in active.nftables:
+def nftables_hints(host: Host) -> tuple[str, ...]:
+    """Return the doctor's hints about what the enabled nftables.service does when it loads its file."""
+    if not any(map(host.exists, WANTED_LINKS)):
         return ()
     try:
+        signs = _read_nftables(host)[0]
         path, reload_flushes = _read_nftables_unit(host)
         files = _read_with_includes(host, path)
     except CommandFailed:
         return ()
-    warnings = []
+    hints = []
     if reload_flushes:
-        warnings.append(
+        hints.append(
             "nftables.service: its reload flushes the rules of Docker, so published ports fail until Docker restarts. "
             f"Load your rules with `nft -f {path}`, and make that its only ExecReload with `systemctl edit nftables`."
         )
     flushing = [name for name, text in files.items() if re.search(r"^\s*flush ruleset", text, re.MULTILINE)]
     for name in flushing:
-        warnings.append(
+        hints.append(
             f"{name}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
             "restarts. Replace only your own tables, for example with `add table inet filter; delete table inet filter`."
         )
     rules = "\n".join(files.values())
-    if active.nftables == ("nftables.service",) and re.search(r"hook\s+input.*\b(drop|reject)\b", rules, re.DOTALL):
-        warnings.append(
+    if signs == ("nftables.service",) and re.search(r"hook\s+input.*\b(drop|reject)\b", rules, re.DOTALL):
+        hints.append(
             f"{path}: its input chain is not loaded, so it gets no rule for the other nodes, and can block them after the next "
-            f"boot. Run `nft -f {path}`, and then this run again."
+            f"boot. Run `nft -f {path}`, and then the playbook site."
         )
-    return tuple(warnings)
+    return tuple(hints)
 
 
 def _read_nftables_unit(host: Host) -> tuple[str, bool]:

@@ -138,6 +138,3 @@ def _can_change(run: Run) -> bool:
     gets_docker = run.with_plan and run.selects("engine")
     can_be_used = GWBRIDGE in links and any(name.startswith("veth") for name in links)
     return membership["state"] == "inactive" and bool(membership["engine_version"] or gets_docker) and not can_be_used
-
-
-mtu_warnings = mtu_faults

@@ -35,6 +35,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_ser
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_overlays import Overlay, OverlayWatch
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_backend import nftables_hints
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules import guard
 
 PUBLISHED = [{"port": "8080-8089", "protocol": "tcp", "sources": ["198.51.100.0/24", "peers"]}]
@@ -125,7 +126,7 @@ def test_such_a_host_refuses_the_first_encrypted_network(guarded: Any, options: 
 
 
 @pytest.mark.parametrize(
-    ("text", "warnings"),
+    ("text", "hints"),
     [
         ("#!/usr/sbin/nft -f\n\nflush ruleset\n", 1),
         ("# flush ruleset\n", 0),
@@ -133,11 +134,11 @@ def test_such_a_host_refuses_the_first_encrypted_network(guarded: Any, options: 
         ("table inet filter { chain input { type filter hook input priority 0; } } # drop", 0),
     ],
 )
-def test_a_configuration_that_flushes_or_blocks_later_gets_a_warning(host: Any, options: dict[str, Any], text: str, warnings: int) -> None:
+def test_a_configuration_that_flushes_or_blocks_later_gets_a_hint(host: Any, options: dict[str, Any], text: str, hints: int) -> None:
     host.programs.add("nft")
     host.paths.add("/etc/systemd/system/sysinit.target.wants/nftables.service")
     host.files["/etc/nftables.conf"] = text
-    assert len(planned(host, options).warnings) == warnings
+    assert (len(nftables_hints(host)), planned(host, options).warnings) == (hints, ())
 
 
 def test_the_copy_of_the_program_needs_only_the_standard_library(tmp_path: Path) -> None:

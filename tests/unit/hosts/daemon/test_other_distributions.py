@@ -19,8 +19,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import distribution
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_engine
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_backend
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables import read_peers
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_backend import Active, nftables_file_warnings
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_system import kernel_companions
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.apply import HostWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.calls import ChangeFile
@@ -56,7 +56,7 @@ def test_a_kernel_without_its_modules_has_no_set_of_peers():
         read_peers(SimpleNamespace(read=DEBIAN.get, run=lambda _command: refused), 4)
 
 
-def test_the_warnings_about_nftables_follow_its_unit(tmp_path):
+def test_the_warnings_about_nftables_follow_its_unit(tmp_path, monkeypatch):
     main, included = tmp_path / "nftables.conf", tmp_path / "main.nft"
     main.write_text(f'include "{tmp_path}/*"')
     included.write_text("flush ruleset\ntable inet own { chain in { type filter hook input priority 0; reject; }; }")
@@ -65,7 +65,9 @@ def test_the_warnings_about_nftables_follow_its_unit(tmp_path):
         f'ExecReload={{ path=/sbin/nft ; argv[]=/sbin/nft flush ruleset; include "{main}"; ; ignore_errors=no }}\n'
     )
     host = SimpleNamespace(read=lambda path: Path(path).read_text(), run=lambda _command: Finished(0, unit, ""))
-    reload, flush, not_loaded = nftables_file_warnings(host, Active(nftables=("nftables.service",)))
+    host.exists = lambda path: path.endswith("nftables.service")
+    monkeypatch.setattr(read_backend, "_read_nftables", lambda _host: (("nftables.service",), False, ()))
+    reload, flush, not_loaded = read_backend.nftables_hints(host)
     assert f"`nft -f {main}`" in reload
     assert flush.startswith(f"{included}: `flush ruleset`")
     assert f"`nft -f {main}`" in not_loaded
@@ -85,6 +87,14 @@ def test_the_plan_names_a_kernel_without_the_memory_cgroup(files, warns):
     desired = parse_host(DEFAULTS)
     found = Observed(features={feature.name: None for feature in desired.features}, lacks_memory_cgroup=lacks)
     assert ("cgroup_enable=memory" in str(plan_host(desired, found).warnings)) == warns
+
+
+def test_doctor_names_the_files_whose_reload_closes_the_ports():
+    hosts = recorded()
+    before = find_notes(read_cluster(hosts))
+    hosts["node2"]["settings"].update(nftables_hints=["/etc/nftables.conf: it flushes."], against_forwarding=["/etc/sysctl.conf"])
+    added = [(note.host, note.subject) for note in find_notes(read_cluster(hosts)) if note not in before]
+    assert added == [("node2", "nftables"), ("node2", "/etc/sysctl.conf")]
 
 
 def test_doctor_names_an_engine_that_ignores_memory_limits():

@@ -21,14 +21,14 @@ def server(mtus, role="", engine="29.7.2", tags=("all",), **variables):
     return run_of({"m1": {"live_manager_info": info, **variables}}, planning=True, tags=tags)
 
 
-def warnings(run):
-    return host_plans.explained(run, host_plans.HostPlans(phases={"host": "host"}), {"host": planned([])})["host"]["warnings"]
+def faults(run):
+    return host_plans.explained(run, host_plans.HostPlans(phases={"host": "host"}), {"host": planned([])})["host"]["faults"]
 
 
 @pytest.mark.parametrize("run", [server({}), server({}, engine=""), server(DOCKERS)], ids=["new", "without Docker", "was in a swarm"])
 def test_a_host_gets_the_mtu_of_its_default_route_before_it_joins(run):
     assert configure_gwbridge(run)["mtu"] == 1460
-    assert warnings(run) == []
+    assert faults(run) == []
 
 
 def test_the_subnet_of_the_inventory_stays():
@@ -39,6 +39,7 @@ def test_the_subnet_of_the_inventory_stays():
 
 def test_the_mtu_of_the_inventory_stays():
     assert configure_gwbridge(server({}, swarm_gwbridge={"mtu": 1500}))["mtu"] == 1500
+    assert faults(server(DOCKERS, "manager", swarm_gwbridge={"mtu": 1500})) == []
 
 
 @pytest.mark.parametrize(
@@ -48,7 +49,7 @@ def test_the_mtu_of_the_inventory_stays():
 )
 def test_nothing_to_do(run):
     assert configure_gwbridge(run) is None
-    assert warnings(run) == []
+    assert faults(run) == []
 
 
 @pytest.mark.parametrize(
@@ -56,11 +57,11 @@ def test_nothing_to_do(run):
     [server(DOCKERS, "manager"), server(DOCKERS, "manager", host_gwbridge_replace="drained"), server({**DOCKERS, "veth1": 1500})],
     ids=["a member", "also if the role may drain it", "containers can be connected"],
 )
-def test_a_bridge_in_use_gets_a_warning_and_no_step(run):
+def test_a_bridge_in_use_gets_a_fault_and_no_step(run):
     assert configure_gwbridge(run) is None
-    (warning,) = warnings(run)
-    assert "docker_gwbridge has an MTU of 1500, but the default route has only 1460" in warning
-    assert "Set `mtu: 1460` in `swarm_gwbridge`" in warning
+    (fault,) = faults(run)
+    assert "docker_gwbridge has an MTU of 1500, but the default route has only 1460" in fault
+    assert "Set `mtu: 1460` in `swarm_gwbridge`" in fault
 
 
 @pytest.mark.parametrize(("role", "others"), [("manager", {}), ("", {"veth1": 1500})])
@@ -68,4 +69,4 @@ def test_that_is_also_true_if_its_interface_has_another_name(role, others):
     run = server({"br-0123456789ab": 1500, **others}, role)
     run.info["addresses"]["networks"] = [{"name": "docker_gwbridge", "interface": "br-0123456789ab", "subnets": []}]
     assert configure_gwbridge(run) is None
-    assert "docker_gwbridge has an MTU of 1500" in warnings(run)[0]
+    assert "docker_gwbridge has an MTU of 1500" in faults(run)[0]
