@@ -47,6 +47,15 @@ def test_missed_goals_are_shown_with_their_values() -> None:
     ]
 
 
+def test_an_input_misses_its_goal_if_it_grows_faster_than_its_size() -> None:
+    rows = [("port range", 10000, 6, 1), ("all kinds", 100, 2, 1), ("all kinds", 300, 6, 9)]
+    inputs = [{"input": name, "size": size, "validate": own, "first plan": plan, "converged plan": None} for name, size, own, plan in rows]
+    assert missed({**results({1: 2.5}, 6, 150), "inputs": inputs}) == [
+        "CPU seconds of validate: port range, 10000: 6.00",
+        "all kinds, first plan: cost of an entry with 300 against 100: 3.00",
+    ]
+
+
 @pytest.mark.slow
 def test_the_real_playbook_finds_the_replayed_hosts_converged() -> None:
     """The program fails if the plan has a change or a problem."""
@@ -67,6 +76,7 @@ def commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
             found.append(" ".join(phase.command))
             phase.seconds = 2.0
             logs = {"pairs": [{"job": "site", "ratio": "1.00"}], "waits": "port 8081 on node3"}
+            logs["inputs"] = [{"input": "aliases", "size": 10, "validate": 2, "first plan": None, "converged plan": None}]
             replayed = {"hosts": 5, "site": 2, "two pings": 1, "MiB": 90}
             phase.log.write_text(json.dumps(logs.get(phase.log.stem.partition("-")[0], replayed)))
 

@@ -42,8 +42,6 @@ class Change:
     databases_in: Mapping[str, Sequence[Files]] = field(default_factory=dict)
     """The services whose tasks run at that time or are still stopping, by each source in which they can have a database."""
     is_recreated: bool = False
-    others: Sequence[Document] = ()
-    """Further specs of such services."""
     changes_nodes: bool = False
     """Whether the step changes the labels or roles of nodes, and not the service."""
     images: Mapping[str, Document] = field(default_factory=dict)
@@ -68,11 +66,8 @@ class Change:
 
     def others_on(self, data: LocalData) -> list[Files]:
         """Return the other services that can have a database in the source of a mount."""
-        others = [Files(spec, self.images.get(image_of(spec), {})) for spec in self.others]
-        found = [other for other in others if any(mount.source == data.source for mount in other.databases)]
-        found += self.databases_in.get(data.source, ())
         # the old tasks of a recreated service stop while its new ones start
-        return [other for other in found if self.others or self.is_recreated or other.spec["Name"] != self.after["Name"]]
+        return [other for other in self.databases_in.get(data.source, ()) if self.is_recreated or other.spec["Name"] != self.after["Name"]]
 
     def databases(self, files: Files) -> list[LocalData]:
         """Return the mounts with a database of this service. A sidecar only mounts that of another one."""
