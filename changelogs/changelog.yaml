@@ -64,7 +64,8 @@ releases:
           one that only reads its volume. To keep the failover of a cache, add the
           service label ``meshwork.swarm.disposable: VOLUME``. For a share that only
           the workers mount, add ``meshwork.swarm.shared: PATH``. ``pinned: false``
-          also opts out, and removes the pin of a database, too.'
+          also opts out. It is refused for a database that has its automatic pin.
+          Delete the line, or add the service label ``meshwork.swarm.abandon: HOSTNAME``.'
         - 'Data: A step that gives a mount a second writer is refused for any program.
           That is an update with ``start-first``, or a change from one replica to
           more. If the program allows it, add the service label ``meshwork.swarm.concurrent:
@@ -91,6 +92,12 @@ releases:
           are snapshots. ``stack``, ``service`` and the roles refuse this first start,
           also with ``true``. Run ``site``, or set ``restore_on_create: false``. Also
           set this if a service of the same new swarm is the server of the repository.'
+        - 'Data: More replicas for a service with the default pin are refused until
+          it has ``pinned: true`` or the label ``meshwork.swarm.shared``. Several
+          replicas with local data on different nodes become one only with ``meshwork.swarm.keep:
+          HOSTNAME``, ``shared``, ``disposable`` or ``pinned: false``. If such a service
+          was stopped without a pin, and no task shows its node, start it with the
+          constraint ``node.hostname == HOSTNAME`` for one run.'
         - 'Data: The playbook and the role ``backup`` encrypt the archive with the
           vault password of the run. Without one and without autolock, they refuse
           before the drain. Give scheduled runs ``--vault-password-file``, and ``restore``
@@ -175,14 +182,18 @@ releases:
           an open port. If both existed before, the run fails at its end. Correct
           ``port`` in ``swarm_published``, or accept the open port with ``{port: 8080,
           sources: [0.0.0.0/0, "::/0"]}``.'
+        - 'Firewall and networks: The guard also restores Docker''s rules after a
+          flush of only the table ``raw``. If your script deletes them to reach containers
+          directly, set ``allow-direct-routing`` in ``engine_daemon``.'
         - 'Firewall and networks: The role ``cluster`` refuses to join a host on which
           it cannot set the limits of the published ports. Call the role ``firewall``
           before it.'
         - 'Firewall and networks: With ``swarm_published``, ``rollback`` refuses to
           open a port that the inventory has deleted, since its limit can be gone.
           Put the port back, or add ``--skip-tags firewall``.'
-        - 'Firewall and networks: ``restore`` fails at its end if the archive has
-          opened a port that the inventory has retired. Run ``site``.'
+        - 'Firewall and networks: ``restore`` sets the limits of the archive''s ports
+          first, and closes a port that the inventory has retired. It fails at its
+          end for a host that cannot get them. Run ``site``.'
         - 'Firewall and networks: ``site`` and the role ``cluster`` refuse a join
           if the firewall of the new host blocks 7946/tcp, or drops ESP that an encrypted
           network needs. Open the firewall before the join, or set ``preflight_ignore:
@@ -229,6 +240,10 @@ releases:
           not mounted, a changed ``data-root`` that would lose the swarm at the next
           start, a blocked kernel module, and rules that break the firewall backend
           nftables. Each message names its fix.'
+        - 'Hosts: ``site`` fails at its end if ``docker_gwbridge`` has a larger MTU
+          than the default route of its node. Set the smaller ``mtu`` in ``swarm_gwbridge``,
+          and run with ``-e host_gwbridge_replace=drained``. To keep the bridge, write
+          ``mtu: 1500``.'
         - 'Own plays: A call of the role ``services`` or ``networks`` with its own
           entries takes from the other lists of the inventory only what these entries
           use. So a play with one service leaves the other secrets and configs alone.
@@ -273,6 +288,9 @@ releases:
           [NAME]``.'
         - 'Plans: A plan that a version 1.x has saved can count as stale in ``site_approved_plan``.
           Write and review a new plan with this version.'
+        - 'Plans: With ``exclusive``, a run fails if an object without an entry stays
+          because Ansible may have skipped a file of the inventory. Correct the file,
+          or name it in ``inventory_ignore_patterns``.'
         - 'Services: A run fails at its end if one of its services has routes for
           Traefik, but no network in common with it. Add the network. If a standalone
           Traefik serves it, add the label ``meshwork.swarm.accept: traefik``.'
@@ -382,9 +400,13 @@ releases:
           network without ``ip_range`` if each container has its own fixed address.'
         - 'Firewall and networks: The limit of a port that a service leaves stays
           if the deploy fails or rolls back.'
+        - 'Firewall and networks: The retry of a deploy fails until each running node
+          has a changed limit.'
         - 'Hosts: A host whose node was removed by force has one problem in the plan,
           and several groups in ``swarm_managers_group`` get the advice to use a parent
           group.'
+        - 'Hosts: A timer closes Docker''s diagnostic server if the call of the gossip
+          is killed.'
         - 'Hosts: An empty ``auth`` in Docker''s ``config.json`` gives a message with
           the name of this file, and a pull also fails for an error that the Engine
           reports only in ``errorDetail``.'
@@ -440,12 +462,17 @@ releases:
           define the whole container.'
         - 'Entries: The step for a new service shows its mounts, secrets, configs,
           constraints and endpoint mode.'
+        - 'Hosts: ``doctor`` has the hints about the files of nftables and sysctl
+          that ``site`` printed as warnings. ``site`` leaves nearly full networks
+          to ``report``, and disks and duplicate names to ``preflight`` and ``doctor``.'
         - 'Own plays: Each role prints the steps that it applies, with their impact.'
         - 'Own plays: The variable ``swarm_exclusive`` is the default of ``services_exclusive``,
           ``networks_exclusive`` and ``attachments_exclusive``.'
         - 'Plans: A correct inventory prints no warning. What a change costs is the
           impact of its step, and keys of Compose files that a swarm does not need,
           such as ``build``, pass in silence.'
+        - 'Plans: A module without a change does not import the Docker SDK, and the
+          time of ``validate`` and of a plan grows only with the number of entries.'
       release_summary: Exit code 0 means that the swarm is what the inventory says,
         and works. A run refuses or fails where version 1.x printed a warning. docs/upgrading.md
         is the way from any 1.x to this version. The notes of all versions 1.x are
