@@ -328,10 +328,19 @@ releases:
           A restart, a reboot, or an update of another option no longer starts a newer
           build of the tag. To follow tags in ``site`` and in the roles, write ``swarm_images:
           {digests: true}``. If workers cannot reach the registry and you load their
-          images, write ``check_image: false`` in the entry.'
+          images, write ``check_image: false`` in the entry. A service of 1.x gets
+          the digest of its last deploy with its next release. Until then, a restart
+          still pulls its tag.'
         - 'Services: The playbooks ``stack`` and ``service`` deploy a tag that has
           moved to another build, except for a service with local data. To keep a
           build, write ``image: NAME:TAG@sha256:...``.'
+        - 'Services: The services of a stack that share a tag get one build, also
+          a new one. If they already run several builds, a run that would keep these
+          refuses their release. Outside of a stack, this stops only a service that
+          has no build of the tag yet. Write ``image: NAME:TAG@sha256:...`` for each.'
+        - 'Services: With ``check_image: false``, a run removes a digest that the
+          entry does not have. It refuses to replace tasks only for a digest of the
+          docker CLI. To keep this build, write ``image: NAME:TAG@sha256:...``.'
         - 'Stacks and values: A deploy is refused if a variable that a Compose file
           passes through, as in ``environment: [DB_PASSWORD]``, would lose its value.
           Set the variable, add it to ``keep_env``, or write ``env: {DB_PASSWORD:
