@@ -6,7 +6,8 @@
 For each number of networks and services in ``BENCH_SIZES`` (1,5,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
 (bench), and then runs again without anything to do: the whole job, and only the networks and services. The playbook ``stack`` is compared
 with ``docker stack deploy``. ``BENCH_PARTS`` selects some of large (15 nodes and 200 services), sizes, deploys, roles, waits, output,
-pairs and controller. With ``BENCH_EXISTING_LAB=1``, the part roles uses a running lab of three nodes, of which only node1 can be a manager.
+pairs, inputs and controller. With ``BENCH_EXISTING_LAB=1``, the part roles uses a running lab of three nodes, of which only node1 can
+be a manager.
 Prints tables, and updates the measured parts in .build/bench/results.json.
 """
 
@@ -40,7 +41,7 @@ LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
 SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,5,20").split(","))
-ALL_PARTS = ("large", "sizes", "deploys", "roles", "waits", "output", "pairs", "controller")
+ALL_PARTS = ("large", "sizes", "deploys", "roles", "waits", "output", "pairs", "inputs", "controller")
 PARTS = (os.environ.get("BENCH_PARTS") or ",".join(ALL_PARTS)).split(",")
 EXISTING_LAB = os.environ.get("BENCH_EXISTING_LAB") == "1"
 BYTECODE = "/usr/lib/python3/dist-packages/meshlab_bytecode.pth"
@@ -73,6 +74,10 @@ DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
 PREVIOUS_RELEASE = "1675cccd"
+INPUT_SECONDS = dict.fromkeys(("port range", "port range in Compose", "aliases", "nesting"), 5.0)
+"""The CPU seconds of `validate` for these large inputs."""
+INPUT_GROWTH = 1.5
+"""How much more an entry can cost in the larger size of an input."""
 OUTPUT_LIMITS = {"tasks": 35, "lines": 150, "skipping lines": 10}
 
 
@@ -344,6 +349,27 @@ def count_output(output: str) -> dict[str, int]:
     return {"tasks": tasks, "lines": len(lines), "skipping lines": skipping}
 
 
+def measure_inputs() -> list[Json]:
+    """The CPU seconds of `validate` and of the plan for large inventories. The program needs the packages of the tests."""
+    phase = Phase("large inputs", [sys.executable, "tests/bench/large_inputs.py"], LOGS / "inputs.log")
+    perform(phase)
+    rows: list[Json] = json.loads(phase.log.read_text())
+    return rows
+
+
+def input_goals(rows: Sequence[Json]) -> Iterator[tuple[str, float, float]]:
+    """The goals of the part inputs. The second row of an input has its larger size."""
+    first: dict[str, Json] = {}
+    for row in rows:
+        name, small = row["input"], first.setdefault(row["input"], row)
+        if name in INPUT_SECONDS:
+            yield f"CPU seconds of validate: {name}, {row['size']}", row["validate"], INPUT_SECONDS[name]
+        for kind in ("validate", "first plan", "converged plan"):
+            if row is not small and row[kind]:
+                growth = (row[kind] / row["size"]) / (small[kind] / small["size"])
+                yield f"{name}, {kind}: cost of an entry with {row['size']} against {small['size']}", growth, INPUT_GROWTH
+
+
 def measure_controller(hosts: int) -> Json:
     """The CPU seconds and the memory of the controller, with replayed hosts."""
     command = [f"{PEER}/bin/python", "tests/bench/controller.py", str(hosts)]
@@ -400,6 +426,7 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
     if results["deploys"]:
         longer = results["deploys"]["stack.yml"] - results["deploys"]["docker"]
         found.append(("seconds that a new image takes more than with the docker CLI", longer, DEPLOY_SECONDS))
+    found += input_goals(results.get("inputs", []))
     found += [(f"{name} in the first run of the demo", count, OUTPUT_LIMITS[name]) for name, count in results["output"].items()]
     return [
         {"figure": figure, "measured": f"{measured:.2f}", "limit": f"{limit:g}", "reached": measured <= limit}
@@ -419,6 +446,7 @@ def print_report(results: Mapping[str, Any]) -> None:
         ("Against the previous release, in pairs", results.get("pairs", [])),
         ("Diagnosis of the healthy swarm", list(results["diagnoses"].values())),
         ("CPU seconds of the controller in a converged run, with replayed hosts", results["controller"]),
+        ("CPU seconds for large inputs", results.get("inputs", [])),
         ("Goals", goals(results)),
     ):
         if not any(rows):
@@ -464,6 +492,8 @@ def measure_parts(results: Json) -> None:
         perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
     if "pairs" in PARTS:
         results["pairs"] = measure_pairs()
+    if "inputs" in PARTS:
+        results["inputs"] = measure_inputs()
     if "controller" in PARTS:
         results["controller"] = [measure_controller(hosts) for hosts in REPLAYED]
 

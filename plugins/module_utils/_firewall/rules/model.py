@@ -11,9 +11,10 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any, NamedTuple
 
-from ..._base.core.errors import InvalidOption, at, entry_at
+from ..._base.core.errors import InvalidOption, OptionErrors, at, entry_at
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
 
 FAMILIES = (4, 6)
@@ -294,28 +295,35 @@ def _check_swarm_ports(desired: Desired) -> None:
 
 
 def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ...]:
-    """Parse the published ports, and sort them by number. Raises InvalidOption."""
-    found: dict[tuple[int, str], Published] = {}
+    """Parse the published ports, and sort them by number. Raises SwarmError for all entries that are not valid."""
+    found: list[Published] = []
     taken: dict[str, bytearray] = defaultdict(lambda: bytearray(2**16))
+    errors = OptionErrors()
     for index, entry in enumerate(entries):
-        ports, protocol = port_range(entry["port"]), entry.get("protocol") or "tcp"
-        where = at(entry_at("published", index), "port")
-        # "80:8080" is the syntax of `publish`, and would close all ports between the two
-        if not ports or ":" in str(entry["port"]):
-            raise InvalidOption(where, "a port from 1 to 65535, or a range such as 8000-8009", entry["port"])
-        for other in found.values() if any(taken[protocol][ports.start : ports.stop]) else ():
-            shared = range(max(ports.start, other.ports.start), min(ports.stop, other.ports.stop))
-            if shared and other.protocol == protocol:
-                raise InvalidOption(where, "each port only once", f"{range_text(shared)}/{protocol}", "List all its sources in one entry")
-        sources: dict[int, list[str]] = {family: [] for family in FAMILIES}
-        for number, source in enumerate(entry["sources"]):
-            if source != PEERS:
-                subnet = _subnet(at(entry_at("published", index), f"sources[{number}]"), source)
-                sources[subnet.version].append(str(subnet.network_address) if subnet.num_addresses == 1 else str(subnet))
-        ordered = {family: tuple(sorted(set(subnets), key=_subnet_number)) for family, subnets in sources.items()}
-        found[ports.start, protocol] = Published(protocol, ports.start, ordered, PEERS in entry["sources"], len(ports))
-        taken[protocol][ports.start : ports.stop] = b"\1" * len(ports)
-    return tuple(found[key] for key in sorted(found))
+        with errors.collect():
+            limit = _parse_limit(entry_at("published", index), entry)
+            ports, protocol = limit.ports, limit.protocol
+            if shared := re.compile(b"\1+").search(taken[protocol], ports.start, ports.stop):
+                where, subject = at(entry_at("published", index), "port"), f"{range_text(range(*shared.span()))}/{protocol}"
+                raise InvalidOption(where, "each port only once", subject, "List all its sources in one entry")
+            taken[protocol][ports.start : ports.stop] = b"\1" * len(ports)
+            found.append(limit)
+    errors.check()
+    return tuple(sorted(found, key=lambda limit: (limit.port, limit.protocol)))
+
+
+def _parse_limit(where: str, entry: Mapping[str, Any]) -> Published:
+    ports = port_range(entry["port"])
+    # "80:8080" is the syntax of `publish`, and would close all ports between the two
+    if not ports or ":" in str(entry["port"]):
+        raise InvalidOption(at(where, "port"), "a port from 1 to 65535, or a range such as 8000-8009", entry["port"])
+    sources: dict[int, list[str]] = {family: [] for family in FAMILIES}
+    for number, source in enumerate(entry["sources"]):
+        if source != PEERS:
+            subnet = _subnet(at(where, f"sources[{number}]"), source)
+            sources[subnet.version].append(str(subnet.network_address) if subnet.num_addresses == 1 else str(subnet))
+    ordered = {family: tuple(sorted(set(subnets), key=_subnet_number)) for family, subnets in sources.items()}
+    return Published(entry.get("protocol") or "tcp", ports.start, ordered, PEERS in entry["sources"], len(ports))
 
 
 def _subnet(item: str, source: str) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
@@ -359,6 +367,7 @@ def is_address(text: str) -> bool:
     return _number(text)[0] >= 0
 
 
+@lru_cache(maxsize=4096)
 def _number(text: str) -> tuple[int, str]:
     try:
         return int(ipaddress.ip_address(text)), text
