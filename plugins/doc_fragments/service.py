@@ -40,7 +40,8 @@ options:
           - Whether the entry defines the whole service. Options that are not set then get their defaults on an existing service, too. Only
             the number of replicas and the pin stay.
           - In the task of a module, the default is V(false). In the inventory and in the roles, an entry with O(services[].image) and
-            without O(services[].stack) is exact, but it needs V(true) to remove settings from a service that it has not defined before.
+            without O(services[].stack) is exact. It needs V(true) to remove settings, unless it is the entry of the inventory and has
+            defined the service before.
         type: bool
       recreate:
         description:
