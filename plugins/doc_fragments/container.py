@@ -342,7 +342,7 @@ options:
         description:
           - Whether the entry, which needs an image, defines the whole container. Options that are not set then get their defaults.
           - In the task of a module, the default is V(false). In the inventory and in the role, an entry with O(containers[].image) is
-            exact, but it needs V(true) to remove settings from a container that it has not created.
+            exact. It needs V(true) to remove settings, unless it is the entry of the inventory and has created the container.
         type: bool
         version_added: 2.0.0
       _defined_by:

@@ -80,9 +80,17 @@ options:
       prune:
         description:
           - V(true) removes all services, networks, secrets and configs of the stack that are not in the files. V(false) keeps them.
-          - Without the option, the module removes only services. It fails before the first change if such a service has local data, if
-            only a profile leaves it out, or if the module has never seen it in the files.
+          - Without the option, the module fails before the first change if it would remove a service. Only the entry of the inventory
+            removes one unasked, if its files have had the service, it has no local data, and not only a profile leaves it out.
         type: bool
+      prune_settings:
+        description:
+          - V(true) removes the settings of a service that are not in the files, such as a port. O(stacks[].prune=true) includes this.
+          - Otherwise, the module fails before the first change if it would remove one. Only the entry of the inventory removes them
+            unasked, after it has taken over the service.
+        type: bool
+        default: false
+        version_added: 2.0.0
       ignore:
         description:
           - What the module may deploy as it is, although Docker ignores it or reads it as something else. Each refusal names its entry.

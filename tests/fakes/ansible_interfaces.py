@@ -11,6 +11,7 @@ PROBED = {
         "vars.hostvars:HostVars._inventory",
         "vars.hostvars:HostVars.raw_get",
         "vars.manager:VariableManager._inventory",
+        "vars.manager:VariableManager._extra_vars",
         "inventory.manager:InventoryManager._inventory",
         "inventory.manager:InventoryManager._loader",
         "inventory.data:InventoryData.processed_sources",

@@ -56,7 +56,8 @@ class App:
         """Read the last deploy and the files, as before the plan. `given` are the variables that the run sets."""
         self._file.write_text(yaml.safe_dump(self.compose))
         last = last_deploy_of("app", read_releases(self.engine, details=False), list(given))
-        return load_stacks({"stacks": [{**self.entry, "env": {**self.env, **given}, LAST_DEPLOY: last}], **OPTIONS})
+        entry = {**self.entry, "env": {**self.env, **given}, LAST_DEPLOY: last}
+        return load_stacks({"stacks": [entry], "_inventory_stacks": ["app"], **OPTIONS})
 
     def apply(self, request: StackRequest) -> Json:
         plans = plan_modules(request.entries) if not request.problems else {}

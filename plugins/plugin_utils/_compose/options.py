@@ -26,6 +26,7 @@ def stack_options() -> dict[str, Any]:
         "keep_env": {"type": "list", "elements": "str"},
         "profiles": {"type": "list", "elements": "str", "default": []},
         "prune": {"type": "bool"},
+        "prune_settings": {"type": "bool", "default": False},
         "ignore": {"type": "list", "elements": "str", "default": []},
         "team": {"type": "str"},
         "on_failure": {"type": "str", "choices": POLICIES, "default": "fail"},

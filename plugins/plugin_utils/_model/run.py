@@ -89,14 +89,19 @@ class OwnPlay:
     limit: Collection[str] | None = None
     runs_role: Callable[[str], bool] = lambda _host: True
     """Returns whether the conditions of the role are true for a host of another batch."""
-    inventory_of: Callable[[str], Mapping[str, Any]] = lambda _host: {}
-    """Returns the variables of a host without those of plays and tasks."""
-    name: Callable[[], str] = lambda: "play"
-    """Returns the names of the play, and of the user's roles and tasks that lead to the call."""
 
     def allows(self, host: str) -> bool:
         """Return whether the run may change a host."""
         return self.limit is None or host in self.limit
+
+
+@dataclass(frozen=True)
+class Inventory:
+    """The inventory without plays, roles, tasks and `-e`."""
+
+    variables_of: Callable[[str], Mapping[str, Any]]
+    template_with: Callable[[Mapping[str, Any]], Callable[[Any], Any]]
+    """Returns what evaluates templates with these variables. It puts a placeholder where one is missing."""
 
 
 @dataclass(frozen=True)
@@ -127,6 +132,8 @@ class Run:
     own_play: OwnPlay | None = None
     has_own_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line also has plays of the user."""
+    inventory: Inventory | None = None
+    """None if all variables are those of the inventory."""
 
     @property
     def own(self) -> Variables:

@@ -20,7 +20,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.spec.image_names import with_references
 from ...module_utils._services.spec.model import JOBS
-from ...module_utils._services.spec.takeover import STACK
+from ...module_utils._services.spec.takeover import OTHER_STACK, STACK
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized
 from .._compose.load import load_project
@@ -79,7 +79,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
         try:
             entry = _validated({name: value for name, value in given.items() if name != LAST_DEPLOY})
             entry[LAST_DEPLOY] = given.get(LAST_DEPLOY)
-            entry[DEFINER] = _definer(entry, ServicesContext.of(options).definer)
+            entry[DEFINER] = STACK if entry["name"] in ServicesContext.of(options).inventory_stacks else OTHER_STACK
             stack = _load(entry, options.get("image_references") or {}, tally, sources)
         except SwarmError as error:
             problems += [*messages_of(error), *tally.unset]
@@ -93,12 +93,6 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
     entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
     with_common = tuple(_with_common_options(_with_unasked(entry, unasked), options) for entry in entries)
     return StackRequest(tuple(stacks), with_common, tuple(problems))
-
-
-def _definer(entry: Mapping[str, Any], call: str) -> str:
-    """Name the definition of a stack. Another first file, or another play, can have only a part of it."""
-    first = os.path.basename(next(iter(entry.get("files") or ()), ""))
-    return " / ".join(filter(None, (f"{STACK} {first}", call)))
 
 
 def _with_unasked(entry: Json, unasked: Mapping[str, Json]) -> Json:
@@ -183,8 +177,8 @@ def _load_files(
     references = {normalized(image): reference for image, reference in image_references.items()}
     references.update(image_references)
     shared = {"team": entry["team"]} if entry.get("team") else {}
-    # `prune: true` consents to each removal, so such a stack need not remember what its files have had
-    if not entry.get("prune"):
+    # these consent to the removal of each setting, so such a stack need not remember what its files have had
+    if not (entry.get("prune") or entry["prune_settings"]):
         shared["_defined_by"] = entry[DEFINER]
     stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
     if not entry["keep_previous"]:

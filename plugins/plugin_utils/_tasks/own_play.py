@@ -24,7 +24,7 @@ from .._plan.phases import PHASES
 from .._results.common import LIVE_MANAGER_HOSTS
 from .._roles.exclusive import ROLES, exclusive_problems, prune_follows
 from .._roles.prune_role.calls import record_role
-from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, inventory_variables, role_of
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
 from .._runtime.output import in_our_playbook, our_roles
 from .loaded_limits import loaded_limit_problems
 from .unknown_names import name_problems
@@ -60,19 +60,7 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     # a role behaves the same if the role prune calls it
     role = next((role for role in reversed(roles) if role not in (PRUNE, "live_manager")), roles[-1]) if PRUNE in roles else roles[-1]
     hosts, skipping = variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables))
-    inventory_of, name = cache(partial(inventory_variables, task)), partial(_name_of_call, task, variables)
-    return OwnPlay(role, hosts, skipping, limit, runs_role, inventory_of, name)
-
-
-def _name_of_call(task: Any, variables: Mapping[str, Any]) -> str:
-    """Name a call so that the next run of the same playbook finds the same name, and other calls rarely do."""
-    names = [role for role in variables.get("ansible_parent_role_names", ()) if not role.startswith(COLLECTION)]
-    include = task.get_first_parent_include()
-    while include is not None:
-        if not role_of(include).startswith(COLLECTION):
-            names.append(include.name)
-        include = include.get_first_parent_include()
-    return " / ".join(filter(None, [f"play {variables.get('ansible_play_name', '')}", *reversed(names)]))
+    return OwnPlay(role, hosts, skipping, limit, runs_role)
 
 
 def play_warnings(run: Run, declared: ModuleTask[Any]) -> list[str]:

@@ -17,8 +17,9 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._inventory.module_options import long_forms
+from .._inventory.templates import UNKNOWN
 from .._model.call_variables import with_own_entries, with_those_of_play
-from .._model.run import SWARM_ROLES, Run
+from .._model.run import SWARM_ROLES, Inventory, Run
 from .._model.site import Site
 from .._model.tasks import ModuleTask
 from .._model.variables import Variables, role_variables
@@ -30,7 +31,16 @@ from .._roles.prune_role.calls import record_module
 from .._roles.services_role.jobs import missing_timers
 from .._roles.stacks_role.last_deploy import with_last_deploy
 from .._roles.stacks_role.selection import limited
-from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, revise_warnings, warning_text, without_origin
+from .._runtime.ansible_internals import (
+    COLLECTION,
+    call_of,
+    host_variables,
+    inventory_alone,
+    revise_warnings,
+    warning_text,
+    with_replacements,
+    without_origin,
+)
 from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
@@ -106,6 +116,9 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
             templars[host] = action._templar.copy_with_new_env(available_variables=raw)
         return templars[host]
 
+    def template_with(raw: Mapping[str, Any]) -> Callable[[Any], Any]:
+        return with_replacements(action._templar.copy_with_new_env(available_variables=raw), lambda _part: UNKNOWN)
+
     play_tags = action._task.get_play().tags
     run = Run(
         site=Site(variables["groups"], variables_of, caller),
@@ -121,6 +134,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         caller=caller,
         own_play=play,
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
+        inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),
     )
     return with_only_own_entries(action._task, limited(with_last_deploy(run)))
 

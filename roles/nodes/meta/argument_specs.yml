@@ -25,7 +25,7 @@ argument_specs:
         default: ""
       nodes_labels:
         aliases: [swarm_labels]
-        description: The labels of the node. By default C(swarm_labels), where a label goes with its line. Under this name, your own play removes none.
+        description: The labels of the node. By default C(swarm_labels). A label goes with its line in the inventory. Those of a play or C(-e) stay.
         type: dict
         default: {}
       nodes_merge_labels:

@@ -65,7 +65,8 @@ class RoundTrip:
 
     def plan(self, engine: RecordedEngine) -> list[str]:
         """The steps with their impact, the problems and the warnings. The record of the takeover changes no object."""
-        stacks = load_stacks({"stacks": self.variables["swarm_stacks"]})
+        listed = self.variables["swarm_stacks"]
+        stacks = load_stacks({"stacks": listed, "_inventory_stacks": [stack["name"] for stack in listed]})
         entries = [{"name": str(n), "module": module, "options": options} for n, (module, options) in enumerate(self._entries(engine))]
         with patch.object(client, "Engine", lambda _host, _timeout: engine):
             plans = plan_modules([*entries, *stacks.entries]).values()

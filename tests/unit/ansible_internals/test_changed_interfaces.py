@@ -97,7 +97,7 @@ def test_no_task_runs_if_a_method_works_differently(monkeypatch, owner, name, me
 def test_only_validate_needs_the_markers_of_templates(monkeypatch, name):
     with_replacements(Templar(), str)
     take_away(monkeypatch, name)
-    with pytest.raises(UnsupportedAnsible, match="cannot validate templates"):
+    with pytest.raises(UnsupportedAnsible, match="cannot evaluate templates"):
         with_replacements(Templar(), str)
     assert run_task(CHANGED) == CHANGED
 

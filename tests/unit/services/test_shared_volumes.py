@@ -36,7 +36,8 @@ class Stacks(Swarm):
         return {"name": name, "files": [str(path)], "pinned": list(services)}
 
     def apply(self, *stacks: dict[str, Any]) -> str:
-        request = load_stacks({"stacks": stacks, "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 30})
+        names = [stack["name"] for stack in stacks]
+        request = load_stacks({"stacks": stacks, "_inventory_stacks": names, "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 30})
         assert request.problems == ()
         plans = plan_modules(request.entries)
         plan = plans["stack_services"]

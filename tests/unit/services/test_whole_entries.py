@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import O
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
 from fakes.container_host import Host
-from fakes.site import run_of
+from fakes.site import inventory_with, run_of
 
 WEB = {"name": "web", "image": "shop:1"}
 FULL = {**WEB, "publish": ["8081:8080"], "cap_add": ["NET_ADMIN"], "env": {"PASSWORD": "hunter2"}, "limits": {"memory": "64M"}}
@@ -37,10 +37,9 @@ class Swarm(Host):
     def site(self, entry, check=False, **variables):
         return self.run_entries({f"swarm_{self.kind}": [entry], **variables}, check)
 
-    def play(self, entry, name="release", inventory=()):
+    def play(self, entry, inventory=()):
         variable = f"swarm_{self.kind}"
-        own_play = OwnPlay(self.kind, inventory_of=lambda _host: {variable: list(inventory)}, name=lambda: name)
-        return self.run_entries({variable: [entry]}, own_play=own_play)
+        return self.run_entries({variable: [entry]}, own_play=OwnPlay(self.kind), inventory=inventory_with(**{variable: list(inventory)}))
 
     def task(self, entry):
         """This is also how the versions 1.x and the docker CLI leave an object."""
@@ -153,7 +152,7 @@ def test_consent_is_needed_once(either):
 
 def test_a_takeover_can_change_and_add_options(either):
     either.task(FULL)
-    either.converge({**FULL, "image": "shop:2", "publish": ["8082:8080"], "user": "33", "limits": {"memory": "32M"}})
+    either.converge({**FULL, "image": "shop:2", "publish": ["8081:9090"], "user": "33", "limits": {"memory": "32M"}})
     either.converge(WEB)
     assert "publish" not in either.options()
 
@@ -168,10 +167,27 @@ def test_the_short_entry_of_a_play_strips_nothing(either):
     assert not either.play(WEB, inventory=[WEB])["failed"] and "publish" not in either.options()
 
 
-def test_a_play_removes_its_own_lines_and_not_those_of_another_one(either):
+def test_a_play_removes_nothing_until_it_says_so(either):
     assert not either.play(FULL)["failed"]
-    assert either.play(WEB, name="other")["failed"] and either.site(WEB)["failed"]
-    assert not either.play(WEB)["failed"] and "publish" not in either.options()
+    assert "is not that of the inventory" in either.play(WEB)["msg"] and either.site(WEB)["failed"]
+    assert not either.play({**WEB, "exact": True})["failed"] and "publish" not in either.options()
+
+
+def test_an_entry_that_has_moved_to_the_inventory_is_protected(swarm):
+    assert not swarm.play(FULL)["failed"]
+    swarm.converge(FULL)
+    assert swarm.play({**WEB, "image": "shop:2"}, inventory=[FULL])["failed"]
+    swarm.converge(WEB)
+    assert "publish" not in swarm.options()
+
+
+@pytest.mark.parametrize(
+    ("option", "old", "new"),
+    [("publish", "7777:8080", "8080:8080"), ("mounts", "/etc:/hostetc:ro", "/srv:/www:ro"), ("networks", "front", "bridge")],
+)
+def test_another_entry_of_a_list_does_not_hide_a_loss(swarm, option, old, new):
+    swarm.task({**WEB, option: [old]})
+    assert set(pasted(swarm.site({**WEB, option: [new]})["msg"])) == {option}
 
 
 def test_a_container_gets_the_defaults_of_its_image_and_of_docker_again(swarm):

@@ -70,11 +70,25 @@ def test_a_service_of_the_cli_goes_once_the_files_have_had_it(shop):
     assert not shop.deploy("1")["failed"] and shop.running() == {"web": "1"}
 
 
-def test_another_file_of_the_stack_removes_no_service(shop):
+@pytest.mark.parametrize("first", [["shop"], []], ids=["after the inventory", "after a task"])
+def test_files_outside_of_the_inventory_remove_no_service(shop, first):
+    shop.options["_inventory_stacks"] = first
     assert not shop.deploy("1")["failed"]
     del shop.services["worker"]
-    shop._file = shop._file.with_name("web.yml")
-    assert_asks(shop, "other files or another play")
+    shop.options["_inventory_stacks"] = []
+    assert_asks(shop, "not those of an entry in the inventory")
+
+
+def test_a_part_of_a_stack_can_remove_a_setting_and_keep_the_other_services(shop):
+    shop.options["_inventory_stacks"], shop.entry["prune"] = [], False
+    shop.services["worker"]["environment"] = {"A": "b"}
+    assert not shop.deploy("1")["failed"]
+    shop.services = {"worker": {"image": "worker:1"}}
+    with pytest.raises(AssertionError):
+        shop.deploy("1")
+    assert "prune_settings: true" in str(shop.plans["stack_services"]["problems"])
+    shop.entry["prune_settings"] = True
+    assert "A removed" in str(shop.deploy("1")["steps"]) and "web" in shop.running()
 
 
 def test_the_files_take_nothing_from_a_service_of_the_cli_without_consent(shop):

@@ -64,7 +64,7 @@ class DaemonWork(Reconciliation[Daemon]):
         context = HostContext.of(params)
         self._role = None if context.role is None else parse_role(context.role, context.installed)
         self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
-        self._is_whole = bool((context.role or {}).get("_whole"))
+        self._listed = (context.role or {}).get("_listed")
         self._given = params["settings"]
         self._needs = context.needs
         self._bridges = context.bridges
@@ -146,8 +146,8 @@ class DaemonWork(Reconciliation[Daemon]):
         folder = open_folder(pid) or configured_folder(self._host, arguments, current)
         is_member = self._host.exists(f"{folder}/{STATE}")
         is_new = self.requested.swarm and not is_member
-        settings, limit = role_settings(self._given, current, record, arguments, is_whole=self._is_whole, is_new=is_new)
-        self.requested = replace(self.requested, settings=settings)
+        settings, limit, ours = role_settings(self._given, current, record, arguments, listed=self._listed, is_new=is_new)
+        self.requested = replace(self.requested, settings=settings, record=ours)
         if is_member or not limit:
             return {}
         return limit if self._role.restart == "never" or read_containers(self._host, folder) else {}

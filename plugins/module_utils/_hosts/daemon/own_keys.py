@@ -2,14 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The keys of daemon.json that the role `engine` has set. Others write to this file, too, so only these go with their lines."""
+"""The keys of daemon.json that the inventory has set. Others write to this file, too, so only these go with their lines."""
 
 from __future__ import annotations
 
 import hashlib
 import json
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.core.formats import read_json, write_json
 from .config_file import Settings
@@ -96,14 +96,34 @@ def overlaid(first: Settings, second: Settings) -> dict[str, Any]:
     return result
 
 
-def role_settings(
-    given: Settings, current: Settings, record: Record, arguments: Sequence[str], *, is_whole: bool, is_new: bool
-) -> tuple[Settings, Settings]:
-    """Return what the role requests for the settings that it was `given`, and the part of it that is the limit of the logs.
+class RoleSettings(NamedTuple):
+    """What the role requests, the part of it that is the limit of the logs, and the record of our keys in it."""
 
-    Unless these settings are the `whole` of the inventory, no key goes.
+    settings: Settings
+    limit: Settings
+    record: Record
+
+
+def role_settings(
+    given: Settings, current: Settings, record: Record, arguments: Sequence[str], *, listed: Record | None, is_new: bool
+) -> RoleSettings:
+    """Return what the role requests for the settings that it was `given`. `listed` is the record of those that the inventory has.
+
+    Without it, the settings are only merged: no key goes, and none becomes ours.
     """
     own = own_settings(current, record)
-    requested = given if is_whole else overlaid(own, given)
+    requested = overlaid(_staying(own, given, current), given) if listed is None else given
     limit = log_limit(requested, own, current, arguments, is_new)
-    return with_removals(overlaid(limit, requested), own, current), limit
+    settings = with_removals(overlaid(limit, requested), own, current)
+    ours = overlaid(record_of(limit), record if listed is None else listed)
+    return RoleSettings(settings, limit, record_of(own_settings(settings, ours)))
+
+
+def _staying(own: Settings, given: Settings, current: Settings) -> Settings:
+    """Return our settings without the limit of the logs if the default driver gives way to another one, which can refuse it."""
+    is_replaced = current.get("log-driver", "json-file") == "json-file" and given.get("log-driver") not in (None, "json-file")
+    if not is_replaced or not isinstance(own.get("log-opts"), Mapping):
+        return own
+    options = {name: value for name, value in own["log-opts"].items() if LOG_LIMIT.get(name) != value}
+    others = {name: value for name, value in own.items() if name != "log-opts"}
+    return {**others, "log-opts": options} if options else others

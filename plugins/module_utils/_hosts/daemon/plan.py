@@ -64,6 +64,8 @@ class RequestedDaemon:
     restart: bool = False
     next_version: tuple[int, ...] = ()
     """The (major, minor) of the Engine that the role is about to install."""
+    record: Record = field(default_factory=dict)
+    """The keys among the settings that the role records as its own."""
 
 
 @dataclass(frozen=True)

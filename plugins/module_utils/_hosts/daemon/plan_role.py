@@ -30,7 +30,7 @@ from .installation import (
 )
 from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
-from .own_keys import RECORD_FILE, record_of
+from .own_keys import RECORD_FILE
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, with_impacts, write_step
 from .role import Role, SwarmEngines
 from .series import series, untested_lines
@@ -80,7 +80,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     reason = _reason(installation, after) if role.restart == "never" else ""
     if reason:
         warnings.append(f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.")
-    record = record_of(requested.settings)
+    record = requested.record
     all_steps = (*installs, *steps, *_with_record(settings.steps, found.record != record))
     return Plan(
         found, replace(after, record=record), all_steps, tuple(problems), (*settings.warnings, *warnings), (*settings.faults, *faults)

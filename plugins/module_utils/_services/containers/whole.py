@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Containers that an entry defines as a whole. Docker cannot change a label, so only a new container says who defines it."""
+"""Containers that an entry defines as a whole. Docker cannot change a label, so only a new container says that the inventory defines it."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.records import Entry
 from ..._base.core.table import Json, differences, merged, read
-from ..spec.takeover import DEFINED_BY, next_definer, shortened, takeover_problems
+from ..spec.takeover import DEFINED_BY, INVENTORY, shortened, takeover_problems
 from .model import CONTAINER
 from .spec import NEW, comparable_values
 
@@ -31,12 +31,12 @@ class Whole:
 
     def entry(self, entry: Item, old: Item | None) -> tuple[Item, list[Problem]]:
         """Return an entry with the defaults that the `old` container lacks, and the refusal to remove what it has never defined."""
-        definer, consents = self.defined_by.get(entry.name), entry.name in self.consents
+        definer, consents = self.defined_by.get(entry.name, ""), entry.name in self.consents
         if not (definer or consents) or entry.state == "absent" or "image" not in entry.values:
             return entry, []
         earlier = (old.document["Config"].get("Labels") or {}).get(DEFINED_BY) if old else None
-        if definer:
-            entry = replace(entry, document={"Labels": {DEFINED_BY: next_definer(definer, [earlier or ""], consents)}})
+        if INVENTORY in (definer, earlier):
+            entry = replace(entry, document={"Labels": {DEFINED_BY: INVENTORY}})
         if old is None:
             return entry, []
         whole = self._all_options(entry, old)
@@ -48,7 +48,7 @@ class Whole:
         if "command" in omitted:
             entry = replace(entry, document={**entry.document, "Entrypoint": None})
         losses = [change for change in changes if change.option in omitted or shortened([change])]
-        problems = [] if consents or definer == earlier else takeover_problems(entry.where, "container", losses)
+        problems = [] if consents or definer == earlier else takeover_problems(entry.where, "container", definer, losses)
         return replace(entry, values=values), problems
 
     def _all_options(self, entry: Item, old: Item) -> Json:

@@ -4,8 +4,8 @@
 
 """Services that an entry defines as a whole: what stays although the entry omits it, and what needs consent.
 
-Each create and update writes the label of `spec/takeover.py`. A service that already agrees with its entry gets no update for it, since
-that would overwrite its previous spec, and run a job again. A config has the IDs of these services instead.
+Each create and update by the inventory writes the label of `spec/takeover.py`. A service that already agrees with its entry gets no
+update for it, since that would overwrite its previous spec, and run a job again. A config has the IDs of these services instead.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from ..._base.core.wording import list_names
 from ..spec.local_data import AWAITS_LABEL, is_pinned, local_data
 from ..spec.model import SERVICE
 from ..spec.spec import all_options
-from ..spec.takeover import DEFINED_BY, STACK, next_definer, shortened, takeover_problems
+from ..spec.takeover import DEFINED_BY, OF_INVENTORY, OTHER_STACK, STACK, shortened, takeover_problems
 from .model import RequestedServices, Services
 
 CONSTRAINTS = "placement.constraints"
@@ -34,7 +34,7 @@ BY_PROFILE = "profile"
 
 
 def definers(service: Item, found: Services) -> Collection[str]:
-    """Return who has defined a service as a whole."""
+    """Return whether an entry or a stack of the inventory has taken over a service, as the values of the label."""
     label = dig(service.document, ("Spec", "Labels", DEFINED_BY))
     return [label] if label else (found.taken_over or {}).get(service.id, ())
 
@@ -58,7 +58,7 @@ def check_takeover(
     name = written.name
     definer = requested.defined_by.get(name, "")
     # each service of a Compose file is exact, so that is no consent
-    of_stack = definer.startswith(STACK)
+    of_stack = definer in (STACK, OTHER_STACK)
     if not definer or definer in definers(current, found) or (name in requested.consents and not of_stack):
         return []
     own = {**current.values, "pinned": written.values.get("pinned", False)}
@@ -73,10 +73,14 @@ def check_takeover(
     differing = [change for change in differences(SERVICE, whole, own) if change.option in planned]
     losses = [change for change in differing if change.option in omitted or shortened([change])]
     if of_stack and losses:
-        reason = f"these files define it for the first time, and would remove settings from its {', '.join(loss.option for loss in losses)}"
-        fix = "To keep them, put them into the Compose file. To remove them, set `prune: true` in the entry of the stack for one run"
+        cause = "define it for the first time" if definer == STACK else "are not those of an entry in the inventory"
+        reason = f"these files {cause}, and would remove settings from its {', '.join(loss.option for loss in losses)}"
+        fix = (
+            "To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack, "
+            "or `prune: true` if the files have the whole stack"
+        )
         return [Problem(f"service {name}", reason, fix)]
-    return takeover_problems(written.where, "service", losses)
+    return takeover_problems(written.where, "service", definer, losses)
 
 
 def check_unasked(service: Item, requested: RequestedServices, found: Services) -> list[Problem]:
@@ -90,29 +94,28 @@ def check_unasked(service: Item, requested: RequestedServices, found: Services) 
         reason = f"no active profile of stack {stack} has it"
     elif data:
         reason += f", and has local data in {', '.join(data)}, which stays on its node"
-    elif not definers(service, found):
-        reason += ", and `docker stack deploy`, another tool or a version before 2.0 has deployed it"
-    elif requested.unasked[service.name] not in definers(service, found):
-        reason += f", and other files or another play have deployed it ({', '.join(definers(service, found))})"
+    elif requested.unasked[service.name] != STACK:
+        reason += ", which are not those of an entry in the inventory, and can be only a part of the stack"
+    elif STACK not in definers(service, found):
+        reason += ", and `docker stack deploy`, a play, another tool or a version before 2.0 has deployed it"
     else:
         return []
     fix = "To remove the service, set `prune: true` in the entry of the stack. To keep it, set `prune: false`"
     return [Problem(f"service {service.name}", reason, fix)]
 
 
-def with_definer(spec: Json, current: Item | None, requested: RequestedServices, found: Services) -> Json:
-    """Return the spec of a create or an update with the label that says who defines the service."""
-    name = spec["Name"]
-    if name not in requested.defined_by or name not in requested.exact:
+def with_definer(spec: Json, _current: Item | None, requested: RequestedServices, _found: Services) -> Json:
+    """Return the spec of a create or an update, with the label if the inventory defines the service."""
+    definer = requested.defined_by.get(spec["Name"])
+    if definer not in OF_INVENTORY or spec["Name"] not in requested.exact:
         return spec
-    definer = next_definer(requested.defined_by[name], definers(current, found) if current else (), name in requested.consents)
     return {**spec, "Labels": {**(spec.get("Labels") or {}), DEFINED_BY: definer}}
 
 
 def takeover_steps(requested: RequestedServices, found: Services, changed: Collection[str]) -> list[Step]:
-    """Return the step that records the services which agree with their entries, and have no label."""
-    unlabeled = [service for service in found.items if not dig(service.document, ("Spec", "Labels", DEFINED_BY))]
-    agreeing = [service for service in unlabeled if service.name in requested.defined_by and service.name not in changed]
+    """Return the step that records the services which agree with their entries in the inventory, and have no label."""
+    unlabeled = [service for service in _of_inventory(found, requested) if not dig(service.document, ("Spec", "Labels", DEFINED_BY))]
+    agreeing = [service for service in unlabeled if service.name not in changed]
     new = [service for service in agreeing if requested.defined_by[service.name] not in definers(service, found)]
     if not new or found.taken_over is None:
         return []
@@ -124,6 +127,10 @@ def takeover_steps(requested: RequestedServices, found: Services, changed: Colle
 
 
 def after_takeover(after: Services, requested: RequestedServices) -> Services:
-    """Return the services after a plan, each of which is known to be defined by its entry."""
-    defined = {service.id: [requested.defined_by[service.name]] for service in after.items if service.name in requested.defined_by}
+    """Return the services after a plan, of which the inventory has taken over its own."""
+    defined = {service.id: [requested.defined_by[service.name]] for service in _of_inventory(after, requested)}
     return replace(after, taken_over={**(after.taken_over or {}), **defined}) if defined else after
+
+
+def _of_inventory(services: Services, requested: RequestedServices) -> list[Item]:
+    return [service for service in services.items if requested.defined_by.get(service.name) in OF_INVENTORY]

@@ -11,18 +11,18 @@ import posixpath
 from ....module_utils._base.core.bridge_subnets import OPTION
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
+from ....module_utils._hosts.daemon.own_keys import record_of
 from ....module_utils._hosts.daemon.role import VARIABLES
 from ....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ..._members.rolling_restart import DRAINED
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import ENGINE_CONFIG
-from ..._runtime.ansible_internals import extra_variables
 from ..entries import present
 from ..host_role.bridges import bridge_option
 from ..maintenance_role.turns import Operation, plan_turns
 from ..volumes_role.tasks import mounting_services
-from ..whole_entries import is_of_inventory
+from ..whole_entries import keys_of_inventory
 from .joining_engines import after_engine, swarm_engines
 from .nftables_needs import nftables_needs
 from .restarts import incompatible_versions
@@ -52,19 +52,13 @@ def find_waiting_engines(run: Run) -> Json:
     return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
 
 
-def _has_all_settings(run: Run) -> bool:
-    """Return whether engine_daemon has all keys of the inventory. A play can have its own, and so can `-e` with only removals."""
-    settings = run.own.engine_daemon
-    if "engine_daemon" in extra_variables() and settings and all(value is None for value in settings.values()):
-        return False
-    return run.with_plan or (bool(settings) and is_of_inventory(run, "engine_daemon"))
-
-
 @module_task(after=after_engine)
 def configure_engine(run: Run) -> Json:
     """Return the options of daemon_config. The module decides on the host what it lacks."""
     role = run.own.options("engine", *VARIABLES)
-    role["_whole"] = _has_all_settings(run)
+    listed = keys_of_inventory(run, run.host, "engine_daemon")
+    if listed is not None:
+        role["_listed"] = record_of(listed)
     options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)

@@ -14,6 +14,7 @@ from ..._model.tasks import decision, module_task
 from ..._results.common import NODES_INFO
 from ..._results.hosts import NODES_CHOICE, NodesChoice
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
+from ..whole_entries import keys_of_inventory
 from .availability import listed_node
 
 
@@ -66,9 +67,9 @@ def update_nodes(run: Run) -> Json:
             continue
         own, role = run.site[name], _role(run, name, managers)
         entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
-        # a play with labels of its own changes only these
-        if run.own.value("nodes_merge_labels") and (run.with_plan or own.source("nodes_labels") == "swarm_labels"):
-            entry["labels"] = with_record(own.nodes_labels)
+        listed = keys_of_inventory(run, name, "nodes_labels") if run.own.value("nodes_merge_labels") else None
+        if listed is not None:
+            entry["labels"] = {**own.nodes_labels, **with_record(listed)}
         elif own.nodes_labels or "swarm_labels" in own.raw:
             entry["labels"] = own.nodes_labels
         if own.nodes_availability:

@@ -12,7 +12,6 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._services.http_checks.answers import read_answers, show_answers
 from ....module_utils._services.rollout.unverified import summarize
 from ....module_utils._services.spec.local_data import Storage, is_local_volume
-from ....module_utils._services.spec.takeover import INVENTORY
 from ..._compose.plan import planned_networks
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
@@ -26,7 +25,7 @@ from ..exclusive import exclusive_options, is_exclusive
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
-from ..whole_entries import definer, with_definer
+from ..whole_entries import stacks_of_inventory, with_definer
 from .ports import listeners_option
 
 USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
@@ -125,8 +124,7 @@ def stacks_options(run: Run) -> Json | None:
     options.update(listeners_option(run))
     options.update(volume_nodes(run, run.own.stack_services))
     options.update(shared_volumes(run))
-    if definer(run, "stacks_list") != INVENTORY:
-        options["_definer"] = definer(run, "stacks_list")
+    options["_inventory_stacks"] = stacks_of_inventory(run)
     if run.check_mode or run.planning:
         options["_planned"] = planned_objects(run)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

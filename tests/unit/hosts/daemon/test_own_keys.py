@@ -37,8 +37,9 @@ class File:
         states = []
         for _each in ("run", "second run"):
             record = read_record(self.text)
-            requested, _limit = role_settings(given, self.settings, record, self.arguments, is_whole=is_whole, is_new=is_new)
-            self.settings, self.text = merge(self.settings, requested), record_text(record_of(requested), {})
+            listed = record_of(given) if is_whole else None
+            requested = role_settings(given, self.settings, record, self.arguments, listed=listed, is_new=is_new)
+            self.settings, self.text = merge(self.settings, requested.settings), record_text(requested.record, {})
             states.append((self.settings, self.text))
         assert states[0] == states[1]
         return self.settings
@@ -65,6 +66,26 @@ def test_a_play_without_the_variable_removes_and_forgets_nothing():
     file.run({"debug": True})
     assert file.run({}, is_whole=False) == {"debug": True}
     assert file.run({}) == {}
+
+
+def test_site_keeps_the_key_of_a_role_call():
+    file = File()
+    file.run({"debug": True})
+    file.run({"insecure-registries": ["registry.lan:5000"]}, is_whole=False)
+    assert file.run({}) == {"insecure-registries": ["registry.lan:5000"]}
+
+
+def test_a_role_call_with_another_log_driver_loses_our_limit():
+    """dockerd does not start with max-size for journald."""
+    file = File()
+    assert file.run({}, is_new=True, is_whole=False) == file.run({}, is_whole=False) == LIMITED
+    assert file.run({"log-driver": "journald"}, is_whole=False) == {"log-driver": "journald"}
+
+
+def test_a_role_call_keeps_the_log_options_of_the_inventory():
+    file, settings = File(), {"log-driver": "local", **LIMITED}
+    file.run(settings)
+    assert file.run({"log-driver": "local", "debug": True}, is_whole=False) == {**settings, "debug": True}
 
 
 def test_the_limit_of_the_logs_stays_until_the_user_chooses_otherwise():
