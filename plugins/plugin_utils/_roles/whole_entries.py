@@ -37,8 +37,10 @@ def with_definer(run: Run, variable: str, entries: Sequence[Json]) -> list[Json]
 def stacks_of_inventory(run: Run) -> list[str]:
     """Return the names of the stacks that the run deploys from the files of their one entry in the inventory."""
     files = {entry["name"]: entry.get("files") for entry in run.own.stacks_list}
-    listed = _inventory_value(run, run.host, "stacks_list", files) or ()
-    return [name for name in files if [entry.get("files") for entry in listed if entry["name"] == name] == [files[name]]]
+    listed: dict[str, list[Any]] = {}
+    for entry in _inventory_value(run, run.host, "stacks_list", files) or ():
+        listed.setdefault(entry["name"], []).append(entry.get("files"))
+    return [name for name in files if listed.get(name) == [files[name]]]
 
 
 def keys_of_inventory(run: Run, host: str, variable: str) -> Json | None:
