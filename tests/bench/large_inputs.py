@@ -4,7 +4,7 @@
 """Measures large inventories without a lab: ``large_inputs.py [INPUT=SIZE ...]``. Prints the rows as JSON.
 
 A row has the CPU seconds of the real playbook ``validate``, and those of the first and the converged plan of the objects on a simulated
-Engine. An inventory with mistakes has no plan.
+Engine. An inventory with mistakes has no plan. A converged plan compares each secret with its digest, which takes 0.05 s on purpose.
 """
 
 from __future__ import annotations

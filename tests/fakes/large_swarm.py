@@ -17,6 +17,8 @@ from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.sensitive import KNOWN
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.digest import digest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_plans
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import site_module
@@ -80,6 +82,9 @@ class LargeSwarm:
 
     def plan_seconds(self, has_changes: bool) -> float:
         """The CPU seconds from the variables to the text of the plan."""
+        # each run has new processes
+        KNOWN.clear()
+        digest.cache_clear()
         start = time.process_time() - self._engine.seconds
         run = run_of({"m1": self._variables}, planning=True)
         requested = requested_plans(run)
