@@ -16,12 +16,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.sensitiv
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.similar import by_short_name, similar_name
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.text_index import TextIndex
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.digest import digest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import check
 from fakes.large_inventories import all_kinds, contents, write_inventory
 from fakes.large_swarm import LargeSwarm
 from hypothesis import given
 from hypothesis import strategies as st
 
-from .validating import validated
+from .validating import project, validated
 
 SMALL, LARGE = 2, 6
 
@@ -70,6 +71,14 @@ def test_no_line_runs_for_each_pair_of_entries():
 def test_validate_computes_one_digest_for_all_secrets(digests):
     assert validated(write_inventory(Path.cwd(), contents(5))).problems == []
     assert len(digests) == 1
+
+
+def test_one_round_finds_the_mistakes_of_all_limits(monkeypatch):
+    modules, messages = [], check.module_messages
+    monkeypatch.setattr(check, "module_messages", lambda module, options: modules.append(module) or messages(module, options))
+    report = project("swarm_published:", *(f"  - {{port: {port}, sources: [10.0.0.300]}}" for port in range(8000, 8005)))
+    # on each of the three hosts, the second round confirms the rest
+    assert (len(report.problems), modules.count("firewall")) == (5, 6)
 
 
 @given(st.lists(st.text("ab", max_size=9), max_size=20), st.text("ab", max_size=30))
