@@ -118,11 +118,15 @@ releases:
           (correct it), or if it has ``total_completions: 0`` (to pause it, set ``replicas:
           0``). An entry of ``swarm_job_notifications`` that names no such job fails
           the run. Correct or remove this entry.'
-        - 'Entries: A stack without ``prune`` removes a service that has left its
-          files. The run refuses if this service has local data, if only a profile
-          leaves it out, or if it was already missing in the files before the upgrade.
-          Then set ``prune: true`` or ``prune: false`` in the entry. Several tasks
-          or entries that each deploy a part of one stack need ``prune: false``.'
+        - 'Entries: A service or container of a play, a role or ``-e`` is refused
+          whenever it would remove a setting. Set ``exact: true`` to remove it, or
+          ``exact: false`` to change only what the entry names.'
+        - 'Entries: A stack of the inventory without ``prune`` removes a service that
+          has left its files. The run refuses if this service has local data, if only
+          a profile leaves it out, or if it was already missing in the files before
+          the upgrade. The stack of a task, a play or ``-e file=`` is refused for
+          each such service. Then set ``prune: true`` or ``prune: false`` in the entry.
+          Tasks that each deploy a part of one stack need ``prune: false``.'
         - 'Entries: An entry of the inventory or of a role with the name of another
           team''s service is refused. Use another name, or set ``exact: true`` for
           one run to take the service over.'
@@ -136,9 +140,9 @@ releases:
           needs ``exact: false``. The task of a module changes only what it names.'
         - 'Entries: The first deploy of a stack refuses to remove a setting that a
           service has beyond its files, such as a port from the docker CLI. So does
-          a deploy with another first file or from another play, which also removes
-          no service. Put the setting into the file, or set ``prune: true`` for one
-          run.'
+          each deploy of a task, a play or ``-e file=``. Put the setting into the
+          file, or set ``prune: true``. The new option ``prune_settings: true`` removes
+          only settings.'
         - 'Entries: The module ``containers`` refuses to create a container whose
           published ports can never answer, as on only internal networks. Remove ``publish``,
           or add a network that is not internal.'
@@ -203,9 +207,9 @@ releases:
           uses a second address, because Docker can send cleartext from it. Add the
           host to the inventory, or run ``remove_node``.'
         - 'Hosts: A label of ``swarm_labels`` and a key of ``engine_daemon`` are removed
-          when their line is deleted, also one that a single run got with ``-e``.
-          A removed key can restart Docker. Keep the line of what must stay. The first
-          run only records what the inventory has, in the node label ``io.meshwork.swarm.labels``
+          when their line is deleted from the inventory. Those of a play or ``-e``
+          stay. A removed key can restart Docker. Keep the line of what must stay.
+          The first run only records what the inventory has, in the node label ``io.meshwork.swarm.labels``
           and in ``/var/lib/meshwork-swarm/daemon-keys.json``. What others have set
           stays.'
         - 'Hosts: A node whose wrong address for IPsec breaks encrypted networks,
@@ -482,6 +486,8 @@ releases:
           such as ``build``, pass in silence.'
         - 'Plans: A module without a change does not import the Docker SDK, and the
           time of ``validate`` and of a plan grows only with the number of entries.'
+        - 'Plans: The mistakes of all entries of ``swarm_published`` are reported
+          at once.'
       release_summary: Exit code 0 means that the swarm is what the inventory says,
         and works. A run refuses or fails where version 1.x printed a warning. docs/upgrading.md
         is the way from any 1.x to this version. The notes of all versions 1.x are

@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-import pytest
+import json
+
 from fakes.container_host import Host
 
 from .conftest import Node, play  # noqa: F401
@@ -17,18 +18,36 @@ FULL = {"name": "web", "image": "shop:1", "publish": ["8081:8080"], "env": {"A":
 SHORT = {"name": "web", "image": "shop:2"}
 
 
-@pytest.mark.parametrize("way", ["set_fact", "include_vars", "second call"])
-def test_a_short_entry_never_strips_the_ports(play, run_module, way):  # noqa: F811
-    hosts = {"m1": Node("manager", variables={} if way == "second call" else {"swarm_services": [FULL]})}
-    tasks = {
-        "set_fact": [include(SERVICES), {"set_fact": {"swarm_services": [SHORT]}}, include(SERVICES)],
-        "include_vars": [include(SERVICES), {"include_vars": write("release.yml", {"swarm_services": [SHORT]})}, include(SERVICES)],
-        "second call": [include(SERVICES, swarm_services=[entry]) | {"name": entry["image"]} for entry in (FULL, SHORT)],
-    }[way]
+def test_a_short_entry_never_strips_the_ports(play, run_module):  # noqa: F811
+    """Each way follows the entry of the inventory, whose tag is from `-e`."""
+    full = {**FULL, "image": "shop:{{ tag }}"}
+    hosts = {"m1": Node("manager", variables={"swarm_services": "{{ shop }}", "shop": [full], "tag": "0"})}
+    tasks = [include(SERVICES), include(SERVICES, shop=[SHORT]), include(SERVICES, swarm_services=[SHORT])]
+    release = {"import_playbook": "meshwork.swarm.service", "vars": {"service": "web", "swarm_services": [SHORT]}}
+    loaded = [{"include_vars": write("release.yml", {"swarm_services": [SHORT]})}, include(SERVICES)]
+    facts = [{"set_fact": {"swarm_services": [SHORT], "cacheable": True}}, include(SERVICES)]
+    first, last = ({"hosts": "swarm", "gather_facts": False, "tasks": each} for each in (tasks, loaded + facts))
+    of_inventory, *others = options_of(play(write("play.yml", [first, release, last]), hosts, "-e", "tag=1"))
+    assert of_inventory["services"][0]["_defined_by"] == "inventory" and len(others) == 5
     engine = Host(run_module).engine
-    for options in options_of(play(playbook({"tasks": tasks}), hosts)):
-        result = run_module("services", engine, {"services": options["services"]})
-    assert engine.get("/services")[0]["Spec"]["EndpointSpec"].get("Ports"), (result["failed"], result["steps"])
+    assert run_module("services", engine, {"services": of_inventory["services"]})["changed"]
+    for options in others:
+        assert "8081" in run_module("services", engine, {"services": options["services"]})["msg"]
+
+
+def test_extra_variables_are_not_the_inventory(play):  # noqa: F811
+    hosts = {"m1": Node("manager", variables={"swarm_services": [FULL]})}
+    (options,) = options_of(play(playbook({"roles": [SERVICES]}), hosts, "-e", json.dumps({"swarm_services": [SHORT]})))
+    assert options["services"][0]["_defined_by"] == "other entry"
+
+
+def test_a_play_with_its_own_label_removes_none_of_the_inventory(play, run_module):  # noqa: F811
+    hosts = {"m1": Node("manager", variables={"swarm_labels": {"zone": "a"}})}
+    tasks = [include("meshwork.swarm.nodes"), include("meshwork.swarm.nodes", swarm_labels={"gpu": "yes"})]
+    engine = Host(run_module).engine
+    for options in options_of(play(playbook({"tasks": tasks}), hosts), "nodes"):
+        run_module("nodes", engine, {"nodes": [{"id": engine.get("/nodes")[0]["ID"], "labels": options["nodes"][0]["labels"]}]})
+    assert engine.get("/nodes")[0]["Spec"]["Labels"] == {"zone": "a", "gpu": "yes", "io.meshwork.swarm.labels": '["zone"]'}
 
 
 def test_a_call_of_the_role_engine_with_its_own_key_removes_no_other(play):  # noqa: F811
@@ -36,7 +55,7 @@ def test_a_call_of_the_role_engine_with_its_own_key_removes_no_other(play):  # n
     done = play(playbook({"tasks": [include("meshwork.swarm.engine", engine_daemon={"debug": True})]}), hosts)
     given = [call.options for call in done.calls if call.module == "daemon_config"]
     assert given, done.output
-    assert not any(options["_role"].get("_whole") for options in given), given[0]["settings"]
+    assert not any("_listed" in options["_role"] for options in given), given[0]["settings"]
 
 
 def test_validate_knows_an_nfs_volume_of_the_inventory(play):  # noqa: F811
