@@ -153,8 +153,24 @@ class Ansible:
         With `interrupt_at`, the run gets SIGINT when its output contains this text. A task with this heading does not start.
         With `kill_when`, ansible-playbook gets SIGKILL when the function returns true, but its child processes do not.
         """
-        command = ["ansible-playbook", "-i", self._inventory, f"playbooks/{name}", *arguments]
+        command = ["ansible-playbook", "-i", self._inventory, *self._as_inventory(arguments), f"playbooks/{name}", *arguments]
         return self._run(command, {"LAB_MANAGERS": str(managers)}, interrupt_at, timeout, kill_when=kill_when)
+
+    def _as_inventory(self, arguments: Sequence[str]) -> list[str]:
+        """Stories change the entries of the lab with `-e`. Only those of an inventory remove settings, so a second one repeats them."""
+        given: dict[str, Any] = {}
+        for word in arguments:
+            text = Path(word[1:]).read_text() if word.startswith("@") and word.endswith(".json") else word
+            if text.startswith('{"'):
+                given.update(json.loads(text))
+        entries = {name: given[name] for name in ("swarm_services", "swarm_containers", "swarm_stacks") if name in given}
+        if not entries or self._inventory != "inventories/lab":
+            return []
+        folder = self._logs / "inventories" / str(self._count)
+        (folder / "group_vars").mkdir(parents=True, exist_ok=True)
+        (folder / "hosts.json").write_text('{"swarm": {"hosts": {}}}')
+        (folder / "group_vars" / "swarm.json").write_text(json.dumps(entries))
+        return ["-i", str(folder / "hosts.json")]
 
     def module(
         self,

@@ -111,7 +111,7 @@ CASES = {
         SILENT,
     ),
     "replicas that can spread": (WEB | {"placement": {}, "pinned": False}, {"replicas": 2}, ("refused", "each of its 2 tasks")),
-    "uploads for two tasks": (WEB | {"placement": {}}, {"replicas": 2, "labels": {CONCURRENT: "uploads"}}, SILENT),
+    "uploads for two tasks": (WEB | {"placement": {}}, {"replicas": 2, "pinned": True, "labels": {CONCURRENT: "uploads"}}, SILENT),
     "logs with start-first": (WEB | mount("/var/log/web", "/log"), OVERLAP, SILENT),
     "no replica": (DB, {"replicas": 0}, SILENT),
     "other mode": (DB, {"mode": "global", "recreate": True}, ("refused", "still writes")),

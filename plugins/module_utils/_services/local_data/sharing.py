@@ -6,17 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import combinations
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import name_and_hostname
 from ..spec.auto_pin import without_pin
 from ..spec.image_names import image_of
-from ..spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL, Storage, is_within, state_of, undeclared_mounts
+from ..spec.local_data import Storage, is_within, state_of, undeclared_mounts
 from ..spec.model import is_job
 from ..spec.placement import matching_nodes
 from .data_change import data_nodes, requested_tasks, suitable_nodes
@@ -87,34 +84,3 @@ def names_one_node(constraints: Sequence[str], nodes: Sequence[Item]) -> bool:
     if not constraints:
         return False
     return len(matching_nodes(constraints, nodes)) == 1
-
-
-def group_of(name: str, users: Mapping[str, User]) -> list[User]:
-    """Return a service and those that must be on its node, the nearest first."""
-    group = [users[name]] if name in users else []
-    waiting = list(group)
-    while waiting:
-        member = waiting.pop(0)
-        for other in users.values():
-            if other in group or not member.shared_with(other):
-                continue
-            # two servers with one name for their volumes, such as a primary and its replica, must not meet
-            if not (other.serves and any(known.serves and known.shared_with(other) for known in group)):
-                group.append(other)
-                waiting.append(other)
-    return group
-
-
-def splits(pinned: Collection[str], users: Mapping[str, User]) -> Iterator[tuple[tuple[str, str], Problem]]:
-    """Yield the pairs of services that mount one volume on two nodes, if one of them is `pinned`."""
-    for one, other in combinations(sorted(users.values(), key=lambda user: user.name), 2):
-        volumes = ",".join(one.shared_volumes(other))
-        if not (volumes and one.home and other.home) or one.home == other.home or one.is_replica_of(other):
-            continue
-        if (one.name in pinned or other.name in pinned) and all(user.is_bound or not user.is_job for user in (one, other)):
-            where = f"services {one.name} on {name_and_hostname(one.home)}, {other.name} on {name_and_hostname(other.home)}"
-            fix = (
-                f"Let the constraints of both allow one node, copy the files there, and give the service on the other node the label "
-                f"{ABANDON_LABEL}=HOSTNAME_OF_THAT_NODE. If they need not share the files, give one the label {DISPOSABLE_LABEL}={volumes}"
-            )
-            yield (one.name, other.name), Problem(where, f"they mount {volumes}, but each node has its own files under this name", fix)

@@ -96,7 +96,7 @@ class RequestedServices:
     """The services with `check_image: false`."""
     reach: Reach = field(default_factory=Reach)
     defined_by: Mapping[str, str] = field(default_factory=dict)
-    """Where the exact entries are from: the inventory, a play or a stack. The entries of a user's task have no such place."""
+    """Where the exact entries are from, as in `spec/takeover.py`. The service entries of a user's task have no such place."""
     consents: frozenset[str] = frozenset()
     """The services whose entry has `exact: true`, and so may remove what it has never defined."""
     unasked: Mapping[str, str] = field(default_factory=dict)

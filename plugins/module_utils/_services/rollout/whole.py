@@ -104,7 +104,7 @@ def check_unasked(service: Item, requested: RequestedServices, found: Services) 
     return [Problem(f"service {service.name}", reason, fix)]
 
 
-def with_definer(spec: Json, _current: Item | None, requested: RequestedServices, _found: Services) -> Json:
+def with_definer(spec: Json, requested: RequestedServices) -> Json:
     """Return the spec of a create or an update, with the label if the inventory defines the service."""
     definer = requested.defined_by.get(spec["Name"])
     if definer not in OF_INVENTORY or spec["Name"] not in requested.exact:
