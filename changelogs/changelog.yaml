@@ -197,7 +197,8 @@ releases:
           Put the port back, or add ``--skip-tags firewall``.'
         - 'Firewall and networks: ``restore`` sets the limits of the archive''s ports
           first, and closes a port that the inventory has retired. It fails at its
-          end for a host that cannot get them. Run ``site``.'
+          end for a host that cannot get them, and for a service of ours that has
+          an open port, but no entry and no team. Add this entry, and run ``site``.'
         - 'Firewall and networks: ``site`` and the role ``cluster`` refuse a join
           if the firewall of the new host blocks 7946/tcp, or drops ESP that an encrypted
           network needs. Open the firewall before the join, or set ``preflight_ignore:
@@ -333,8 +334,11 @@ releases:
           build of the tag. To follow tags in ``site`` and in the roles, write ``swarm_images:
           {digests: true}``. If workers cannot reach the registry and you load their
           images, write ``check_image: false`` in the entry. A service of 1.x gets
-          the digest of its last deploy with its next release. Until then, a restart
-          still pulls its tag.'
+          the newest digest with its next release. Until then, a restart still pulls
+          its tag.'
+        - 'Services: A service of a version 1.x has only its tag until its next release.
+          If it has local data, and its tag has moved since its last deploy, this
+          release is refused. Write ``image: NAME:TAG@sha256:...`` for one run.'
         - 'Services: The playbooks ``stack`` and ``service`` deploy a tag that has
           moved to another build, except for a service with local data. To keep a
           build, write ``image: NAME:TAG@sha256:...``.'

@@ -61,6 +61,7 @@ class Report(Registered, total=False):
     _host_updates: Json
     _data: list[Json]
     _service_ports: dict[str, list[Json]]
+    _owners: list[Json]
     _endpoints: Json
     become_failed: bool
 

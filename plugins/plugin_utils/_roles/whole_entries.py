@@ -35,8 +35,13 @@ def with_definer(run: Run, variable: str, entries: Sequence[Json]) -> list[Json]
 
 
 def stacks_of_inventory(run: Run) -> list[str]:
-    """Return the names of the stacks that the run deploys from the files of their one entry in the inventory."""
+    """Return the names of the stacks that the run deploys from the files of their one entry in the inventory.
+
+    In the play of a user, a relative name can mean a file of this play or of one of its roles.
+    """
     files = {entry["name"]: entry.get("files") for entry in run.own.stacks_list}
+    if run.own_play:
+        files = {name: paths for name, paths in files.items() if all(str(path).startswith(("/", "~")) for path in paths or ())}
     listed: dict[str, list[Any]] = {}
     for entry in _inventory_value(run, run.host, "stacks_list", files) or ():
         listed.setdefault(entry["name"], []).append(entry.get("files"))

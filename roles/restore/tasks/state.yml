@@ -88,7 +88,7 @@
 
     - name: Read the published ports, and the address that other managers get for this host
       meshwork.swarm.cluster_info:
-        gather: [_ports]
+        gather: [_ports, _owners]
       register: restore_info
 
     - name: Find the ports of the archive that need a limit

@@ -21,7 +21,7 @@ AS_NEW = "as new"
 
 OUTCOMES = {
     # For 0, 1 and 3 replicas: the text of a refusal, or the pin and the nodes whose label says that they have data.
-    "never started": [("node2", ""), ("node2", "node2"), AS_NEW],
+    "never started": [("node2", "node2"), ("node2", "node2"), TOGETHER],
     "pinned": [("node2", "node2"), ("node2", "node2"), TOGETHER],
     "pinned and stopped": [("node2", "node2"), ("node2", "node2"), TOGETHER],
     "without a pin": [("node2", "node2"), ("node2", "node2"), AS_NEW],
@@ -161,3 +161,16 @@ def test_the_default_pin_of_a_database_ends_only_with_consent(swarm, labels, has
     assert outcome.startswith("refused") and f"{ABANDON}=node2" in outcome, outcome
     assert (swarm.deploy(FREE_DB | {"pinned": False, "labels": labels}), pin(swarm)) == ("silent", "")
     assert swarm.deploy(FREE_DB | {"pinned": False, "labels": {}}) == "silent"
+
+
+@pytest.mark.parametrize("has_been_removed", [True, False])
+@pytest.mark.parametrize(("entry", "change"), [(FREE_DB, {"replicas": 1, "pinned": False}), (FOLDER, {"replicas": 2})])
+def test_a_service_that_is_created_without_replicas_can_have_data(swarm, entry, change, has_been_removed):
+    """Its volume can be left from a removal, or a scaler can have started it."""
+    if has_been_removed:
+        swarm.create(entry | {"replicas": 1})
+        swarm.deploy({"name": "db", "state": "absent"})
+    swarm.deploy(entry | {"replicas": 0})
+    swarm.engine.managed().tasks.clear()
+    outcome = swarm.deploy(entry | change)
+    assert outcome.startswith("refused") and "node2" in outcome, outcome

@@ -154,35 +154,55 @@ def run_services(shop: Shop, *entries: Json, **options: object) -> Json:
 
 
 @DEPLOY_AND_SITE
-def test_a_database_of_version_1_keeps_the_build_of_its_label(shop: Shop, follows: bool) -> None:
+@pytest.mark.parametrize("release", [{"db": {**WITH_DATA, **CHANGE}}, {"db": WITH_DATA, "migrate": JOB}], ids=["update", "migration"])
+def test_a_database_of_version_1_gets_no_build_of_a_moved_tag_unasked(shop: Shop, release: Json, follows: bool) -> None:
+    """A restart can have pulled any build since that of its label."""
     shop.options = {"_compare_tags": follows}
     first = push(shop, "17")
     define(shop, db=WITH_DATA)
     shop.deploy()
     store(shop, "shop_db", LATEST, first)
-    push(shop, "18")
+    define(shop, **release)
+    assert shop.plan().problems == ()
+    second = push(shop, "18")
+    (problem,) = shop.plan().problems
+    assert f"`image: {second}`" in problem
+    assert not run_services(shop, {"name": "shop_db", "stack": "shop", "force": True})["failed"]
+    define(shop, db=WITH_DATA)
     assert shop.plan().changes == ()
-    define(shop, db={**WITH_DATA, **CHANGE})
-    assert ("has moved" in str(shop.plan().warnings)) == follows
-    assert first.partition("@")[2] in shop.deploy()[0]
-    assert shop.images() == {"shop_db": first}
+    define(shop, **{name: {**service, "image": second} for name, service in release.items()})
+    shop.deploy()
+    define(shop, **release)
+    assert shop.plan().changes == () and set(shop.images().values()) == {second}
 
 
-def test_a_task_without_an_image_keeps_the_build_of_version_1(shop: Shop) -> None:
-    first = push(shop, "one")
-    deploy_as_version_1(shop, first)
-    push(shop, "two")
-    assert not run_services(shop, {"name": "shop_web", "stack": "shop", "env": {"A": "b"}})["failed"]
-    assert shop.images() == {"shop_web": first}
+@pytest.mark.parametrize("has_data", [True, False])
+def test_a_service_without_a_digest_never_gets_that_of_another_one(shop: Shop, has_data: bool) -> None:
+    wiki, blog = ({"name": name, **APP, "mounts": [{"source": name, "target": "/data"}] * has_data} for name in ("wiki", "blog"))
+    push(shop, "17")
+    run_services(shop, wiki)
+    second = push(shop, "18")
+    run_services(shop, {**blog, "check_image": False})
+    result = run_services(shop, wiki, {**blog, "env": {"A": "b"}})
+    assert (result["failed"], shop.images()["blog"]) == ((True, LATEST) if has_data else (False, second)), result
+
+
+@pytest.mark.parametrize("has_image", [True, False])
+def test_the_label_of_version_1_is_not_deployed(shop: Shop, has_image: bool) -> None:
+    """Its registry can have deleted this build."""
+    deploy_as_version_1(shop, push(shop, "one"))
+    second = push(shop, "two")
+    assert not run_services(shop, {"name": "shop_web", "stack": "shop", "env": {"A": "b"}, **(APP if has_image else {})})["failed"]
+    assert shop.images() == {"shop_web": second if has_image else LATEST}
 
 
 def test_a_failed_update_of_version_1_does_not_return_to_the_moved_tag(shop: Shop) -> None:
     first = push(shop, "one")
     deploy_as_version_1(shop, first)
-    push(shop, "two")
+    second = push(shop, "two")
     shop.options, shop.entry = {"_compare_tags": False}, {"on_failure": "rollback"}
     define(shop, web={**WEB, "deploy": {"placement": {"constraints": ["node.role == manager"]}}, **CHANGE})
-    shop.engine.managed().failing[first] = 1
+    shop.engine.managed().failing[second] = 1
     assert shop.apply("latest")["failed"]
     assert shop.images() == {"shop_web": first}
 

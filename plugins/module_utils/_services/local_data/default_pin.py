@@ -25,7 +25,7 @@ from ..spec.schedule import schedule_of
 from ..spec.scheduling import Candidates
 from .data_change import one_task_per_node
 from .database_mounts import database_mounts
-from .homes import Homes, Subject, has_never_run
+from .homes import Homes, Subject
 from .sharing import names_one_node
 
 CONSTRAINTS = "placement.constraints"
@@ -49,7 +49,7 @@ class DefaultPins(Homes):
     def _no_pin(self, service: Subject, bound: str) -> tuple[bool | str, str]:
         """Return the option and the constraint for `pinned: false`. That alone does not end the default pin of a database."""
         is_database = bool(database_mounts(service.spec))
-        if is_database and bound and has_auto_pin(service.before) and not self._is_unused(service):
+        if is_database and bound and has_auto_pin(service.before):
             homes = [hostname(node) for node in self.bound_copies(service, bound)] or [named_node(bound)]
             if not set(homes) <= set(label_entries(service.spec, ABANDON_LABEL)):
                 reason = f"`pinned: false` removes the pin of its database on {', '.join(homes)}. Docker can then start it empty elsewhere"
@@ -68,16 +68,13 @@ class DefaultPins(Homes):
             return False
         if (bound or service.starts) and self._node_of_owners(service):
             return True
-        has_data_there = bool(bound and state) and not self._is_unused(service)
+        has_data_there = bool(bound and state and service.current)
         # a new service starts on the node of its restore
         if has_data_there and service.replicas_before <= 1 and not label_entries(service.before, AWAITS_LABEL):
             reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
             fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
             self.problems.append(Problem(service.item.where, reason, fix))
         return has_data_there
-
-    def _is_unused(self, service: Subject) -> bool:
-        return not service.current or (not service.replicas_before and has_never_run(service.name, service.tasks, self.nodes))
 
     def _follows_others(self, name: str) -> bool:
         """Return whether a service belongs on the node of those whose data it mounts: it is a job, or only reads."""

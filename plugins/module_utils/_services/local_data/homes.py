@@ -42,9 +42,6 @@ from .database_mounts import database_mounts
 from .sharing import User
 from .users import Users
 
-RESERVED = "not yet"
-"""The value of the label for a service that was created without replicas, and has had none since. No volume can have this name."""
-
 
 def node_label(service: str) -> str:
     """Return the label of the node that has the data of a service."""
@@ -54,11 +51,6 @@ def node_label(service: str) -> str:
 def labeled_nodes(service: str, nodes: Sequence[Item]) -> list[Item]:
     """List the nodes whose label says that they have the data of a service."""
     return current_nodes({node.id for node in nodes if node_label(service) in node.values["labels"]}, nodes)
-
-
-def has_never_run(service: str, tasks: Sequence[Document], nodes: Sequence[Item]) -> bool:
-    """Return whether the pin of a service only reserves a node, which has no data of it."""
-    return not tasks and any(node.values["labels"].get(node_label(service)) == RESERVED for node in nodes)
 
 
 def _replicas(spec: Document) -> int:
@@ -142,14 +134,14 @@ class Homes:
         matching = [other.id for other in self.nodes if meets(by_name, other) and not has_rejoined(other)]
         return by_name if matching == [node.id] else f"node.id == {node.id}"
 
-    def remember(self, service: str, node: Item | None, value: str = "true") -> None:
+    def remember(self, service: str, node: Item | None) -> None:
         """Plan the label of a service on this node, and on no other. While its user has not chosen a copy, each keeps the label."""
         if service in self._undecided:
             return
         for labels in self.labels.values():
             labels.pop(node_label(service), None)
         if node:
-            self.labels[node.id][node_label(service)] = value
+            self.labels[node.id][node_label(service)] = "true"
 
     def running_on(self, service: Subject) -> list[Item]:
         return data_nodes(list(filter(is_running, service.tasks)), self.nodes)
@@ -324,7 +316,6 @@ def _unique(nodes: Iterable[Item]) -> list[Item]:
 def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
     before = node.values["labels"]
     names = sorted(name for name in {*labels, *before} if labels.get(name) != before.get(name))
-    verbs = {None: "forget that it has", RESERVED: "note that it will have"}
-    notes = [f"{verbs.get(labels.get(name), 'note that it has')} the data of service {name.removeprefix(DATA_LABELS)}" for name in names]
+    notes = [f"{'note' if name in labels else 'forget'} that it has the data of service {name.removeprefix(DATA_LABELS)}" for name in names]
     call = Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, {**node.document["Spec"], "Labels": dict(labels)})
     return Step("update", f"node {node_name(node)}", f"update the labels of node {node_name(node)}: {', '.join(notes)}", call)

@@ -35,7 +35,7 @@ from ..spec.local_data import (
 from ..spec.placement import matching_nodes
 from .data_change import Change, is_global, one_task_per_node, suitable_nodes
 from .database_mounts import Files
-from .homes import has_never_run, labeled_nodes
+from .homes import labeled_nodes
 from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
 from .risks import DATA, SOURCE, Risk, rescue
 
@@ -271,7 +271,7 @@ def _released_nodes(change: Change) -> list[Item]:
     """List the nodes with data to which a change no longer binds a service without a running task. Docker then chooses its node again."""
     before = change.old.spec
     bound_to = suitable_nodes(before, change.nodes)
-    if _runs(change) or len(bound_to) > 1 or is_global(before) or has_never_run(change.name, change.tasks, change.nodes):
+    if _runs(change) or len(bound_to) > 1 or is_global(before):
         return []
     if AWAITS_LABEL in (before.get("Labels") or {}):
         # site keeps the pin of a restored service for its first start

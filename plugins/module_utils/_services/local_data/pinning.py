@@ -39,7 +39,7 @@ from ..spec.spec import all_options, service_spec
 from .data_change import data_nodes, is_global, requested_tasks, suitable_nodes
 from .database_mounts import Files
 from .default_pin import CONSTRAINTS, DefaultPins
-from .homes import RESERVED, Subject, labeled_nodes, node_label
+from .homes import Subject, labeled_nodes, node_label
 from .sharing import names_one_node, user_of
 from .users import splits
 
@@ -199,7 +199,7 @@ class Pins(DefaultPins):
         if service.values["pinned"] is False:
             return self._no_pin(service, bound)
         if service.replicas > 1 and not self._stay_together(service, bound):
-            if self._is_unused(service):
+            if not service.current:
                 self.remember(service.name, None)
             return False, ""
         if not self.nodes:
@@ -291,7 +291,7 @@ class Pins(DefaultPins):
         if service.name in self._users.by_name:
             self._users.by_name[service.name].bind(node)
         if service.values["pinned"] is True or not self._follows_others(service.name):
-            self.remember(service.name, node, RESERVED if not service.replicas and self._is_unused(service) else "true")
+            self.remember(service.name, node)
         running = self.running_on(service)
         if running and node not in running:
             self.moves[service.name] = f"moves its task to {node_name(node)}"

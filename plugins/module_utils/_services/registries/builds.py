@@ -2,7 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which build of its tag a service gets. The services of a stack that share a tag get one: the deployed one, or the newest."""
+"""Which build of its tag a service gets. The services of a stack that share a tag get one: the deployed one, or the newest.
+
+Only the digest in its image proves which build a service runs. Without one, each new task pulls the newest build, so a release stores
+that one. The label of a version 1.x only shows whether the tag has moved since.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ..._base.core.errors import about
-from ..._base.core.item import STACK_LABEL, Item
+from ..._base.core.item import STACK_LABEL, Item, grouped
 from ..._base.core.plan import Problem
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json
@@ -40,24 +44,32 @@ class Group:
     follows: bool
     entries: list[Item] = field(default_factory=list)
     deployed: dict[str, str] = field(default_factory=dict)
-    """The digest of each service, empty if it is not known."""
-    has_data: bool = False
+    """The digest in the image of each service, which can be empty."""
+    labeled: dict[str, str] = field(default_factory=dict)
+    """For each service without that digest, the one of its last deploy. It can be empty, too."""
+    with_data: set[str] = field(default_factory=set)
 
     @property
     def digests(self) -> set[str]:
         return set(self.deployed.values()) - {""}
 
     @property
+    def last_digests(self) -> set[str]:
+        """What the tag was at the last deploy of each service."""
+        return {*self.deployed.values(), *self.labeled.values()} - {""}
+
+    @property
     def asks(self) -> bool:
         """Whether the deploy looks for a newer build. Without a digest to compare, only the tag that usually moves is worth a request."""
-        return self.follows and bool(self.digests or (self.deployed and self.tag.endswith(":latest")))
+        return self.follows and bool(self.last_digests or (self.deployed and self.tag.endswith(":latest")))
 
 
 @dataclass
 class Decision:
-    """By the name of the service. One without a build gets that of the registry. Its problem counts only if it gets new tasks."""
+    """By the name of the service. An `unproven` one gets the build of the registry. Its problem counts only if it gets new tasks."""
 
     builds: dict[str, Build] = field(default_factory=dict)
+    unproven: dict[str, Group] = field(default_factory=dict)
     problems: dict[str, Problem] = field(default_factory=dict)
     warnings: dict[str, str] = field(default_factory=dict)
 
@@ -80,8 +92,9 @@ def find_groups(
         members = [services[entry.name] for entry in group.entries if entry.name in services]
         members += [service for service in others if group.stack and stack_of(service.document) == group.stack]
         specs = {service.name: service.document["Spec"] for service in members if tag_of(service.values["image"]) == group.tag}
-        group.deployed = {name: deployed_digest(spec) for name, spec in specs.items()}
-        group.has_data = group.follows and any(state_of(spec, storage) for spec in specs.values())
+        group.deployed = {name: image_of(spec).partition("@")[2] for name, spec in specs.items()}
+        group.labeled = {name: deployed_digest(spec) for name, spec in specs.items() if not group.deployed[name]}
+        group.with_data = {name for name, spec in specs.items() if state_of(spec, storage)}
     return list(groups.values())
 
 
@@ -90,26 +103,42 @@ def decide(groups: Sequence[Group], answers: Mapping[str, Answer]) -> Decision:
     decision = Decision()
     for group in groups:
         answer = answers[group.tag] if group.asks else None
-        has_moved = bool(answer and answer.reply is Reply.FOUND and group.digests - {answer.digest})
+        has_moved = bool(answer and answer.reply is Reply.FOUND and group.last_digests - {answer.digest})
         for entry in group.entries:
-            if answer and has_moved and not group.has_data:
+            if answer and has_moved and not group.with_data:
                 decision.builds[entry.name] = Build(answer.digest, is_release=entry.name in group.deployed)
                 continue
             own = group.deployed.get(entry.name, "")
             # services outside of a stack are also deployed one by one, so their builds can differ
             digests = {own} if own and not group.stack else group.digests
-            if len(digests) > 1:
-                decision.problems[entry.name] = _several_builds(group)
+            if entry.name in group.labeled:
+                decision.unproven[entry.name] = group
+            elif len(digests) > 1:
+                decision.problems[entry.name] = _several_builds(group, group.deployed)
             elif digests:
                 decision.builds[entry.name] = Build(min(digests))
+            else:
+                decision.unproven[entry.name] = group
             if answer and entry.name in group.deployed:
-                decision.warnings[entry.name] = _why_it_stays(entry.where, group.tag, own, answer)
+                decision.warnings[entry.name] = _why_it_stays(entry.where, group.tag, own or group.labeled[entry.name], answer)
     return decision
 
 
-def _several_builds(group: Group) -> Problem:
-    users = {digest: sorted(name for name, own in group.deployed.items() if own == digest) for digest in sorted(group.digests)}
-    builds = "; ".join(f"{digest} in {list_names(names)}" for digest, names in users.items())
+def judge_newest(group: Group, name: str, newest: str) -> Problem | None:
+    """Refuse the newest build for a service if it is new to local data, or to the other services of the stack."""
+    affected = group.labeled.keys() if group.stack else group.labeled.keys() & {name}
+    if unknown := sorted(other for other in affected & group.with_data if group.labeled[other] != newest):
+        reason = f"{list_names(unknown)} can have used local data with an older build of {group.tag}, and new tasks get the newest one"
+        fix = f"To deploy that one, write `image: {group.tag}@{newest}`. `docker image ls --digests` on the node shows the present one"
+        return Problem(f"stack {group.stack}" if group.stack else f"service {name}", reason, fix)
+    if group.stack and group.digests - {newest}:
+        return _several_builds(group, {**group.deployed, name: newest})
+    return None
+
+
+def _several_builds(group: Group, deployed: Mapping[str, str]) -> Problem:
+    users = grouped((digest, name) for name, digest in sorted(deployed.items()) if digest)
+    builds = "; ".join(f"{digest} in {list_names(names)}" for digest, names in sorted(users.items()))
     reason = f"the tag {group.tag} runs as several builds ({builds}), so it is not clear which one new tasks need"
     fix = f"Write `image: {group.tag}@DIGEST` for each service with this tag"
     if group.stack and not group.follows:

@@ -81,12 +81,10 @@ class PullTests:
             spec = specs.get(f"service {entry.name}", old_spec)
             replaces_tasks = not old_spec or not same_template(old_spec, spec) or self._moves(before[entry.name], after[entry.name])
             registry = registry_of(image_of(spec))
-            # the tasks of a version 1.x have run this build under its tag
-            is_same_build = image_of(spec) == f"{familiar(image_of(old_spec))}@{deployed_digest(old_spec)}"
             pull = Pull(
                 entry.name,
                 entry.where,
-                image_of(old_spec if is_same_build else spec),
+                image_of(spec),
                 image_of(old_spec),
                 deployed_digest(old_spec),
                 has_login=registry in self._logins.headers,

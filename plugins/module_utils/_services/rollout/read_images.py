@@ -15,11 +15,10 @@ from ..._base.core.context import ServicesContext
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document
-from ..registries.builds import Build, Decision, decide, deployed_digest, find_groups, tag_of, with_image
+from ..registries.builds import Build, Decision, decide, find_groups, judge_newest, tag_of, with_image
 from ..registries.read_pulls import PullTests
 from ..spec.image_names import image_of
 from ..spec.tasks import same_template
-from .fingerprints import changed_options
 from .model import RequestedServices, Services
 
 WRITES = ("create", "update")
@@ -73,25 +72,25 @@ class Images:
         before = {item.name: item.document["Spec"] for item in plan.before.items}
         specs = {step.name: step.call.body for step in plan.steps if step.action in WRITES and step.name in entries}
         starting = {name: spec for name, spec in specs.items() if name not in before or not same_template(before[name], spec)}
-        if unclear := [problem for name, problem in self._decision.problems.items() if name in starting]:
-            return replace(plan, problems=tuple(dict.fromkeys(unclear)))
-        digests = self._read_digests({name: spec for name, spec in starting.items() if "@" not in image_of(spec)}, entries, before)
+        digests = self._read_digests({name: spec for name, spec in starting.items() if "@" not in image_of(spec)}, entries)
         self._digests = {name: digest for name, digest in digests.items() if digest}
+        unclear = [problem for name, problem in self._decision.problems.items() if name in starting]
+        judged = (
+            judge_newest(group, name, self._digests[name]) for name, group in self._decision.unproven.items() if name in self._digests
+        )
+        if refusals := tuple(dict.fromkeys([*unclear, *filter(None, judged)])):
+            return replace(plan, problems=refusals)
         steps = [self.with_digest(step) for step in plan.steps]
         problems, warnings = self._pulls().test([*entries.values()], steps, plan.before.items, plan.after.items)
         # a build that was not known is so from now on
-        known = {name for name in self._digests if not deployed_digest(before.get(name, {}))}
+        known = {name for name in self._digests if "@" not in image_of(before.get(name, {}))}
         warnings += [warning for name, warning in self._decision.warnings.items() if warning and name not in known]
         shown = tuple(self._shown(step, image_of(before.get(step.name, {}))) for step in plan.steps)
         return replace(plan, steps=shown, problems=tuple(problems), warnings=(*plan.warnings, *warnings))
 
-    def _read_digests(self, specs: Mapping[str, Document], entries: Mapping[str, Item], before: Mapping[str, Document]) -> dict[str, str]:
+    def _read_digests(self, specs: Mapping[str, Document], entries: Mapping[str, Item]) -> dict[str, str]:
         """Return the digest for each of these specs, which start tasks and have only a tag. It is empty if none is known."""
         digests = {name: build.digest for name, build in self._decision.builds.items() if name in specs}
-        for name, spec in specs.items():
-            # a restart is no release, and must not hide the last one from a rollback
-            if "image" not in entries[name].values and changed_options(before[name], spec):
-                digests[name] = deployed_digest(spec)
         tags = {name: image_of(spec) for name, spec in specs.items() if name not in digests and "image" in entries[name].values}
         newest = self._pulls().digests(tags.values())
         return {**digests, **{name: newest[tag] for name, tag in tags.items()}}

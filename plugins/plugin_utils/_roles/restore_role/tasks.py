@@ -65,10 +65,16 @@ def _retired_ports(run: Run) -> list[Published]:
     return kept_limits(closed, named_ports(retired))
 
 
+def _limited_hosts(run: Run) -> list[str]:
+    if "firewall" in run.skipped_tags:
+        return []
+    return [host for host in run.active if run.site[host].source("firewall_published")]
+
+
 @decision(in_any_play=True)
 def choose_restored_limits(run: Run) -> Json:
     """Return the limits that each host needs for the ports of the archive. A new host has none, and those of retired ports are gone."""
-    limited = [host for host in run.active if run.site[host].source("firewall_published") and not run.info_of(host).get("_lost")]
+    limited = [host for host in _limited_hosts(run) if not run.info_of(host).get("_lost")]
     if not limited:
         return {"requests": []}
     ports, retired = list(swarm_ports(run.result(RESTORE_INFO)).values()), _retired_ports(run)
@@ -89,6 +95,26 @@ def _open_ports(run: Run) -> Iterator[str]:
             request: NeededLimits = answer["firewall_request"]
             ports = list_names([limit.subject for limit in parse_published(request["limits"])])
             yield f"{request['host']}: the archive publishes {ports}, and the run cannot set the limit there, see above. Run site now."
+
+
+def _unclosed_ports(run: Run) -> Iterator[str]:
+    """Yield a fault for the ports that can have lost their limit since the backup, and that the run has not closed."""
+    limited = _limited_hosts(run)
+    if not limited:
+        return
+    lost = [host for host in limited if run.info_of(host).get("_lost")]
+    if lost and (retired := [limit.subject for limit in _retired_ports(run)]):
+        yield f"The archive publishes {list_names(retired)}, which the run could not close on {list_names(lost)}. Run site now."
+    info, limits = run.result(RESTORE_INFO), requested_limits(run.own)
+    listed = {entry["name"] for entry in listed_services(run.own, "image")}
+    # a team deploys its services itself, so their ports must stay open
+    unlisted = {found["name"] for found in info.get("_owners", ()) if found["kind"] == "service" and found["is_ours"] and not found["team"]}
+    for service in sorted(unlisted - listed):
+        names = [f"{port['port']}/{port['protocol']}" for port in info.get("_service_ports", {}).get(service, ())]
+        ports = swarm_ports({"_published": names})
+        if unlimited := [name for name, port in ports.items() if not limits_for(limits, [port])]:
+            reason = f"the archive has brought it back without an entry, and any client can reach {list_names(unlimited)}"
+            yield f"Service {service}: {reason}. Add its entry, with `state: absent` to remove it, and run site now."
 
 
 @decision()
@@ -114,4 +140,4 @@ def list_steps_after_restore(run: Run) -> Json:
         "To join hosts, repair the ingress network, and apply restore_on_create: ansible-playbook meshwork.swarm.site",
         "Remove the nodes of lost hosts with the playbook remove_node and removal_force=true.",
     ]
-    return {"omitted": omitted, "next": following, "faults": list(_open_ports(run))}
+    return {"omitted": omitted, "next": following, "faults": [*_open_ports(run), *_unclosed_ports(run)]}

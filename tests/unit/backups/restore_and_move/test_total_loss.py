@@ -199,3 +199,21 @@ def test_a_restore_limits_the_ports_of_the_archive_and_closes_the_retired_ones(e
 def test_a_restore_fails_for_a_host_without_its_limits(answer, faults):
     results = [{**answer, "firewall_request": {"host": "w1", "limits": [CLOSED]}}]
     assert len(list_steps_after_restore(run_of({"m1": {"__restore_limits": {"results": results}}}))["faults"]) == faults
+
+
+@pytest.mark.parametrize(
+    ("owner", "variables", "fault"),
+    [
+        ({}, {}, "any client can reach 8081/tcp"),
+        ({"team": "shop"}, {}, ""),
+        ({"is_ours": False}, {}, ""),
+        ({}, {"swarm_published": [OFFICE]}, ""),
+        ({}, {"swarm_services": [{"name": "admin", "image": "admin:1", "publish": ["8081:80"]}]}, ""),
+        ({}, {"swarm_services": [{"name": "admin", "state": "absent"}]}, "8081/tcp, which the run could not close on w1"),
+    ],
+)
+def test_a_restore_fails_for_a_port_that_it_leaves_open(owner, variables, fault):
+    owners = [{"kind": "service", "name": "admin", "is_ours": True, "team": "", **owner}]
+    common = {"restore_info": {**ARCHIVED, "_owners": owners}, "swarm_published": [], **variables}
+    faults = list_steps_after_restore(run_of({"m1": {}, "w1": {"live_manager_info": {"_lost": True}}}, common=common))["faults"]
+    assert [fault in text for text in faults] == [True] * bool(fault)

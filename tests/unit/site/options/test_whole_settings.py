@@ -10,6 +10,7 @@ from dataclasses import replace
 
 import pytest
 from ansible.template import trust_as_template as template
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
@@ -62,6 +63,13 @@ def test_which_stack_is_of_the_inventory(others, names):
     run = run_of({"m1": {}}, inventory=inventory_with(**inventory))
     site = run.site.changed(lambda own: Selected(type(own)({**own.raw, **inventory, **others}, own.template), {"stack": ["shop"]}))
     assert stacks_of_inventory(replace(run, site=site)) == names
+
+
+@pytest.mark.parametrize(("file", "names"), [("compose.yml", []), ("/srv/shop/compose.yml", ["shop"])])
+def test_a_relative_file_in_the_play_of_a_user_can_be_that_of_a_role(file, names):
+    inventory = {"swarm_stacks": [{"name": "shop", "files": [file]}]}
+    run = run_of({"m1": inventory}, inventory=inventory_with(**inventory))
+    assert stacks_of_inventory(replace(run, own_play=OwnPlay("stacks"))) == names
 
 
 def run_with(inventory, others, in_site):
