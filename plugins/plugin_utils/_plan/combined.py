@@ -242,5 +242,5 @@ def untested(run: Run, plan: SitePlan) -> list[str]:
     if "volume_backups" in roles:
         texts.append("whether the repositories of the backups accept their keys and passwords. The run opens them.")
     if deploys and settings(run).value("swarm_checks"):
-        texts.append("whether the new tasks become healthy and pass swarm_checks.")
+        texts.append("whether the changed services are healthy and pass swarm_checks.")
     return texts

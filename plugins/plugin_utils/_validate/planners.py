@@ -90,6 +90,9 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
     if validated.error_messages:
         return Messages(validated.error_messages)
     params = {**validated.validated_parameters, **context, OPEN_ENGINE: NoEngine()}
+    if module == "secrets":
+        # a digest is slow on purpose, and there is no swarm to compare it with
+        params[module] = [{**entry, "digest": False} for entry in params[module]]
     try:
         if module in PURE_PARTS:
             result = PURE_PARTS[module](params)

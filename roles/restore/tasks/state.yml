@@ -99,13 +99,12 @@
     # one host must not stop the restore, so the run fails for it at the end
     - name: Limit the clients before the isolation ends
       meshwork.swarm.firewall:
-        _phase: apply_limits
+        _phase: apply_restored_limits
       loop: "{{ __restore_needed.requests }}"
       loop_control:
         loop_var: firewall_request
         label: "{{ firewall_request.host }}"
       delegate_to: "{{ firewall_request.host }}"
-      ignore_errors: true
       ignore_unreachable: true
       register: __restore_limits
 

@@ -68,9 +68,9 @@ def test_no_line_runs_for_each_pair_of_entries():
     assert [line for line, count in large.items() if count >= LARGE**2 and count > 5 * small[line]] == []
 
 
-def test_validate_computes_one_digest_for_all_secrets(digests):
+def test_validate_computes_no_digest_of_a_secret(digests):
     assert validated(write_inventory(Path.cwd(), contents(5))).problems == []
-    assert len(digests) == 1
+    assert digests == []
 
 
 def test_one_round_finds_the_mistakes_of_all_limits(monkeypatch):

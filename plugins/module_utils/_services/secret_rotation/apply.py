@@ -93,7 +93,6 @@ class ContentsWork(ManagerWork[Contents]):
             updated_later=frozenset(module.params["services_updated_later"]),
             without_previous=without_previous,
             whole_run=client.OPEN_ENGINE in module.params,
-            check_mode=module.check_mode,
             vault_texts=vault_texts,
         )
         self.listed: ServiceList | None = None

@@ -58,7 +58,6 @@ class RequestedContents:
     updated_later: frozenset[str] = frozenset()
     without_previous: frozenset[str] = frozenset()
     whole_run: bool = False
-    check_mode: bool = False
     vault_texts: Mapping[str, bytes] = field(default_factory=dict)
 
 

@@ -198,8 +198,7 @@ def _new_object(draft: Draft, item: Item, newest: Item | None, requested: Reques
     labels.pop(DIGEST_LABEL, None)
     content = requested.contents.get(item.name)
     if content is not None and not draft.family.readable and item.name not in requested.without_digest:
-        # a digest is slow on purpose. In check mode, one that all secrets share shows that this host can create them
-        labels[DIGEST_LABEL] = digest(b"" if requested.check_mode else content, requested.salt)
+        labels[DIGEST_LABEL] = digest(content, requested.salt)
     document = {"ID": f"(new {draft.family.noun} {name})", "Version": {"Index": 0}, "Spec": {**spec, "Name": name, "Labels": labels}}
     return read_content(draft.family, document)
 

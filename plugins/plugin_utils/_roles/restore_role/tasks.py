@@ -20,13 +20,13 @@ from ....module_utils._firewall.rules.model import Published, parse_published
 from ..._inventory.gaps import ALL_PORTS
 from ..._inventory.whole import is_exact
 from ..._model.run import Run
-from ..._model.tasks import decision
+from ..._model.tasks import decision, module_task
 from ..._results.common import RESTORE_INFO, RESTORE_LIMITS
 from ..._results.operations import RESTORE_HELD, RESTORE_STORED
 from ..._runtime.vault import is_vault_file
 from ..backup_role.tasks import controller_path
 from ..entries import present
-from ..firewall_role.limits import NeededLimits, cut_to, limits_for, requested_limits
+from ..firewall_role.limits import NeededLimits, after_check, apply_limits, cut_to, limits_for, requested_limits
 from ..firewall_role.missed_ports import all_ports, listed_services
 from ..services_role.ports import ports_of, swarm_ports
 
@@ -88,13 +88,25 @@ def choose_restored_limits(run: Run) -> Json:
     return {"requests": requests}
 
 
+def after_limits(run: Run, result: Json) -> Json:
+    """Keep the error of a host for the end of the run."""
+    return after_check(run, result) if result.get("failed") else result
+
+
+@module_task(after=after_limits)
+def apply_restored_limits(run: Run) -> Json | None:
+    """Return the options of the module firewall for one host."""
+    return apply_limits(run)
+
+
 def _open_ports(run: Run) -> Iterator[str]:
     """Yield a fault for each host that has not got its limits."""
     for answer in run.result(RESTORE_LIMITS).get("results", ()):
-        if answer.get("failed") or answer.get("unreachable"):
+        if "_error" in answer or answer.get("unreachable"):
             request: NeededLimits = answer["firewall_request"]
             ports = list_names([limit.subject for limit in parse_published(request["limits"])])
-            yield f"{request['host']}: the archive publishes {ports}, and the run cannot set the limit there, see above. Run site now."
+            cause = answer.get("_error") or "it is unreachable"
+            yield f"{request['host']}: the archive publishes {ports}, and the run cannot set the limit there ({cause}). Run site now."
 
 
 def _unclosed_ports(run: Run) -> Iterator[str]:

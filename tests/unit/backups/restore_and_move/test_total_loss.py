@@ -195,7 +195,7 @@ def test_a_restore_limits_the_ports_of_the_archive_and_closes_the_retired_ones(e
     assert limits == ({"m1": expected, "w1": expected} if expected else {})
 
 
-@pytest.mark.parametrize(("answer", "faults"), [({"failed": True}, 1), ({"unreachable": True}, 1), ({"changed": True}, 0)])
+@pytest.mark.parametrize(("answer", "faults"), [({"_error": "no ipset"}, 1), ({"unreachable": True}, 1), ({"changed": True}, 0)])
 def test_a_restore_fails_for_a_host_without_its_limits(answer, faults):
     results = [{**answer, "firewall_request": {"host": "w1", "limits": [CLOSED]}}]
     assert len(list_steps_after_restore(run_of({"m1": {"__restore_limits": {"results": results}}}))["faults"]) == faults
