@@ -31,7 +31,7 @@ services:
     stop_grace_period: 1s
     deploy:
       replicas: 1
-      labels: {{tier: "1"}}
+      labels: {{tier: "1", meshwork.swarm.disposable: scratch}}
       restart_policy: {{delay: 7s}}
       resources: {{limits: {{cpus: "0.5", memory: 64M}}}}
 networks: {{front: {{}}}}
