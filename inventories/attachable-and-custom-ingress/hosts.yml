@@ -31,8 +31,7 @@ swarm:
         node1:
           ansible_host: 192.0.2.11
           swarm_containers:
-            - &centos
-              name: centos
+            - name: centos
               image: quay.io/centos/centos:stream9
               args: [sleep, infinity]
               networks: [overlay-to-attach]
@@ -41,6 +40,8 @@ swarm:
         node2:
           ansible_host: 192.0.2.12
           swarm_containers:
-            - <<: *centos
-              name: centos2
+            - name: centos2
+              image: quay.io/centos/centos:stream9
+              args: [sleep, infinity]
+              networks: [overlay-to-attach]
         node3: {ansible_host: 192.0.2.13}
