@@ -90,6 +90,8 @@ class _Reader:
     def __init__(self, variables: Mapping[str, str]) -> None:
         self.replaced: Json = {}
         self._variables = variables
+        self._in_sources: dict[tuple[Any, ...], list[tuple[Message, Place]]] = {}
+        """The unset variables of each `source` that looks like the name of a volume, by the path of its mount."""
 
     def value(self, node: YamlNode, place: Place, path: tuple[str, ...]) -> Any:
         if node.tag in ("!reset", "!override") and path:
@@ -102,7 +104,11 @@ class _Reader:
         if node.kind == "scalar":
             return self._scalar(node, place)
         if node.kind == "mapping":
-            return self._mapping(node, place, path)
+            mapping = self._mapping(node, place, path)
+            for message, source in self._in_sources.pop(place.path, ()):
+                if mapping.get("type") == "bind":
+                    place.tally.doubt(message, source)
+            return mapping
         found = [self.value(child, place.entry(index), (*path, str(index))) for index, child in enumerate(node.children)]
         return [entry for entry in found if entry is not _RESET]
 
@@ -120,6 +126,8 @@ class _Reader:
         if unset and not self._is_reference(written, unset, place):
             for name in dict.fromkeys(unset):
                 place.tally.doubt(self._unset(name, written, place), place)
+        elif unset and place.path[-1] == "source":
+            self._in_sources[place.path[:-1]] = [(self._unset(name, written, place), place) for name in dict.fromkeys(unset)]
         place.tally.count(place, characters=max(len(value) - len(written), 0))
         if "$" in written or node.tag not in _RESOLVED or (node.quoted and not node.tag.startswith(_YAML)):
             return value

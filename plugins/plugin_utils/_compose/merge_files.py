@@ -250,6 +250,9 @@ class Files:
 
 def _overrides(document: YamlDocument, doubt: Doubt) -> bool:
     """Return whether a document replaces the value of an earlier file that a doubt is about."""
+    if doubt.path[:1] == ("services",) and not document.place.tally.extended.isdisjoint(doubt.path[1:2]):
+        # another service has copied the value
+        return False
     values = document.values
     for step in doubt.path:
         values = values.get(step) if isinstance(values, dict) else None

@@ -132,6 +132,8 @@ class Run:
     own_play: OwnPlay | None = None
     has_own_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line also has plays of the user."""
+    failed_hosts: Callable[[], Sequence[str]] = tuple
+    """Returns the hosts that have failed or were unreachable, in any play so far."""
     inventory: Inventory | None = None
     """None if all variables are those of the inventory."""
 

@@ -34,6 +34,7 @@ from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import (
     COLLECTION,
     call_of,
+    failed_hosts,
     host_variables,
     inventory_alone,
     revise_warnings,
@@ -133,6 +134,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         planning=planning,
         caller=caller,
         own_play=play,
+        failed_hosts=failed_hosts,
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
         inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),
     )

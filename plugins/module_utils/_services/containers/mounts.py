@@ -20,6 +20,7 @@ from ..._base.core.records import Entries, Entry, Records
 from ..._base.core.table import Json, Row, Unfit, dig, nested
 from ..._base.core.values import TEXT, permissions, size
 from ..spec import mounts
+from ..spec.local_data import ABANDON_LABEL, LocalData, declares, state_of
 
 ANONYMOUS = re.compile("[0-9a-f]{64}")
 """The name that Docker gives to a volume without one."""
@@ -159,6 +160,14 @@ def left_behind(document: Mapping[str, Any], old: Mapping[str, Any]) -> list[tup
             paths = [target]
         found += [(mount["Name"], path) for path in paths]
     return found
+
+
+def unmounted(document: Mapping[str, Any], old: Mapping[str, Any]) -> list[LocalData]:
+    """Return the named volumes and the folders with data of the `old` container that the new one lacks, by the rule for services."""
+    spec = {"Labels": dig(document, ("Config", "Labels")), "TaskTemplate": {"ContainerSpec": {"Mounts": _listed(old)}}}
+    sources = {posixpath.normpath(mount.get("Source") or "") for mount in _listed(document)}
+    named = [data for data in state_of(spec) if data.source and not ANONYMOUS.fullmatch(data.source)]
+    return [data for data in named if posixpath.normpath(data.source) not in sources and not declares(spec, ABANDON_LABEL, data)]
 
 
 def _device(entry: Entry, place: str) -> Entry:

@@ -22,7 +22,8 @@ def store_archive(path: Path, content: bytes, encrypt: bool) -> None:
     created = []
     try:
         stored = encrypted(content) if encrypt else content
-        checksum = f"{hashlib.sha256(stored).hexdigest()}  {path.name}\n".encode()
+        # that of the cleartext still holds after `ansible-vault rekey` or `decrypt`
+        checksum = f"{hashlib.sha256(content).hexdigest()}  {path.name}\n".encode()
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         for target, data in ((path, stored), (Path(f"{path}.sha256"), checksum)):
             with open(os.open(target, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:

@@ -33,7 +33,8 @@ def check_problems(run: Run) -> list[str]:
     if whole.problems:
         return []
     is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
-    knows_swarm = "services" in run.info or is_new
+    # a later play can deploy it
+    knows_swarm = ("services" in run.info or is_new) and not run.has_own_plays()
     problems = []
     for kind, unknown, known in (("service", services, frozenset(own)), ("stack", stacks, frozenset(own.values()))):
         full_names = by_short_name(known)
@@ -42,5 +43,6 @@ def check_problems(run: Run) -> list[str]:
             # another play can have deployed it, and a mistake in the check of another stack stops no deploy
             if meant or (knows_swarm and (not run.selection or name.partition("_")[0] in own.values())):
                 fix = f"Write `{kind}: {meant}`, or" if meant else f"Add the {kind} to the inventory, or"
-                problems.append(f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix} remove the check.")
+                fix += f" remove the check until the {kind} exists."
+                problems.append(f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix}")
     return problems

@@ -30,7 +30,8 @@ def backup_problems(run: Run) -> list[str]:
     backups = present(run.own.volume_backups_list)
     if run.selection or not backups or run.host != (run.hosts.manager or run.host):
         return []
-    knows_swarm = run.planning and run.reports and not run.own_play and not run.info.get("_assumed")
+    # a later play can deploy the service
+    knows_swarm = run.planning and run.reports and not (run.own_play or run.has_own_plays() or run.info.get("_assumed"))
     running = [service["name"] for service in run.info.get("services") or ()] if knows_swarm else None
     return list(unworkable(backups, defined_services(run), running))
 
@@ -47,7 +48,7 @@ def unworkable(backups: Sequence[Document], defined: Sequence[Document], running
         of_stack = full_names.get(service or "")
         if service and service not in names and (running is not None or of_stack):
             meant = of_stack or similar_name(service, names)
-            fix = f"Did you mean {meant}?" if meant else "Deploy the service, or correct `service`."
+            fix = f"Did you mean {meant}?" if meant else "Correct `service`, or remove the backup until the service is deployed."
             yield f"{where}: the swarm has no service {service} after this run, so nothing is saved. {fix}"
         elif backup.get("database") and service in services:
             mistake = _database_mistake(backup["database"], services[service])

@@ -150,7 +150,7 @@ def test_an_anonymous_volume_that_stays_needs_no_warning(host: Host, warnings: l
     host.apply(WEB)
     (volume,) = host.engine.volumes
     for mounts in (["data:/cache2"], ["/cache"], [f"{volume}:/cache"]):
-        host.apply({**WEB, "mounts": mounts})
+        host.apply({**WEB, "mounts": mounts, "labels": {"meshwork.swarm.abandon": "/cache2"}})
         assert {"Type": "volume", "Name": volume, "Destination": "/cache"} in host["web"]["Mounts"]
     assert not warnings
 
@@ -163,7 +163,7 @@ def test_options_without_a_form_stay_when_mounts_change(host: Host, warnings: li
     assert settings["Binds"][:2] == ["/srv/db:/db:ro,Z", "logs:/logs:nocopy,z"] and not warnings
     assert settings["Tmpfs"] == {"/run": "uid=33,size=10%", "/tmp": "size=2097152,mode=1777,gid=5"}
     mount = {"type": "bind", "source": "/srv/db", "target": "/db", "bind_options": {"non_recursive": True}}
-    (step,) = host.attempt({**WEB, "mounts": [mount]})["steps"]
+    (step,) = host.attempt({**WEB, "mounts": [mount, "logs:/logs", "new:/new"]})["steps"]
     assert "the mount at /db loses the options Z" in step["impact"] and not warnings
 
 

@@ -1,0 +1,23 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What has happened in the earlier plays of this run."""
+
+from __future__ import annotations
+
+import traceback
+
+from ansible.executor.task_queue_manager import TaskQueueManager
+
+from .changes import expect, needed_to
+
+
+@needed_to("tell whether a host has failed in an earlier play")
+def failed_hosts() -> list[str]:
+    """Return the hosts that have failed or were unreachable. Ansible skips their later tasks, and whole plays."""
+    # the process of a task is a fork, so the frames of the main process are still below its own
+    owners = (frame.f_locals.get("self") for frame, _line in traceback.walk_stack(None))
+    managers = [owner for owner in owners if isinstance(owner, TaskQueueManager)]
+    expect(managers, "no TaskQueueManager has started this task")
+    return sorted({*managers[0]._stats.failures, *managers[0]._stats.dark})

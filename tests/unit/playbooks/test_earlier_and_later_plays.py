@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A role or `site` is not the whole run: other plays come before and after it."""
+
+from __future__ import annotations
+
+import pytest
+
+from . import conftest
+from .test_own_plays import HOSTS, ONE, SERVICES, entries, in_project, include, playbook, write
+
+__all__ = ["in_project"]
+
+
+def test_prune_keeps_the_service_of_a_play_whose_host_has_failed(play):
+    """Ansible skips a play whose hosts have failed earlier, and goes on with the next one."""
+    owner = {"kind": "service", "stack": "", "team": "", "is_ours": True, "config_from": ""}
+    listing = {"_owners": [{**owner, "name": name} for name in ("shop", "blog")], "networks": [], "attachments": []}
+    prepare = {"tasks": [{"fail": {"msg": "apt has failed"}, "when": "inventory_hostname == 'w1'"}]}
+    blog = {"hosts": "w1", "tasks": [include(SERVICES, services_list=entries("blog"))]}
+    shop = {
+        "hosts": "m1",
+        "tasks": [include(SERVICES, services_list=entries("shop"), services_exclusive=True), include("meshwork.swarm.prune")],
+    }
+    done = play(playbook(prepare, blog, shop), HOSTS, listing=listing, swarm_prune_follows=True)
+    calls = [call.options for call in done.calls if call.module == "services"]
+    assert calls, done.output
+    assert [entry["name"] for options in calls for entry in options["services"] if entry.get("state") == "absent"] == [], done.output
+    assert "after the failure of w1" in done.text
+
+
+@pytest.mark.parametrize("before", [[], ["engine", "host", "firewall"], ["live_manager"]], ids=["alone", "manual", "live_manager"])
+def test_the_role_cluster_names_a_wrong_address_for_ipsec(play, monkeypatch, before):
+    answers = conftest.answers
+
+    def with_wrong_address(name, nodes, *others):
+        found, own = answers(name, nodes, *others), conftest.address(name, nodes)
+        if name == "w1":
+            found["cluster_info"]["host"]["_ipsec"] = {"advertised": own, "now": "10.9.0.1", "next_start": "10.9.0.1", "is_stored": False}
+        return found
+
+    monkeypatch.setattr(conftest, "answers", with_wrong_address)
+    listing = {"overlays": {"encrypted": ["back"], "peers": []}, "networks": [], "attachments": []}
+    done = play(playbook({"roles": [f"meshwork.swarm.{role}" for role in (*before, "cluster")]}), HOSTS, listing=listing)
+    assert "encrypted networks do not work on it" in done.text, f"exit code {done.returncode}"
+
+
+BACKUP = {"name": "blog", "service": "blog", "volumes": ["pages"], "repository": "sftp:host:/b", "password": "long enough"}
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [{"swarm_checks": [{"service": "blog", "port": 80}]}, {"swarm_backups": [{**BACKUP, "restore_on_create": False}]}],
+    ids=["check", "backup"],
+)
+def test_site_passes_before_the_play_that_first_deploys_a_service(play, variables):
+    blog = [{"name": "blog", "image": "web:1", "mounts": ["pages:/data"]}]
+    later = {"hosts": "swarm", "gather_facts": False, "tasks": [include(SERVICES, services_list=blog)]}
+    name = write("play.yml", [{"import_playbook": "meshwork.swarm.site"}, later])
+    done = play(name, ONE, listing={"services": [], "networks": [], "attachments": []}, plans={"*": {"*": {}}}, **variables)
+    assert done.returncode == 0, done.output
+    assert ("m1", "services") in done.changes
