@@ -501,6 +501,22 @@ def has_gateway_modes(machines: Machines) -> bool:
     return int(machines.engine_versions()[0].partition(".")[0]) >= 28
 
 
+def test_a_neighbor_reaches_no_task_after_a_flush_of_the_table_raw(machines: Machines) -> None:
+    """A pause of the guard is the control. Before Engine 28, Docker has no rules in this table."""
+    for node in machines.nodes:
+        with as_neighbor(machines, node) as addresses:
+            url = f"http://{addresses['task']}:8080"
+            machines.shell(node, "iptables-save -t raw >/run/saved && iptables -w -t raw -F")
+            try:
+                time.sleep(WINDOW)
+                assert not machines.curl(url), node
+                machines.shell(node, f"systemctl stop {GUARD}")
+                assert bool(machines.curl(url)) == has_gateway_modes(machines), node
+            finally:
+                machines.shell(node, f"iptables-restore -w </run/saved && systemctl start {GUARD}")
+            assert not machines.curl(url), node
+
+
 def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machines, tmp_path: Path, figures: list[str]) -> None:
     """A pause of the guard is the control."""
     flush = f"nft flush ruleset; {FLUSH}; iptables -w -P FORWARD ACCEPT; ip6tables -w -P FORWARD ACCEPT"

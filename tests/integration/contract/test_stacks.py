@@ -72,7 +72,7 @@ def test_change_of_a_stack_service_keeps_the_options_of_the_stack(stack: Real, m
         "labels": {"tier": "2"},
     }
     done = run(adjusted)
-    assert (done["failed"], done["changed"]) == (False, True), done
+    assert (done["failed"], done["changed"]) == (False, True), done.get("msg")
     after = stack.service("shop_web")["Spec"]
     (front,) = before["TaskTemplate"]["Networks"]
     aside = {"Target": stack.network("contract-aside")["Id"]}
