@@ -147,9 +147,9 @@ releases:
           published ports can never answer, as on only internal networks. Remove ``publish``,
           or add a network that is not internal.'
         - 'Entries: The module ``containers`` refuses to recreate a container that
-          would lose the data of a volume or a folder, as with a renamed or removed
-          mount. Mount it, an anonymous volume by its name, or set the label ``meshwork.swarm.abandon``
-          to the path in the container.'
+          would lose the data of a volume or a folder, as with a changed, removed
+          or covered mount. Mount it, an anonymous volume by its name, or set the
+          label ``meshwork.swarm.abandon`` to the path in the container.'
         - 'Entries: With ``exact: true``, an entry without ``replicas`` keeps their
           current number. To return to one task, set ``replicas: 1``.'
         - 'Firewall and networks: A limit that is deleted from ``swarm_published``

@@ -132,8 +132,10 @@ class Run:
     own_play: OwnPlay | None = None
     has_own_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line also has plays of the user."""
+    has_later_plays: Callable[[], bool] = lambda: False
+    """Returns whether the command line ends with such a play."""
     failed_hosts: Callable[[], Sequence[str]] = tuple
-    """Returns the hosts that have failed or were unreachable, in any play so far."""
+    """Returns the hosts that have had a failure or were unreachable, in any play so far."""
     inventory: Inventory | None = None
     """None if all variables are those of the inventory."""
 

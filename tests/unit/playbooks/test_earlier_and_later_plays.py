@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import os
+
 import pytest
 
 from . import conftest
@@ -62,3 +64,44 @@ def test_site_passes_before_the_play_that_first_deploys_a_service(play, variable
     done = play(name, ONE, listing={"services": [], "networks": [], "attachments": []}, plans={"*": {"*": {}}}, **variables)
     assert done.returncode == 0, done.output
     assert ("m1", "services") in done.changes
+
+
+HELLO = {"hosts": "swarm", "gather_facts": False, "tasks": [{"debug": {"msg": "hello"}}]}
+SITE = {"import_playbook": "meshwork.swarm.site"}
+EMPTY = {"services": [], "networks": [], "attachments": []}
+
+
+def test_the_backup_of_a_running_service_is_not_refused(play):
+    file = write("shop.yml", {"services": {"blog": {"image": "web:1"}}})
+    stack = {"name": "shop", "files": [os.path.abspath(file)]}
+    listing = {**EMPTY, "services": [{"name": "blog", "stack": "", "image": "web:1"}]}
+    backups = [{**BACKUP, "restore_on_create": False}]
+    done = play(write("play.yml", [SITE, HELLO]), ONE, listing=listing, plans={"*": {"*": {}}}, swarm_stacks=[stack], swarm_backups=backups)
+    assert done.returncode == 0, done.output[-1200:]
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [{"swarm_checks": [{"service": "blgo", "port": 80}]}, {"swarm_backups": [{**BACKUP, "service": "blgo", "restore_on_create": False}]}],
+    ids=["check", "backup"],
+)
+@pytest.mark.parametrize("plays", [[HELLO, SITE], [SITE, HELLO]], ids=["last", "first"])
+def test_a_mistyped_service_is_refused_unless_a_play_follows(play, variables, plays):
+    blog = [{"name": "blog", "image": "web:1", "mounts": ["pages:/data"]}]
+    done = play(write("play.yml", plays), ONE, listing=EMPTY, plans={"*": {"*": {}}}, swarm_services=blog, **variables)
+    assert "blgo" in done.text and bool(done.returncode) == (plays[-1] is SITE), done.output
+
+
+def test_prune_keeps_the_service_of_a_call_that_a_rescue_skips(play):
+    owner = {"kind": "service", "stack": "", "team": "", "is_ours": True, "config_from": ""}
+    listing = {"_owners": [{**owner, "name": name} for name in ("shop", "blog")], "networks": [], "attachments": []}
+    block = {
+        "block": [{"fail": {"msg": "no registry"}}, include(SERVICES, services_list=entries("blog"))],
+        "rescue": [{"debug": {"msg": "later"}}],
+    }
+    tasks = [block, include(SERVICES, services_list=entries("shop"), services_exclusive=True), include("meshwork.swarm.prune")]
+    done = play(playbook({"tasks": tasks}), ONE, listing=listing, swarm_prune_follows=True)
+    removed = [
+        e["name"] for call in done.calls if call.module == "services" for e in call.options["services"] if e.get("state") == "absent"
+    ]
+    assert (removed, done.returncode) == ([], 0)

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -20,7 +20,7 @@ from ..._base.core.records import Entries, Entry, Records
 from ..._base.core.table import Json, Row, Unfit, dig, nested
 from ..._base.core.values import TEXT, permissions, size
 from ..spec import mounts
-from ..spec.local_data import ABANDON_LABEL, LocalData, declares, state_of
+from ..spec.local_data import ABANDON_LABEL, LocalData, declares, is_within, written_data
 
 ANONYMOUS = re.compile("[0-9a-f]{64}")
 """The name that Docker gives to a volume without one."""
@@ -162,12 +162,19 @@ def left_behind(document: Mapping[str, Any], old: Mapping[str, Any]) -> list[tup
     return found
 
 
-def unmounted(document: Mapping[str, Any], old: Mapping[str, Any]) -> list[LocalData]:
-    """Return the named volumes and the folders with data of the `old` container that the new one lacks, by the rule for services."""
-    spec = {"Labels": dig(document, ("Config", "Labels")), "TaskTemplate": {"ContainerSpec": {"Mounts": _listed(old)}}}
-    sources = {posixpath.normpath(mount.get("Source") or "") for mount in _listed(document)}
-    named = [data for data in state_of(spec) if data.source and not ANONYMOUS.fullmatch(data.source)]
-    return [data for data in named if posixpath.normpath(data.source) not in sources and not declares(spec, ABANDON_LABEL, data)]
+def unseen(document: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[tuple[str, LocalData]]:
+    """Yield each path at which the new container does not see what the `old` one has written to a named volume or a folder."""
+    labels = dig(document, ("Config", "Labels"))
+    before, after = ({"Labels": labels, "TaskTemplate": {"ContainerSpec": {"Mounts": _listed(each)}}} for each in (old, document))
+    places = {(posixpath.normpath(mount.get("Source") or ""), clean_path(mount["Target"])) for mount in _listed(document)}
+    added = [data for data in written_data(after) if data.has_state and clean_path(data.target) not in _targets(old)]
+    for data in written_data(before):
+        if not (data.has_state and data.source) or ANONYMOUS.fullmatch(data.source) or declares(after, ABANDON_LABEL, data):
+            continue
+        if (posixpath.normpath(data.source), clean_path(data.target)) in places:
+            yield from ((new.target, data) for new in added if is_within(new.target, data.target))
+        else:
+            yield data.target, data
 
 
 def _device(entry: Entry, place: str) -> Entry:

@@ -25,7 +25,7 @@ from ..spec.local_data import ABANDON_LABEL
 from .boot import boot_steps
 from .conflicts import Needs
 from .model import CONTAINER
-from .mounts import left_behind, other_options, unmounted
+from .mounts import left_behind, other_options, unseen
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
 from .spec import new_container
 from .whole import Whole
@@ -177,9 +177,10 @@ def _lost_data(old: Item, new: Item) -> Iterator[Problem]:
             reason = f"the data in {path} is in the anonymous volume {name}, and the new container would not see it"
             fix = f"Mount this volume by its name. If you have copied the data or do not need it, set the label {ABANDON_LABEL}={path}"
             yield Problem(new.where, reason, fix)
-    for data in unmounted(new.document, old.document):
-        fix = f"Keep this mount. If you have copied the data or do not need it, set the label {ABANDON_LABEL}={data.target}"
-        yield Problem(new.where, f"the data in {data.target} is in {data}, and the new container would not see it", fix)
+    for path, data in unseen(new.document, old.document):
+        if path not in abandoned:
+            fix = f"Keep the mounts. If you have copied the data, or the program needs none there, set the label {ABANDON_LABEL}={path}"
+            yield Problem(new.where, f"the data in {path} is in {data}, and the new container would not see it there", fix)
 
 
 def _losses(old: Item, new: Item) -> Iterator[str]:

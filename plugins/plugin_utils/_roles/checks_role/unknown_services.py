@@ -33,8 +33,7 @@ def check_problems(run: Run) -> list[str]:
     if whole.problems:
         return []
     is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
-    # a later play can deploy it
-    knows_swarm = ("services" in run.info or is_new) and not run.has_own_plays()
+    knows_swarm = "services" in run.info or is_new
     problems = []
     for kind, unknown, known in (("service", services, frozenset(own)), ("stack", stacks, frozenset(own.values()))):
         full_names = by_short_name(known)

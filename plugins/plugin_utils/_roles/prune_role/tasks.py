@@ -120,6 +120,7 @@ def _obstacle(run: Run) -> str:
     }
     if option := next((name for name, is_set in options.items() if is_set), ""):
         return f"{option} can have left out a call. Run the whole playbook"
-    if failed := run.failed_hosts():
-        return f"Ansible can have skipped a call after the failure of {list_names(failed)}. Run the playbook again"
-    return "" if all(call.is_valid for call in recorded_calls()) else "a call has failed. Correct its entries"
+    if not all(call.is_valid for call in recorded_calls()):
+        return "a call has failed. Correct its entries"
+    failed = run.failed_hosts()
+    return f"Ansible can have skipped a call after the failure of {list_names(failed)}. Correct it, and run again" if failed else ""

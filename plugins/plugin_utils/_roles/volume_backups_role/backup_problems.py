@@ -26,14 +26,27 @@ _OWN_DUMP = "`command` and `restore_command`"
 
 
 def backup_problems(run: Run) -> list[str]:
-    """Return why backups cannot give a usable snapshot. One host judges them, since that needs all services."""
+    """Return why backups cannot give a usable snapshot."""
+    return _judged(run, of_later_plays=False)
+
+
+def awaited_backups(run: Run) -> list[str]:
+    """Return the same for the backups whose service a later play of the user can still deploy."""
+    return _judged(run, of_later_plays=True)
+
+
+def _judged(run: Run, of_later_plays: bool) -> list[str]:
+    """One host judges the backups, since that needs all services."""
     backups = present(run.own.volume_backups_list)
     if run.selection or not backups or run.host != (run.hosts.manager or run.host):
         return []
-    # a later play can deploy the service
-    knows_swarm = run.planning and run.reports and not (run.own_play or run.has_own_plays() or run.info.get("_assumed"))
+    knows_swarm = run.planning and run.reports and not run.own_play and not run.info.get("_assumed")
     running = [service["name"] for service in run.info.get("services") or ()] if knows_swarm else None
-    return list(unworkable(backups, defined_services(run), running))
+    defined = defined_services(run)
+    known = {None, *(running or ()), *(service["name"] for service in defined)}
+    can_wait = bool(knows_swarm) and run.has_later_plays()
+    chosen = [backup for backup in backups if (can_wait and backup.get("service") not in known) == of_later_plays]
+    return list(unworkable(chosen, defined, running))
 
 
 def unworkable(backups: Sequence[Document], defined: Sequence[Document], running: Collection[str] | None) -> Iterator[str]:

@@ -15,9 +15,10 @@ from .changes import expect, needed_to
 
 @needed_to("tell whether a host has failed in an earlier play")
 def failed_hosts() -> list[str]:
-    """Return the hosts that have failed or were unreachable. Ansible skips their later tasks, and whole plays."""
+    """Return the hosts that have had a failure, also a rescued one, or were unreachable. Ansible then skips tasks, and whole plays."""
     # the process of a task is a fork, so the frames of the main process are still below its own
     owners = (frame.f_locals.get("self") for frame, _line in traceback.walk_stack(None))
     managers = [owner for owner in owners if isinstance(owner, TaskQueueManager)]
     expect(managers, "no TaskQueueManager has started this task")
-    return sorted({*managers[0]._stats.failures, *managers[0]._stats.dark})
+    stats = managers[0]._stats
+    return sorted({*stats.failures, *stats.rescued, *stats.dark})
