@@ -69,7 +69,7 @@ def test_change_of_a_stack_service_keeps_the_options_of_the_stack(stack: Real, m
         "replicas": 2,
         "publish": [{"target_port": "8080", "published_port": "8090"}],
         "networks": [{"name": "shop_front"}, {"name": "contract-aside"}],
-        "labels": {"tier": "2"},
+        "labels": {"tier": "2", "meshwork.swarm.disposable": "scratch"},
     }
     done = run(adjusted)
     assert (done["failed"], done["changed"]) == (False, True), done.get("msg")
