@@ -41,6 +41,7 @@ INVENTORY = {
         {
             "name": "wiki-app",
             "image": "wiki-image:2",
+            "exact": True,
             "args": ["--token", "tide-token2"],
             "env": {"PASSWORD": "tide-env3"},
             "publish": ["8083:8080"],

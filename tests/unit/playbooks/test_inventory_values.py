@@ -25,7 +25,8 @@ def test_the_modules_get_the_long_forms_with_the_typed_values(play: Play, tmp_pa
     assert (web["hostname"], web["env"]) == ("{{.Node.Hostname}}", {"VERSION": "1.10", "N": "010"})
     assert web["publish"] == [{"target_port": "22", "published_port": "22", "protocol": "tcp", "mode": "ingress"}]
     assert web["secrets"] == [{"source": "key", "mode": "0400"}]
-    assert [node["labels"] for node in done.of("nodes")["m1"]["nodes"]] == [{"db": "true", "io.meshwork.swarm.labels": '["db"]'}] * 2
+    # only the labels of the inventory are recorded as ours
+    assert [node["labels"] for node in done.of("nodes")["m1"]["nodes"]] == [{"db": "true"}] * 2
 
 
 def test_each_mistake_is_one_problem_at_its_line(play: Play, tmp_path: Path) -> None:

@@ -83,11 +83,11 @@ def vault(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> VaultLib:
     return VaultLib([("default", VaultSecret(b"test"))])
 
 
-def test_the_archive_is_in_the_vault_and_has_the_checksum_of_its_file(fetch: Callable[..., str], vault: VaultLib, tmp_path: Path) -> None:
+def test_the_archive_is_in_the_vault_and_has_the_checksum_of_cleartext(fetch: Callable[..., str], vault: VaultLib, tmp_path: Path) -> None:
     output = fetch(tmp_path / "source")
     archive, checksum = sorted((tmp_path / "archives").iterdir())
     assert vault.decrypt(archive.read_bytes()) == CONTENT
-    assert checksum.read_text() == f"{hashlib.sha256(archive.read_bytes()).hexdigest()}  {archive.name}\n"
+    assert checksum.read_text() == f"{hashlib.sha256(CONTENT).hexdigest()}  {archive.name}\n"
     assert base64.b64encode(CONTENT).decode() not in output
 
 

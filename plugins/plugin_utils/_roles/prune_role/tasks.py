@@ -81,7 +81,8 @@ def _unlisted(run: Run, role: str, absent_configs: Sequence[str]) -> Iterator[Js
 
 
 def _of_inventory(run: Run, role: str) -> list[Parsed]:
-    return [partial_entries(run.site[host], f"{role}_list", ("name", "state")) for host in {run.host, run.live_manager or run.host}]
+    hosts = dict.fromkeys((run.host, run.live_manager or run.host))
+    return [partial_entries(run.site[host], f"{role}_list", ("name", "state")) for host in hosts]
 
 
 def _problems(run: Run, role: str, unlisted: Sequence[Json]) -> Iterator[str]:

@@ -39,6 +39,6 @@ def empty_folders(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> Iterator
             is_there = any(pins.get(service["name"]) in (node["hostname"], node["node_id"]) for node in filled.values())
             if filled and False in has_files.values() and not is_there:
                 reason = f"only {list_names(sorted(filled))} can give it the files in {data.source}, and it would start on another node"
-                hostname = next(iter(filled.values()))["hostname"] or "HOSTNAME"
+                hostname = filled[min(filled)]["hostname"] or "HOSTNAME"
                 fix = f"Add the constraint `node.hostname == {hostname}`. If the files do not matter, add the service label"
                 yield str(Problem(item, reason, f"{fix} {DISPOSABLE_LABEL}={data.source}"))
