@@ -21,6 +21,13 @@
     - 'node1 Engine services \S+ < TaskTemplate\.ContainerSpec\.Image=[^@]+'
     - 'node1 Engine services \S+ > TaskTemplate\.ContainerSpec\.Image=\S+@sha256:HEX'
 
+- changelog: A service gets the digest of its tag when a run creates or replaces its tasks
+  plays: [modules-converged, modules-serial, status, rollback]
+  lines:
+    - 'node1 services_result [<>] services\.\d\.image=\w+:1(@sha256:HEX)?'
+    - 'output [<>] \w+ \d/\d never \w+:1(@sha256:HEX)?'
+    - 'node1 Engine services shop_api [<>] Labels\.com\.docker\.stack\.image=api:1(@sha256:HEX)?'
+
 - changelog: The old names of options and return values are gone
   lines:
     - 'node\d \w+_result < (manifest\.taken|put_back|recorded|recorded_node|confirmation_awaited|features\.\d+\.works)=.*'
