@@ -177,7 +177,7 @@ unit-cores: venv ## test our uses of the private interfaces of ansible-core with
 	    tests/bin/other-core.sh $(NEWEST_PYTHON) $$core --junitxml=$(RESULTS)/unit-core-$$core.xml \
 	        tests/unit/base/core/test_{startup,code_cache,packed_modules}.py tests/unit/ansible_internals tests/unit/inventory/test_ansible_internals.py \
 	        tests/unit/action/test_plain_output.py tests/unit/compose/test_vault_and_templates.py \
-	        tests/unit/playbooks/test_exclusive_unknown_calls.py::test_a_later_call_keeps_its_service; \
+	        tests/unit/playbooks/test_earlier_and_later_plays.py::test_prune_keeps_the_service_of_a_play_whose_host_has_failed; \
 	done
 
 .PHONY: properties
