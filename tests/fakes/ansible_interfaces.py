@@ -90,5 +90,6 @@ OF_OUTPUT = (
     "utils.display:_DeferredWarningContext",
 )
 RUNNING_INVENTORY = "executor.playbook_executor:PlaybookExecutor._inventory"
+OF_PRUNE = "executor.task_queue_manager:TaskQueueManager._stats"
 
-ALL = [*chain(*PROBED.values()), *OF_VALIDATE, *OF_EXEC, *OF_CACHES, *OF_OUTPUT, RUNNING_INVENTORY]
+ALL = [*chain(*PROBED.values()), *OF_VALIDATE, *OF_EXEC, *OF_CACHES, *OF_OUTPUT, RUNNING_INVENTORY, OF_PRUNE]

@@ -14,6 +14,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible import constants
+from ansible.executor import task_queue_manager
 from ansible.inventory.manager import InventoryManager
 from ansible.module_utils.basic import AnsibleModule
 from ansible.parsing.dataloader import DataLoader
@@ -26,6 +27,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import output
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import (
     UnsupportedAnsible,
+    failed_hosts,
     host_variables,
     read_locked_files_as_empty,
     with_replacements,
@@ -91,6 +93,18 @@ def test_no_task_runs_if_a_cache_no_longer_holds_the_variables(monkeypatch, owne
 def test_no_task_runs_if_a_method_works_differently(monkeypatch, owner, name, method, purpose):
     monkeypatch.setattr(owner, name, method)
     assert_stops(purpose)
+
+
+def test_prune_stops_if_it_cannot_know_the_failed_hosts(monkeypatch):
+    manager = object.__new__(task_queue_manager.TaskQueueManager)
+    manager._stats = SimpleNamespace(failures={"w1": 1}, rescued={}, dark={"w2": 1})
+    in_the_manager = eval("lambda self, task: task()", dict(vars(task_queue_manager)))
+    assert in_the_manager(manager, failed_hosts) == ["w1", "w2"]
+    with pytest.raises(UnsupportedAnsible, match="no task queue manager"):
+        failed_hosts()
+    take_away(monkeypatch, interfaces.OF_PRUNE)
+    with pytest.raises(UnsupportedAnsible, match="_stats"):
+        in_the_manager(manager, failed_hosts)
 
 
 @pytest.mark.parametrize("name", interfaces.OF_VALIDATE)

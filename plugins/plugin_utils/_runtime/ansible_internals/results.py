@@ -8,17 +8,16 @@ from __future__ import annotations
 
 import traceback
 
-from ansible.executor.task_queue_manager import TaskQueueManager
-
 from .changes import expect, needed_to
+
+QUEUE_MANAGER = "ansible.executor.task_queue_manager"
 
 
 @needed_to("tell whether a host has failed in an earlier play")
 def failed_hosts() -> list[str]:
     """Return the hosts that have had a failure, also a rescued one, or were unreachable. Ansible then skips tasks, and whole plays."""
     # the process of a task is a fork, so the frames of the main process are still below its own
-    owners = (frame.f_locals.get("self") for frame, _line in traceback.walk_stack(None))
-    managers = [owner for owner in owners if isinstance(owner, TaskQueueManager)]
-    expect(managers, "no TaskQueueManager has started this task")
-    stats = managers[0]._stats
+    frames = [frame for frame, _line in traceback.walk_stack(None) if frame.f_globals.get("__name__") == QUEUE_MANAGER]
+    expect(frames, "no task queue manager has started this task")
+    stats = frames[-1].f_locals.get("self")._stats  # type: ignore[union-attr]
     return sorted({*stats.failures, *stats.rescued, *stats.dark})
