@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import inspect
 import traceback
 
 from .changes import expect, needed_to
@@ -17,7 +18,8 @@ QUEUE_MANAGER = "ansible.executor.task_queue_manager"
 def failed_hosts() -> list[str]:
     """Return the hosts that have had a failure, also a rescued one, or were unreachable. Ansible then skips tasks, and whole plays."""
     # the process of a task is a fork, so the frames of the main process are still below its own
-    frames = [frame for frame, _line in traceback.walk_stack(None) if frame.f_globals.get("__name__") == QUEUE_MANAGER]
+    callers = traceback.walk_stack(inspect.currentframe())
+    frames = [frame for frame, _line in callers if frame.f_globals.get("__name__") == QUEUE_MANAGER]
     expect(frames, "no task queue manager has started this task")
     stats = frames[-1].f_locals.get("self")._stats  # type: ignore[union-attr]
     return sorted({*stats.failures, *stats.rescued, *stats.dark})
