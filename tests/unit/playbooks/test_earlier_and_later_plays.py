@@ -17,7 +17,7 @@ __all__ = ["in_project"]
 
 
 def test_prune_keeps_the_service_of_a_play_whose_host_has_failed(play):
-    """Ansible skips a play whose hosts have failed earlier, and goes on with the next one."""
+    """Ansible skips a play whose hosts have failed earlier, and continues with the next one."""
     owner = {"kind": "service", "stack": "", "team": "", "is_ours": True, "config_from": ""}
     listing = {"_owners": [{**owner, "name": name} for name in ("shop", "blog")], "networks": [], "attachments": []}
     prepare = {"tasks": [{"fail": {"msg": "apt has failed"}, "when": "inventory_hostname == 'w1'"}]}
