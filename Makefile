@@ -7,10 +7,9 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 
-# Debian's Python needs a fifth less time than one that pyenv has compiled.
-PYTHON ?= $(or $(wildcard /usr/bin/python3),python3)
-# The newest community.docker and ansible-core need a newer Python than Debian has.
-NEWEST_PYTHON ?= $(or $(lastword $(shell ls -v $${PYENV_ROOT:-$$HOME/.pyenv}/versions/3.1[2-9].*/bin/python3 2>/dev/null)),$(PYTHON))
+COMMA := ,
+PYTHON_VERSION := $(file <.python-version)
+PYTHON ?= $(or $(shell command -v python$(PYTHON_VERSION)),python3)
 # Labs with different names are isolated: `make test` uses the lab "test", the demo "demo", and you "main".
 DEMO_LAB := $(or $(LAB_NAME),demo)
 TEST_LAB := $(or $(LAB_NAME),test)
@@ -20,10 +19,6 @@ LAB_NAME ?= main
 NODES ?= 3
 NICS ?= 2
 LABS ?= 2
-# TESTED_CORES of plugins/plugin_utils/_runtime/ansible_internals/changes.py, without the one in .venv
-CORES ?= 2.20 2.21 2.22
-# The ansible-core of molecule: "newest", or one such as 2.20. Without it, that of .venv.
-MOLECULE_CORE ?=
 # The processes of the unit tests: one for each core, up to 8. With 0, pytest runs the tests itself.
 WORKERS ?= auto
 SCENARIO ?= default
@@ -42,7 +37,6 @@ DOCS_TOOLS := $(DOCS)/installed-$(call fingerprint,requirements/docs.txt)
 RELEASE := .build/release/venv
 RELEASE_TOOLS := $(RELEASE)/installed-$(call fingerprint,requirements/release.txt)
 MOLECULE_STATE = $(CURDIR)/.build/molecule/$(LAB_NAME)
-MOLECULE_BIN := $(if $(MOLECULE_CORE),.build/core-$(MOLECULE_CORE),.venv)/bin
 IN_PARALLEL := --numprocesses $(WORKERS) --maxprocesses 8
 
 export LAB_NAME
@@ -65,8 +59,14 @@ help: ## show this list
 
 # --- requirements of the other targets ---------------------------------------------------------------
 
+.PHONY: python
+python:
+	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < ($(subst .,$(COMMA),$(PYTHON_VERSION))))' 2>/dev/null || { \
+	    echo "This project needs Python $(PYTHON_VERSION) or newer, but $(PYTHON) is $$($(PYTHON) -V 2>/dev/null || echo missing)." \
+	        "Install it, for example with 'uv python install $(PYTHON_VERSION)', or name it: make PYTHON=/path/to/python$(PYTHON_VERSION)" >&2; exit 2; }
+
 .PHONY: system
-system: ## install missing Debian packages of requirements/debian.txt
+system: python ## install missing Debian packages of requirements/debian.txt
 	@tests/bin/debian-packages.sh
 
 .PHONY: venv
@@ -79,8 +79,7 @@ controller: $(CONTROLLER) $(LINK) ## as venv, but only with the requirements of 
 install = .venv/bin/uv pip install --quiet --python .venv/bin/python -r $(1) || \
     .venv/bin/python -m pip install -qq --disable-pip-version-check -r $(1)
 
-$(CONTROLLER):
-	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || tests/bin/debian-packages.sh python3-venv
+$(CONTROLLER): | python
 	@echo "Creating .venv with $$($(PYTHON) -V)"
 	@rm -rf .venv
 	@$(PYTHON) -m venv .venv
@@ -96,7 +95,7 @@ $(DEVELOPMENT): $(CONTROLLER)
 .PHONY: lock
 lock: $(CONTROLLER) ## update the pinned versions in requirements/*.txt
 	@cd requirements && for set in uv development controller docs release; do \
-	    ../.venv/bin/uv pip compile --quiet --upgrade --universal --fork-strategy fewest --python-version 3.11 --generate-hashes \
+	    ../.venv/bin/uv pip compile --quiet --upgrade --universal --fork-strategy fewest --python-version $(PYTHON_VERSION) --generate-hashes \
 	        --custom-compile-command "make lock" $$([[ $$set != controller && $$set != docs ]] || echo --constraints development.txt) \
 	        $$set.in --output-file $$set.txt; \
 	done
@@ -133,17 +132,6 @@ sanity: venv ## run ansible-test sanity on the files that the collection ships
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/sanity.py
 
-.PHONY: sanity-all
-sanity-all: venv ## as sanity, with all versions of Python in pyenv
-	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
-	@.venv/bin/python tests/bin/sanity.py --every-python
-
-.PHONY: sanity-newest
-sanity-newest: venv ## as sanity, with the newest ansible-core; needs Python 3.12 or newer in NEWEST_PYTHON
-	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
-	@tests/bin/core-venv.sh $(NEWEST_PYTHON) newest pip
-	@.build/core-newest/bin/python tests/bin/sanity.py
-
 .PHONY: unit
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic
@@ -166,20 +154,6 @@ plays: venv ## run the plays of tests/plays on simulated hosts, and compare what
 record-plays: venv ## record what the plays do with the new release in HEAD, or what PLAYS do with the last one
 	@PYTHONPATH=tests:.build/collections python -m plays.record $(if $(COMMIT),--commit $(COMMIT)) $(PLAYS)
 
-.PHONY: unit-newest
-unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
-	@tests/bin/other-core.sh $(NEWEST_PYTHON) newest --junitxml=$(RESULTS)/unit-newest.xml \
-	    tests/unit/{action,inventory,site,stacks} tests/unit/playbooks/test_{site,stack}.py
-
-.PHONY: unit-cores
-unit-cores: venv ## test our uses of the private interfaces of ansible-core with each version in CORES
-	@for core in $(CORES); do \
-	    tests/bin/other-core.sh $(NEWEST_PYTHON) $$core --junitxml=$(RESULTS)/unit-core-$$core.xml \
-	        tests/unit/base/core/test_{startup,code_cache,packed_modules}.py tests/unit/ansible_internals tests/unit/inventory/test_ansible_internals.py \
-	        tests/unit/action/test_plain_output.py tests/unit/compose/test_vault_and_templates.py \
-	        tests/unit/playbooks/test_earlier_and_later_plays.py::test_prune_keeps_the_service_of_a_play_whose_host_has_failed; \
-	done
-
 .PHONY: properties
 properties: venv ## run the property tests with new random examples; add each counterexample to its test as @example(...)
 	@pytest tests/unit -m hypothesis --hypothesis-profile random
@@ -197,7 +171,7 @@ fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED re
 test-quick: lint-quick unit ## run lint-quick and unit, before each commit
 
 .PHONY: check
-check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, plays, unit-newest, unit-cores, docs and galaxy-import
+check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, plays, docs and galaxy-import
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/suite.py check
 
@@ -237,11 +211,11 @@ lab-up: system ## start the lab LAB_NAME (main) with NODES (3) nodes and NICS (2
 	@$(LAB) up --nodes $(NODES) --nics $(NICS)
 
 .PHONY: lab-down
-lab-down: ## stop and remove the lab LAB_NAME (main)
+lab-down: python ## stop and remove the lab LAB_NAME (main)
 	@$(LAB) down
 
 .PHONY: lab-kernel
-lab-kernel: ## build a faster kernel for new labs; takes about 9 minutes, once
+lab-kernel: python ## build a faster kernel for new labs; takes about 9 minutes, once
 	@tests/bin/debian-packages.sh make gcc libc6-dev flex bison bc xz-utils patch
 	@$(LAB) kernel
 
@@ -272,19 +246,13 @@ migrate-proof: venv lab-up ## recreate networks while services send requests; en
 # The integration tests use the cluster of the scenario default. The others need a new lab of their size.
 KEEPS_LAB = $(filter default,$(SCENARIO))
 
-install_molecule = tests/bin/core-venv.sh $(NEWEST_PYTHON) $(1) molecule pytest-testinfra
-
-.build/core-%/bin/molecule: | $(CONTROLLER)
-	@$(call install_molecule,$*)
-
 .PHONY: molecule
-molecule: venv system $(if $(MOLECULE_CORE),$(MOLECULE_BIN)/molecule) $(if $(KEEPS_LAB),lab-up) ## run molecule/SCENARIO (default) on the lab LAB_NAME; the other scenarios replace this lab, and remove it
+molecule: venv system $(if $(KEEPS_LAB),lab-up) ## run molecule/SCENARIO (default) on the lab LAB_NAME; the other scenarios replace this lab, and remove it
 	@test -f molecule/$(SCENARIO)/molecule.yml || { echo "There is no scenario $(SCENARIO). Use one of: $(SCENARIOS)" >&2; exit 2; }
 	@$(if $(KEEPS_LAB),,$(LAB) down)
 	@# The state of an earlier run of Molecule can differ from the current state of the lab.
 	@rm -rf $(MOLECULE_STATE)/$(SCENARIO)
 	@MOLECULE_EPHEMERAL_DIRECTORY=$(MOLECULE_STATE)/$(SCENARIO) PYTEST_ADDOPTS=--junitxml=$(CURDIR)/$(RESULTS)/molecule-$(SCENARIO).xml \
-	    PATH="$(CURDIR)/$(MOLECULE_BIN):$$PATH" \
 	    molecule --base-config .config/molecule/config.yml test --scenario-name $(SCENARIO) $(if $(KEEPS_LAB),--destroy never)
 
 .PHONY: test
@@ -295,9 +263,8 @@ test: venv system ## run the tests of CI: lint-quick, unit, molecule and the sto
 
 .PHONY: test-release
 test-release: venv system lab-kernel ## run the stories of a release on two new labs: in one run, on a clean commit, without a skip or a retry
-	@$(call install_molecule,newest)
 	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
-	@LAB_NAME=$(TEST_LAB) MOLECULE_CORE=newest .venv/bin/python tests/bin/suite.py test-release
+	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-release
 	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
 
 .PHONY: test-all
@@ -310,14 +277,14 @@ test-parts: venv ## list each part of test-all with the commit on which it last 
 	@.venv/bin/python tests/bin/suite.py test-parts
 
 .PHONY: demo
-demo: ## create and test a swarm on three virtual machines; the lab keeps running
+demo: python ## create and test a swarm on three virtual machines; the lab keeps running
 	@LAB_NAME=$(DEMO_LAB) $(PYTHON) tests/bin/demo.py
 
-$(PEER)/installed:
+# Only its collections, so that both tools run with the Python and the ansible-core of .venv.
+$(PEER)/installed: | $(CONTROLLER)
 	@echo "Installing community.docker in $(PEER)"
 	@rm -rf $(PEER)
-	@$(NEWEST_PYTHON) -m venv $(PEER)
-	@$(PEER)/bin/python -m pip install -qq --disable-pip-version-check ansible
+	@.venv/bin/python -m pip install -qq --disable-pip-version-check --no-deps --no-compile --target $(PEER) ansible
 	@touch $@
 
 .PHONY: bench

@@ -1,7 +1,7 @@
 ---
 namespace: meshwork
 name: swarm
-version: 2.0.0
+version: 3.0.0
 readme: README.md
 authors:
   - The meshwork.swarm contributors
@@ -33,6 +33,7 @@ build_ignore:
   - Makefile
   - ansible.cfg
   - pyproject.toml
+  - .python-version
   - requirements
   - inventories/lab/nodes.py
   - "*.tar.gz"

@@ -1,5 +1,5 @@
 ---
-requires_ansible: ">=2.19.0"
+requires_ansible: ">=2.22.0"
 # the modules that speak to an Engine and share its options
 action_groups:
   swarm:

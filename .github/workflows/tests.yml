@@ -6,7 +6,7 @@ name: Tests
   push:
     branches: [main]
   pull_request:
-  # A new ansible-core can break the collection without a commit.
+  # A new package of the runner can break the tests without a commit.
   schedule:
     - cron: "17 4 * * 1"
 
@@ -21,15 +21,21 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-quick, check, sanity-newest]
+        target: [test-quick, check]
     steps:
       - uses: actions/checkout@v5
         with:
           # some tests read the files of earlier releases
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          # the last one is the default; ansible-test imports the code of the hosts with 3.9
+          python-version: |
+            3.9
+            3.15
       - name: Install the system packages
-        run: sudo apt-get update && sudo apt-get install --yes python3-venv shellcheck restic postgresql mariadb-server-core mariadb-client
+        run: sudo apt-get update && sudo apt-get install --yes shellcheck restic postgresql mariadb-server-core mariadb-client
       - name: Run the tests
         run: make ${{ matrix.target }}
 
@@ -41,6 +47,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with: {python-version-file: .python-version}
       - name: Build the archive
         run: |
           make build

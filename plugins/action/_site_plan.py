@@ -9,12 +9,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from ansible.module_utils.secrets import mask_secrets
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import announce, route_problems, with_edge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import ansible_mask, masking_warning
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan, untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results
@@ -162,6 +163,6 @@ def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]], edge_lines: lis
         Display().display(f"\n{diff['after_header']}")
         for line in diff_lines(diff):
             Display().display(line, color={"+": "green", "-": "red"}.get(line[0]))
-    warning = masking_warning("\n".join(line for line, _color in lines), run.site[run.hosts.manager or run.host].raw, ansible_mask())
+    warning = masking_warning("\n".join(line for line, _color in lines), run.site[run.hosts.manager or run.host].raw, mask_secrets)
     if warning:
         Display().warning(warning)

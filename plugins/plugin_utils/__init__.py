@@ -4,15 +4,19 @@
 
 """The code that runs on the controller. Python runs this file before any other of it."""
 
-from __future__ import annotations
+import platform
 
-from ansible.release import __version__ as ansible_version
+from ansible import release
 
-from ._runtime.startup import flush_each_line, keep_bytecode, require_supported_ansible, share_index_of_modules, wants_caches
+from ._runtime.versions import require_supported
 
-require_supported_ansible(ansible_version)
+# before the first file with the syntax of a newer Python
+require_supported(platform.python_version(), release.__version__)
+
+from ._runtime.startup import flush_each_line, keep_bytecode, share_index_of_modules, wants_caches
+
 if wants_caches():
-    share_index_of_modules(ansible_version)
+    share_index_of_modules()
     keep_bytecode()
     # from here on, an import has its bytecode
     from ._runtime.ansible_internals import keep_packed_modules

@@ -22,6 +22,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from importlib import metadata
 from typing import Any
 
 from demo import require_no_change, table
@@ -33,7 +34,7 @@ RESULTS = FOLDER / "results.json"
 LOGS = FOLDER / "logs"
 INVENTORY = FOLDER / "inventory"
 PEER = FOLDER / "peer"
-"""The newest package `ansible`. Both tools run on its ansible-core."""
+"""The collections of the newest package `ansible`."""
 HOME = FOLDER / "home"
 CACHES = HOME / "meshwork.swarm"
 """What the controller keeps between runs. A cold run begins without it, as a CI job does."""
@@ -73,7 +74,7 @@ ROLE_RATIO, ROLE_TASKS = 0.5, 51
 DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
-PREVIOUS_RELEASE = "1675cccd"
+PREVIOUS_RELEASE = "09afd10b"
 INPUT_SECONDS = dict.fromkeys(("port range", "port range in Compose", "aliases", "nesting"), 5.0)
 """The CPU seconds of `validate` for these large inputs."""
 INPUT_GROWTH = 1.5
@@ -131,7 +132,7 @@ def tools() -> list[Tool]:
 
 def environment() -> dict[str, str]:
     return os.environ | {
-        "PATH": f"{PEER}/bin:{os.environ['PATH']}",
+        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
         # both tools keep their bytecode, as they do by default
         "PYTHONDONTWRITEBYTECODE": "",
@@ -292,7 +293,7 @@ def measure_waits() -> list[Json]:
 
 def measure_pairs() -> list[Json]:
     """The medians of alternating runs of the previous release and of HEAD."""
-    command = [f"{PEER}/bin/python", "tests/bench/pairs.py", LAB_NAME, PREVIOUS_RELEASE]
+    command = [sys.executable, "tests/bench/pairs.py", LAB_NAME, PREVIOUS_RELEASE]
     phase = Phase(f"pairs with {PREVIOUS_RELEASE}", command, LOGS / "pairs.log")
     perform(phase)
     rows: list[Json] = json.loads(phase.log.read_text())
@@ -372,7 +373,7 @@ def input_goals(rows: Sequence[Json]) -> Iterator[tuple[str, float, float]]:
 
 def measure_controller(hosts: int) -> Json:
     """The CPU seconds and the memory of the controller, with replayed hosts."""
-    command = [f"{PEER}/bin/python", "tests/bench/controller.py", str(hosts)]
+    command = [sys.executable, "tests/bench/controller.py", str(hosts)]
     phase = Phase(f"controller with {hosts} replayed hosts", command, LOGS / f"controller-{hosts}.log")
     perform(phase)
     result: Json = json.loads(phase.log.read_text())
@@ -507,10 +508,8 @@ def main() -> int:
         return 2
     INVENTORY.mkdir(parents=True, exist_ok=True)
     LOGS.mkdir(parents=True, exist_ok=True)
-    (manifest,) = PEER.glob("lib/*/site-packages/ansible_collections/community/docker/MANIFEST.json")
-    version = json.loads(manifest.read_text())["collection_info"]["version"]
-    (core,) = PEER.glob("lib/*/site-packages/ansible_core-*.dist-info")
-    versions = {"community_docker": version, "ansible_core": core.stem.removeprefix("ansible_core-")}
+    manifest = json.loads((PEER / "ansible_collections/community/docker/MANIFEST.json").read_text())
+    versions = {"community_docker": manifest["collection_info"]["version"], "ansible_core": metadata.version("ansible-core")}
     results = {**earlier_results(), **versions, "load": os.getloadavg()[0]}
     try:
         measure_parts(results)

@@ -22,8 +22,9 @@ elapsed() { awk -v a="$1" -v b="$EPOCHREALTIME" 'BEGIN {print b - a}'; }
 
 types() (
     # With the name of the collection, so that mypy does not see a file as two modules.
-    cd .build/collections && mypy --config-file ../../pyproject.toml -p ansible_collections.meshwork.swarm.plugins
+    cd .build/collections && mypy --config-file ../../pyproject.toml "$@"
 )
+plugins=ansible_collections.meshwork.swarm.plugins
 
 uncalled() {
     # Only functions: Ansible finds classes by their names, and the fields of records are read as JSON. Libraries call the ignored ones.
@@ -39,8 +40,10 @@ scripts() {
 
 run ruff ruff check --quiet --output-format concise .
 run "ruff format" ruff format --check --output-format concise .
-run mypy types
+run mypy types -p $plugins
 if [ "${1:-}" != --quick ]; then
+    # 3.10 is the oldest version that mypy knows. ruff and the test `import` of `make sanity` check for 3.9.
+    run "mypy for the hosts" types --python-version 3.10 -p $plugins.modules -p $plugins.module_utils
     run vulture uncalled
     run shellcheck scripts
     run yamllint yamllint --strict .

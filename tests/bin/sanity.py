@@ -11,8 +11,7 @@ All arguments are passed to ansible-test: ``sanity.py --test validate-modules pl
 
 Limits:
 
-* import and compile run only with the versions of Python in PATH. ansible-test lists the missing ones. Of those in pyenv, the script uses
-  the oldest that plugins/ supports and the newest, or all with ``--every-python``. mypy and ruff always check for Python 3.9.
+* import and compile run with two versions of Python: that of the controller, and the oldest of the hosts, from PATH or pyenv.
 * pslint does not run, since the collection has no PowerShell.
 """
 
@@ -35,13 +34,11 @@ CHECKOUT = Path(__file__).resolve().parents[2]
 SANITY = CHECKOUT / ".build" / "sanity"
 COLLECTION = SANITY / "ansible_collections" / "meshwork" / "swarm"
 HOME = SANITY / "home"
-EVERY_PYTHON = "--every-python"
 SETTINGS = ("tests/config.yml", "tests/sanity/")
 """They are not shipped, but ansible-test reads them."""
 IMPORT_BATCHES = 8
 """The test `import` loads Ansible again for each file, and the old classes stay. In one process, each file is slower than the last."""
-OLDEST_MINOR = 9
-"""plugins/ runs on nodes with Python 3.9 or newer."""
+PYTHON_OF_HOSTS = "python3.9"
 
 # ansible-test creates about ten virtual environments, and downloads get-pip.py to install pip in them. This script replaces get-pip.py. Its
 # arguments are those of pip, and two options that only get-pip.py has. It uses uv, which needs a tenth of the CPU time. If uv is missing or
@@ -161,32 +158,28 @@ def runs(python: Path) -> bool:
     return subprocess.run([python, "-c", "pass"], capture_output=True, check=False).returncode == 0
 
 
-def chosen(names: Iterable[str], every: bool) -> list[str]:
-    """The programs ``python3.N`` for the tests: all of them, or the oldest that plugins/ supports and the newest."""
-    minors = sorted(int(name.rpartition(".")[2]) for name in names)
-    supported = [minor for minor in minors if minor >= OLDEST_MINOR]
-    return [f"python3.{minor}" for minor in (minors if every else dict.fromkeys(supported[:1] + supported[-1:]))]
+def python_of_hosts() -> Path:
+    """The oldest Python that the modules support. pyenv adds a program to PATH also for a version that is not enabled, and this one fails."""
+    pyenv = Path(os.environ.get("PYENV_ROOT", Path.home() / ".pyenv"))
+    in_path = [Path(folder, PYTHON_OF_HOSTS) for folder in os.get_exec_path()]
+    for python in (*pyenv.glob(f"versions/*/bin/{PYTHON_OF_HOSTS}"), *in_path):
+        if python.exists() and runs(python):
+            return python
+    sys.exit(f"The modules must run with {PYTHON_OF_HOSTS}, which is missing. Install it, for example with: uv python install 3.9")
 
 
-def search_path(every: bool) -> str:
-    """A PATH in which each ``python3.N`` works.
-
-    pyenv adds a program for each version to PATH, also for versions that are not enabled, and these fail. So folders with failing programs
-    are omitted, and a separate folder has links to the working ones.
-    """
+def search_path() -> str:
+    """A PATH with only two versions of Python. ansible-test would import the code of the controller with each one that Ansible supports."""
     own = SANITY / "bin"
     shutil.rmtree(own, ignore_errors=True)
     own.mkdir(parents=True)
-    folders = [Path(sys.executable).parent, own]
-    for folder in map(Path, os.environ.get("PATH", os.defpath).split(os.pathsep)):
-        failing = [python for python in folder.glob("python3.[0-9]*") if python.suffix[1:].isdigit() and not runs(python)]
-        if not failing:
-            folders.append(folder)
-    pyenv = Path(os.environ.get("PYENV_ROOT", Path.home() / ".pyenv"))
-    found = {python.name: python for python in pyenv.glob("versions/*/bin/python3.*") if python.suffix[1:].isdigit() and runs(python)}
-    for name in chosen(found, every):
-        (own / name).symlink_to(found[name])
-    return os.pathsep.join(map(str, folders))
+    (own / PYTHON_OF_HOSTS).symlink_to(python_of_hosts())
+    for folder in map(Path, os.get_exec_path()):
+        for program in folder.glob("*"):
+            link = own / program.name
+            if not program.name.startswith("python") and not link.is_symlink():
+                link.symlink_to(program)
+    return os.pathsep.join(map(str, (Path(sys.executable).parent, own)))
 
 
 def import_batches() -> list[list[str]]:
@@ -199,10 +192,10 @@ def main() -> int:
     copy_collection()
     write_home()
     print(f"ansible-test sanity, ansible-core {version('ansible-core')}", flush=True)
-    environment = os.environ | {"HOME": str(HOME), "PATH": search_path(EVERY_PYTHON in sys.argv)}
+    environment = os.environ | {"HOME": str(HOME), "PATH": search_path()}
     # ansible.cfg of the project refers to the checkout, and not to the copy.
     environment.pop("ANSIBLE_CONFIG", None)
-    arguments = [each for each in sys.argv[1:] if each != EVERY_PYTHON]
+    arguments = sys.argv[1:]
     command = ["ansible-test", "sanity", "--color", "no", *arguments]
     if "--test" not in command:
         subprocess.run([*command, "--test", "import", "--prime-venvs"], cwd=COLLECTION, env=environment, check=False)

@@ -35,12 +35,10 @@ PROGRESS_SECONDS = 30.0
 BESIDE_A_LAB = 5
 """The niceness of the phases without a lab. They can use all cores later, but the lab takes one step after the other."""
 WITHOUT_LAB = (
-    "sanity-all",
+    "sanity",
     "unit",
     "unit-playbooks",
     "plays",
-    "unit-newest",
-    "unit-cores",
     "properties",
     "browser",
     "lint",
@@ -155,7 +153,7 @@ def daily() -> list[list[Phase]]:
 
 def slow() -> list[list[Phase]]:
     """The phases of ``check``, in two lists that run at the same time."""
-    others = ("lint", "sanity", "plays", "unit-newest", "unit-cores", "docs", "galaxy-import")
+    others = ("lint", "sanity", "plays", "docs", "galaxy-import")
     return [[make("unit-playbooks")], [make(target) for target in others]]
 
 

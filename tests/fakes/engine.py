@@ -9,9 +9,9 @@ with a real Engine, to prove that both behave the same.
 
 from __future__ import annotations
 
-import itertools
 import json
 import pickle
+import sys
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -75,7 +75,7 @@ class Swarm:
     secrets: dict[str, Json] = field(default_factory=dict)
     configs: dict[str, Json] = field(default_factory=dict)
     updating: dict[str, int] = field(default_factory=dict)
-    dynamic: Any = field(default_factory=lambda: itertools.count(30000))
+    dynamic: Any = field(default_factory=lambda: iter(range(30000, sys.maxsize)))
     tasks: list[Json] = field(default_factory=list)
     attachments: list[Json] = field(default_factory=list)
     cancelled: set[tuple[str, str]] = field(default_factory=set)
@@ -92,8 +92,8 @@ class Swarm:
     predefined: dict[str, Json] = field(default_factory=documents.predefined_networks)
     now: int = 0
     index: int = 10
-    subnets: Any = field(default_factory=lambda: itertools.count(1))
-    addresses: Any = field(default_factory=lambda: itertools.count(2))
+    subnets: Any = field(default_factory=lambda: iter(range(1, sys.maxsize)))
+    addresses: Any = field(default_factory=lambda: iter(range(2, sys.maxsize)))
 
     def pass_time(self) -> None:
         """Advance the time by one read, and apply the changes that are due."""

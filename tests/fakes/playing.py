@@ -25,7 +25,8 @@ from pathlib import Path
 from typing import Any
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-PLUGINS = "action become cache callback connection filter inventory lookup shell strategy test vars"
+PLUGINS = "action become cache callback connection filter inventory lookup shell strategy test"
+"""Without the vars plugins: Ansible would skip one whose class is already loaded, and with it all group_vars and host_vars."""
 
 
 @dataclass(frozen=True)
@@ -39,12 +40,12 @@ class Ended:
 class Ansible:
     """The process that forks. It reads a play from each line of its input, and answers with the return code."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, tree: Path = CHECKOUT) -> None:
         self._output = folder / "output"
         (folder / "ansible.cfg").write_text("")
         self._process = subprocess.Popen(
             # -P: files next to this one have the same names as other modules
-            [sys.executable, "-P", __file__],
+            [sys.executable, "-P", __file__, tree],
             env={**os.environ, "ANSIBLE_CONFIG": str(folder / "ansible.cfg")},
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
@@ -76,8 +77,8 @@ class Ansible:
         return Ended(returncode, self._output.read_text())
 
 
-def serve() -> None:
-    prepare()
+def serve(tree: Path) -> None:
+    prepare(tree)
     gc.disable()  # a play is short, and without garbage collection its workers share more memory
     for line in sys.stdin:
         pid = os.fork()
@@ -86,7 +87,7 @@ def serve() -> None:
         print(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]), flush=True)
 
 
-def prepare() -> None:
+def prepare(tree: Path) -> None:
     """Import Ansible and its plugins, and read their documentation, which each play would do otherwise."""
     from ansible.cli import playbook
     from ansible.plugins import loader
@@ -99,7 +100,7 @@ def prepare() -> None:
     read = _collection_finder._meta_yml_to_dict = functools.cache(_collection_finder._meta_yml_to_dict)
     moved = Path(playbook.__file__).parents[1] / "config" / "ansible_builtin_runtime.yml"
     read(moved.read_bytes(), ("ansible.builtin", "runtime.yml"))
-    import_decisions()
+    import_decisions(tree)
     compile_modules()
 
 
@@ -119,9 +120,9 @@ def compile_modules() -> None:
     module_common._add_module_to_zip = add_bytecode
 
 
-def import_decisions() -> None:
+def import_decisions(tree: Path) -> None:
     """Import the decisions of the collection, which all test copies of the collection share."""
-    sys.path.insert(0, str(CHECKOUT / ".build" / "collections"))
+    sys.path.insert(0, str(tree / ".build" / "collections"))
     for name in ("_tasks.by_name", "_tasks.task"):
         importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.plugin_utils.{name}")
     del sys.path[0]
@@ -177,4 +178,4 @@ def end_after(seconds: int) -> None:
 
 
 if __name__ == "__main__":
-    serve()
+    serve(Path(sys.argv[1]))

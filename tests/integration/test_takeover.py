@@ -25,7 +25,7 @@ from stories.watching import PATIENT, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
-RELEASE = "1675cccd"
+RELEASE = "09afd10b"
 PORT, STACK_PORT = 8080, 8081
 GUARD = "meshwork-swarm-guard"
 EDGE, DOMAIN = "node1", "shop.test"

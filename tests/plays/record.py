@@ -22,7 +22,7 @@ def extract(commit: str, tree: Path) -> None:
     link = tree / ".build" / "collections" / "ansible_collections" / "meshwork" / "swarm"
     link.parent.mkdir(parents=True)
     link.symlink_to("../../../..")
-    names = ("galaxy.yml", "meta", "playbooks", "plugins", "roles", "tests/fakes")
+    names = ("galaxy.yml", "meta", "playbooks", "plugins", "roles")
     subprocess.run(["tar", "--extract", "--directory", tree], input=git("archive", commit, *names), check=True)
 
 

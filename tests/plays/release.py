@@ -5,14 +5,14 @@
 
 from __future__ import annotations
 
-import importlib.util
 import shutil
 import socket
 import subprocess
 import sys
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
+
+from fakes.playing import Ansible, Ended
 
 HERE = Path(__file__).resolve().parent
 PLACEHOLDER = "#!/usr/bin/python\n# WANT_JSON\n"
@@ -36,11 +36,7 @@ class Release:
             listener.listen(64)
             shell = [sys.executable, "-P", str(HERE / "shell.py"), str(tree), str(listener.fileno())]
             self._shell = subprocess.Popen(shell, pass_fds=[listener.fileno()], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
-        # each release knows what to import in advance
-        spec = importlib.util.spec_from_file_location("playing", tree / "tests" / "fakes" / "playing.py")
-        playing = sys.modules["playing"] = importlib.util.module_from_spec(spec)
-        spec.loader.exec_module(playing)
-        self._ansible = playing.Ansible(folder)
+        self._ansible = Ansible(folder, tree)
 
     def _install(self, collection: Path) -> None:
         modules = collection / "plugins" / "modules"
@@ -53,8 +49,8 @@ class Release:
         for name in ("meta", "roles", "playbooks", *plugins):
             (collection / name).symlink_to(self.tree / name)
 
-    def play(self, arguments: Sequence[str], project: Path, hosts: Path) -> Any:
-        """Run ansible-playbook in the folder `project`. Returns its `returncode` and its `output`."""
+    def play(self, arguments: Sequence[str], project: Path, hosts: Path) -> Ended:
+        """Run ansible-playbook in the folder `project`."""
         environment = {
             "ANSIBLE_COLLECTIONS_PATH": str(self._folder),
             "ANSIBLE_GATHERING": "explicit",

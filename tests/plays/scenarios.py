@@ -29,6 +29,8 @@ from .runner import CHECKOUT, UNSHARE
 
 TREE, LAST = "tree", "last-release"
 """This checkout, and the release of record.yml."""
+VERSION_1 = "1675cccd"
+"""The last version 1.x, for what only it has left behind."""
 
 
 class Ended(NamedTuple):
@@ -59,13 +61,13 @@ class Stage:
         with self.swarm.running([CHECKOUT, *(release.tree for release in self._releases.values())]) as hosts:
             yield hosts
 
-    def use(self, name: str = "") -> None:
-        """Run the next plays with another release. Without a name, that is the one of the test."""
-        if name not in self._releases:
-            folder = self._folder / name
-            extract(recorded_commit(), folder / "tree")
-            self._releases[name] = Release(folder / "tree", folder)
-        self._release = self._releases[name]
+    def use(self, commit: str = "") -> None:
+        """Run the next plays with another release. Without a commit, that is the one of the test."""
+        if commit not in self._releases:
+            folder = self._folder / commit
+            extract(recorded_commit() if commit == LAST else commit, folder / "tree")
+            self._releases[commit] = Release(folder / "tree", folder)
+        self._release = self._releases[commit]
 
     def groups(self, managers: Sequence[str], workers: Sequence[str]) -> None:
         """Write the inventory."""

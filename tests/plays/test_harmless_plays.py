@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario
+from plays.scenarios import LAST, TREE, VERSION_1, Ended, Stage, play_scenario
 
 pytestmark = [
     pytest.mark.playbook,
@@ -88,14 +88,14 @@ def test_nodes_role_promotes_although_the_manager_filters_its_output(release: st
 
 def apply_a_saved_plan(stage: Stage) -> Ended:
     changed, plan = {"engine_daemon": {"max-concurrent-downloads": 6}}, stage.project / "plan.json"
-    stage.use(LAST)
+    stage.use(VERSION_1)
     with stage.hosts():
         stage.prepare("site", changed, "--tags", "engine", "--check", "-e", f"site_plan_path={plan}")
         stage.use()
         return stage.play("site", changed, "--tags", "engine", "-e", f"site_approved_plan={plan}")
 
 
-def test_a_plan_of_the_last_release_opens_and_needs_a_new_review() -> None:
+def test_a_plan_of_version_1_opens_and_needs_a_new_review() -> None:
     ended = play_scenario(TREE, apply_a_saved_plan)
 
     assert ended.returncode != 0

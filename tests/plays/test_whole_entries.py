@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 
-from plays.scenarios import LAST, TREE, Stage, play_scenario
+from plays.scenarios import TREE, VERSION_1, Stage, play_scenario
 
 pytestmark = [pytest.mark.playbook, pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")]
 SHORT = {"name": "admin", "image": "admin:1"}
@@ -28,7 +28,7 @@ PIPELINE = [{"hosts": "swarm", "roles": [{"role": "meshwork.swarm.services", "va
 
 
 def take_over_and_delete(stage: Stage) -> dict[str, Any]:
-    stage.use(LAST)
+    stage.use(VERSION_1)
     with stage.hosts(workers=()):
         engine = stage.swarm.engines["node1"]
 

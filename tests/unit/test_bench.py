@@ -85,12 +85,11 @@ def commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
     monkeypatch.setattr(bench, "RESULTS", tmp_path / "results.json")
     monkeypatch.setattr(bench, "perform", perform)
     monkeypatch.setattr(bench, "require_no_change", lambda _phase: None)
-    manifest = tmp_path / "lib/python/site-packages/ansible_collections/community/docker/MANIFEST.json"
+    manifest = tmp_path / "ansible_collections/community/docker/MANIFEST.json"
     manifest.parent.mkdir(parents=True)
     manifest.write_text('{"collection_info": {"version": "5"}}')
     for size in (*bench.SIZES, bench.LARGE.services):
         (tmp_path / f"{size}-findings.json").write_text("[]")
-    (tmp_path / "lib/python/site-packages/ansible_core-2.22.1.dist-info").mkdir()
     return found
 
 
@@ -111,5 +110,5 @@ def test_the_parts_add_up_to_one_report(monkeypatch: pytest.MonkeyPatch, capsys:
         assert bench.main() == 0
     last_goals = capsys.readouterr().out.rpartition("Goals")[2]
     assert all(
-        figure in last_goals for figure in ("size 5", "15 nodes", "a new image", "six roles", "of the demo", "two pings", "core 2.22.1")
+        figure in last_goals for figure in ("size 5", "15 nodes", "a new image", "six roles", "of the demo", "two pings", "core 2.22")
     )

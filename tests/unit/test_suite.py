@@ -9,7 +9,7 @@ from itertools import chain
 import firewall_matrix
 import pytest
 import suite
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.changes import TESTED_CORES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.changes import TESTED_CORE
 from phases import CHECKOUT, Phase
 
 
@@ -48,10 +48,9 @@ def test_a_release_tests_the_contract_and_each_promise_on_real_nodes():
         assert selected & set(re.findall(r"tests/integration/[\w/.]+", row)), promise
 
 
-def test_each_ansible_core_that_a_message_calls_tested_is_tested():
+def test_the_ansible_core_that_a_message_calls_tested_is_tested():
     pinned = re.findall(r"^ansible-core==(\d+\.\d+)", (CHECKOUT / "requirements/controller.txt").read_text(), re.MULTILINE)
-    (others,) = re.findall(r"^CORES \?= (.*)", (CHECKOUT / "Makefile").read_text(), re.MULTILINE)
-    assert {*pinned, *others.split()} == set(TESTED_CORES)
+    assert pinned == [TESTED_CORE]
 
 
 @pytest.fixture

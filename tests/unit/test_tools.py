@@ -226,15 +226,16 @@ def test_examples_do_not_depend_on_the_source(tmp_path: Path, monkeypatch: pytes
 
 
 def test_sanity_checks_what_is_shipped() -> None:
-    shipped = ["galaxy.yml", "plugins/modules/tests.py", "roles/edge/tasks/main.yml", "tests/config.yml", "tests/sanity/ignore-2.19.txt"]
+    shipped = ["galaxy.yml", "plugins/modules/tests.py", "roles/edge/tasks/main.yml", "tests/config.yml", "tests/sanity/ignore-2.22.txt"]
     assert sanity.checked([*shipped, "tests/unit/test_tools.py", "molecule/default/molecule.yml", ".ci/run"]) == shipped
 
 
-def test_sanity_uses_the_oldest_and_the_newest_python() -> None:
-    found = ["python3.13", "python3.6", "python3.9", "python3.10"]
-    assert sanity.chosen(found, every=False) == ["python3.9", "python3.13"]
-    assert sanity.chosen(found, every=True) == ["python3.6", "python3.9", "python3.10", "python3.13"]
-    assert sanity.chosen(["python3.12"], every=False) == ["python3.12"]
+def test_sanity_fails_without_the_python_of_the_hosts(tmp_path, monkeypatch) -> None:
+    monkeypatch.setenv("PYENV_ROOT", str(tmp_path))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    (tmp_path / "python3.9").symlink_to("/bin/false")
+    with pytest.raises(SystemExit, match=r"python3\.9, which is missing"):
+        sanity.python_of_hosts()
 
 
 def test_a_refused_run_returns_the_problems_of_its_plan(monkeypatch: pytest.MonkeyPatch) -> None:

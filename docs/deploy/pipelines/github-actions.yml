@@ -18,10 +18,12 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
       - env:
           SSH_KEY: ${{ secrets.SSH_KEY }}
         run: |
-          pipx install --force 'ansible-core>=2.19'
+          pip install 'ansible-core>=2.22'
           ansible-galaxy collection install -r requirements.yml
           install -D -m 600 known_hosts ~/.ssh/known_hosts
           (umask 077; printenv SSH_KEY > ~/.ssh/id_ed25519)
@@ -39,10 +41,12 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
       - env:
           SSH_KEY: ${{ secrets.SSH_KEY }}
         run: |
-          pipx install --force 'ansible-core>=2.19'
+          pip install 'ansible-core>=2.22'
           ansible-galaxy collection install -r requirements.yml
           install -D -m 600 known_hosts ~/.ssh/known_hosts
           (umask 077; printenv SSH_KEY > ~/.ssh/id_ed25519)

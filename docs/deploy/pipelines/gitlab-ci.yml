@@ -5,9 +5,9 @@
 stages: [plan, apply]
 
 default:
-  image: python:3.12
+  image: python:3.15
   before_script:
-    - pip install 'ansible-core>=2.19'
+    - pip install 'ansible-core>=2.22'
     - ansible-galaxy collection install -r requirements.yml
     - install -D -m 600 known_hosts ~/.ssh/known_hosts
     - (umask 077; { cat "$SSH_KEY"; echo; } > ~/.ssh/id_ed25519)   # ssh needs a final newline

@@ -6,16 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from typing import Any
+
+from ansible.module_utils.secrets import register_secrets
 
 from .._base.core import apply_module, reconcile
 from .._base.core.context import split
-from .._base.core.read_masking import HAS_MASKING, mask_in_output
 from .._base.core.table import Document, Json
 from .._base.core.work import Module
-
-MASK = "********"
 
 
 class OuterModule(apply_module.AnsibleModule):
@@ -53,25 +52,9 @@ class InnerModule(apply_module.AnsibleModule):
     def _ended(self, result: Document) -> _Ended:
         outcome = self._returned(result)
         del outcome["invocation"]
-        if HAS_MASKING:
-            # the result stays whole, also if a password is part of the name of a service
-            mask_in_output(self.no_log_values)
-            return _Ended(outcome)
-        # one secret can contain another
-        secrets = sorted(filter(None, self.no_log_values), key=len, reverse=True)
-        return _Ended(_masked(outcome, secrets))
-
-
-def _masked(value: Any, secrets: Sequence[str]) -> Any:
-    """Return a result without the values of the options with `no_log`."""
-    if isinstance(value, Mapping):
-        return {name: _masked(item, secrets) for name, item in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [_masked(item, secrets) for item in value]
-    if isinstance(value, str):
-        for secret in secrets:
-            value = value.replace(secret, MASK)
-    return value
+        # the result stays whole, also if a password is part of the name of a service
+        register_secrets(self.no_log_values)
+        return _Ended(outcome)
 
 
 def run_inner(name: str, module: Module, options: Document, outer: Any) -> Json:

@@ -2,11 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Since ansible-core 2.22, Ansible masks each value of an encrypted file in all output, also inside of other words."""
+"""Ansible masks each value of an encrypted file in all output, also inside of other words."""
 
 from __future__ import annotations
 
-import importlib
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
@@ -16,15 +15,6 @@ from .._runtime.known_secrets import is_from_vault_file
 
 SHORT, MAX_DEPTH, MAX_PLACES = 16, 6, 10
 """A longer value is not in a plan by chance."""
-
-
-def ansible_mask() -> Callable[[str], str]:
-    """Return the function with which Ansible masks its output."""
-    try:
-        found: Callable[[str], str] = importlib.import_module("ansible.module_utils.secrets").mask_secrets
-    except ImportError:
-        return str
-    return found
 
 
 def masking_warning(text: str, variables: Mapping[str, Any], mask: Callable[[str], str]) -> str:

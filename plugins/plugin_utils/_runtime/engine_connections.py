@@ -82,7 +82,7 @@ def _tcp(url: SplitResult, access: Access) -> socket.socket:
         return connections.connect(url.hostname or "", url.port or 2375, access.timeout)
     try:
         context = ssl.create_default_context(cafile=access.ca_path)
-        # Python 3.13 would refuse the certificates of Docker's own instructions, whose CA has no key usage
+        # Python would refuse the certificates of Docker's own instructions, whose CA has no key usage
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         if access.client_cert:
             context.load_cert_chain(access.client_cert, access.client_key, password="")

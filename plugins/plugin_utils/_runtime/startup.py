@@ -16,45 +16,22 @@ from importlib.machinery import FileFinder, ModuleSpec, SourceFileLoader
 from types import CodeType
 
 from ansible import constants
-from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...module_utils._base.core.code_cache import MIB, CodeCache
 
-OLDEST_ANSIBLE = (2, 19)
-INSPECTS_ITS_STACK = (2, 21)
 PLUGINS = __name__.rsplit(".", 3)[0]
 PACKAGES = (f"{PLUGINS}.plugin_utils.", f"{PLUGINS}.module_utils.")
 SWITCH = "MESHWORK_SWARM_CACHE"
 BYTECODE_LIMIT = 64 * MIB
 
 
-def require_supported_ansible(version: str) -> None:
-    """Raise AnsibleError if ansible-core is too old. Ansible itself only warns.
-
-    Older versions treat text from a host as a template, and run its expressions on the controller.
-    """
-    if _release(version) >= OLDEST_ANSIBLE:
-        return
-    oldest = ".".join(map(str, OLDEST_ANSIBLE))
-    raise AnsibleError(
-        f"meshwork.swarm needs ansible-core {oldest} or newer, but this is {version}."
-        f" Upgrade it on the controller, for example with: pip install 'ansible-core>={oldest}'."
-        " In AWX, give the job template an execution environment with such a version: see docs/reference/command-line.md."
-    )
-
-
-def _release(version: str) -> tuple[int, ...]:
-    return tuple(map(int, version.split(".")[:2]))
-
-
-def share_index_of_modules(version: str) -> None:
+def share_index_of_modules() -> None:
     """Let the workers inherit the index that `inspect` makes of all loaded modules.
 
-    Newer versions of ansible-core inspect their stack for each skipped task. Each worker would resolve the paths of all modules for it.
+    Ansible inspects its stack for each skipped task. Each worker would resolve the paths of all modules for it.
     """
-    if _release(version) >= INSPECTS_ITS_STACK:
-        os.register_at_fork(before=_index_modules)
+    os.register_at_fork(before=_index_modules)
 
 
 @cache

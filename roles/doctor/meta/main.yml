@@ -7,7 +7,7 @@ galaxy_info:
   author: The meshwork.swarm contributors
   description: Find out why a Docker Swarm does not work
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

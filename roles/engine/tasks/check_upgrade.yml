@@ -12,7 +12,7 @@
     allowerasing: "{{ omit if __engine_install.manager == 'apt' else __engine_install.replace }}"
   check_mode: true
   register: engine_upgrade_check
-  # the next task reports the reason: ansible-core 2.22 would show the condition instead
+  # the next task reports the reason: Ansible would show the condition instead
   failed_when: false
 
 - name: Report why the Engine cannot be upgraded

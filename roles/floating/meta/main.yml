@@ -6,7 +6,7 @@ galaxy_info:
   author: The meshwork.swarm contributors
   description: Share floating addresses between hosts, with keepalived
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

@@ -6,7 +6,7 @@ galaxy_info:
   author: The meshwork.swarm contributors
   description: Configure the kernel and docker_gwbridge of each host for Docker Swarm
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

@@ -6,7 +6,7 @@ galaxy_info:
   author: The meshwork.swarm contributors
   description: Move the nodes of a Docker Swarm to other addresses
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

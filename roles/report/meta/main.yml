@@ -7,7 +7,7 @@ galaxy_info:
   author: The meshwork.swarm contributors
   description: Draw a Docker Swarm and its state as one HTML page
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

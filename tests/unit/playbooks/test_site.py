@@ -35,7 +35,6 @@ def test_a_converged_site_runs_two_modules_on_each_host(play: Play) -> None:
 
 
 def test_no_deprecation_warning_is_ours(play: Play) -> None:
-    """`make unit-newest` runs this with the newest ansible-core."""
     stacks = [{"name": "shop", "files": [str(CHECKOUT / "tests" / "integration" / "stacks" / "minimal.yml")]}]
     done = play("site", SITE, "--tags", "firewall,cluster,nodes,networks,services,stacks", swarm_stacks=stacks, swarm_services=SERVICES)
     assert (done.returncode, "DEPRECATION WARNING" in done.output) == (0, False), done.output

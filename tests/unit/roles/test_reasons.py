@@ -25,7 +25,7 @@ def tasks(found: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
 
 
 def test_no_condition_hides_the_error_of_a_module() -> None:
-    """With ansible-core 2.22 the headline is "A 'failed_when' expression evaluated to 'True'", for any error of the module."""
+    """Ansible's headline is "A 'failed_when' expression evaluated to 'True'", for any error of the module."""
     hiding = [
         f"{file.relative_to(ROLES)}: {task['name']}"
         for file in sorted(ROLES.glob("*/tasks/*.yml"))

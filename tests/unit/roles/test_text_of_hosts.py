@@ -33,7 +33,6 @@ def test_a_command_in_the_error_of_a_host_is_not_run(play: Play, tmp_path: Path)
 
 
 def test_all_files_require_the_same_ansible_core() -> None:
-    """Before 2.19, Ansible treated the result of a filter as a template."""
     patterns = {
         "meta/runtime.yml": r"requires_ansible: \">=([\d.]+)\.0\"",
         "README.md": r"ansible-core ([\d.]+) or newer",
@@ -41,4 +40,4 @@ def test_all_files_require_the_same_ansible_core() -> None:
         **{str(path): r"min_ansible_version: \"([\d.]+)\"" for path in (CHECKOUT / "roles").glob("*/meta/main.yml")},
     }
     found = {path: re.findall(pattern, (CHECKOUT / path).read_text()) for path, pattern in patterns.items()}
-    assert {version for versions in found.values() for version in versions} == {"2.19"} and all(found.values()), found
+    assert {version for versions in found.values() for version in versions} == {"2.22"} and all(found.values()), found

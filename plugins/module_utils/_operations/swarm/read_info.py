@@ -14,9 +14,10 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible.module_utils.secrets import register_secrets
+
 from ..._base.core.context import ClusterContext
 from ..._base.core.errors import EngineUnreachable, MissingLibrary
-from ..._base.core.read_masking import mask_in_output
 from ..._base.core.table import Document, Json, dig
 from ..._base.engine import client
 from ..._base.engine.client import Engine
@@ -96,7 +97,7 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         cluster[OWNERS] = list(read_owners(engine, ("services", "networks")))
     if ClusterContext.of(params).sources and engine.on_this_host:
         host["_machine"] = read_machine(engine, ClusterContext.of(params).sources)
-    mask_in_output([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
+    register_secrets([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
     return {**cluster, **host}
 
 

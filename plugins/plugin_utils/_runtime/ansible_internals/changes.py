@@ -13,8 +13,7 @@ from typing import Any, TypeVar, cast
 from ansible import release
 
 Function = TypeVar("Function", bound=Callable[..., Any])
-TESTED_CORES = ("2.19", "2.20", "2.21", "2.22")
-"""`make unit-cores` tests this package with these versions."""
+TESTED_CORE = "2.22"
 CHANGED_INTERFACE = (ImportError, AttributeError, TypeError)
 """A later ansible-core can lack a module, a name or an argument. A convenience suppresses these errors."""
 
@@ -43,7 +42,7 @@ def _message(purpose: str, error: Exception) -> str:
     return (
         f"ansible-core {release.__version__}: meshwork.swarm cannot {purpose}, because an interface has changed ({error})."
         " Upgrade the collection, or install an earlier ansible-core."
-        f" This version of the collection is tested with {TESTED_CORES[0]} to {TESTED_CORES[-1]}."
+        f" This version of the collection is tested with {TESTED_CORE}."
     )
 
 

@@ -39,7 +39,7 @@ def warning_text(warning: Any) -> str:
 def revise_warnings(revised: Callable[[str], str]) -> None:
     """Replace the text of each warning of the current task. An empty text drops it.
 
-    Newer versions of ansible-core keep the warnings of a module here, and not in its result.
+    Ansible keeps the warnings of a module here, and not in its result.
     """
     kept = _kept_warnings()
     found = []
@@ -74,5 +74,4 @@ def _kept_warnings() -> list[Any]:
 
 
 def _context_class() -> Any:
-    # the class moved during 2.19
-    return getattr(display, "_DeferredWarningContext", None) or display._display_utils.DeferredWarningContext
+    return display._display_utils.DeferredWarningContext

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import ast
 import os
 import subprocess
 import sys
@@ -16,6 +17,7 @@ import pytest
 from ansible import constants
 from ansible.errors import AnsibleError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import startup as _startup
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import versions
 
 CHECKOUT = Path(__file__).resolve().parents[4]
 PRINT_COMPILED = """
@@ -85,29 +87,40 @@ def test_new_source_with_the_old_date_and_size_is_compiled(home: str, tmp_path: 
     assert not (tmp_path / "__pycache__").exists()
 
 
-@pytest.mark.parametrize("version", ["2.9.27", "2.18.6"])
-def test_an_old_ansible_is_refused(version: str) -> None:
-    with pytest.raises(AnsibleError, match=f"needs ansible-core 2.19 or newer, but this is {version}"):
-        _startup.require_supported_ansible(version)
+@pytest.mark.parametrize(("python", "core"), [("3.15.1", "2.9.27"), ("3.15.1", "2.21.6"), ("3.14.8", "2.22.1"), ("3.9.18", "2.15.0")])
+def test_an_old_python_or_ansible_is_refused(python: str, core: str) -> None:
+    with pytest.raises(AnsibleError, match=f"needs Python 3.15 and ansible-core 2.22 .* is Python {python} with ansible-core {core}"):
+        versions.require_supported(python, core)
 
 
 def test_users_of_awx_are_led_to_an_execution_environment_that_works() -> None:
     page = "docs/reference/command-line.md"
     with pytest.raises(AnsibleError, match=f"In AWX, .* execution environment .* {page}"):
-        _startup.require_supported_ansible("2.18.6")
-    assert "package_pip: ansible-core>={}.{}".format(*_startup.OLDEST_ANSIBLE) in (CHECKOUT / page).read_text()
+        versions.require_supported("3.12.1", "2.18.6")
+    assert "package_pip: ansible-core>={}.{}".format(*versions.OLDEST_ANSIBLE) in (CHECKOUT / page).read_text()
+    assert "package_system: python{}.{}".format(*versions.OLDEST_PYTHON) in (CHECKOUT / page).read_text()
 
 
-def test_the_oldest_ansible_is_that_of_the_metadata() -> None:
-    oldest = ".".join(map(str, _startup.OLDEST_ANSIBLE))
-    _startup.require_supported_ansible(f"{oldest}.0rc1")
+def test_the_oldest_versions_are_those_of_the_metadata() -> None:
+    python = (CHECKOUT / ".python-version").read_text().strip()
+    oldest = ".".join(map(str, versions.OLDEST_ANSIBLE))
+    versions.require_supported(f"{python}.0rc1", f"{oldest}.0rc1")
+    assert python == ".".join(map(str, versions.OLDEST_PYTHON))
     assert f'requires_ansible: ">={oldest}.0"' in (CHECKOUT / "meta/runtime.yml").read_text()
 
 
+def test_an_old_python_can_read_each_file_before_the_refusal() -> None:
+    plugins = CHECKOUT / "plugins"
+    entries = [path for kind in ("action", "inventory", "lookup") for path in (plugins / kind).glob("*.py")]
+    for path in (*entries, plugins / "plugin_utils/__init__.py", Path(versions.__file__)):
+        ast.parse(path.read_text(), path, feature_version=(3, 9))
+    assert all("plugins.plugin_utils" in path.read_text() for path in entries)
+
+
 FORKED_INSPECTION = """
-import inspect, os, sys
+import inspect, os
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.startup import share_index_of_modules
-share_index_of_modules(sys.argv[1])
+share_index_of_modules()
 if os.fork():
     os.wait()
 else:
@@ -116,9 +129,8 @@ else:
 """
 
 
-@pytest.mark.parametrize(("version", "resolves_paths"), [("2.19.0", True), ("2.22.1", False)])
-def test_a_worker_inherits_the_index_of_modules_if_ansible_needs_it(tmp_path, version, resolves_paths):
+def test_a_worker_inherits_the_index_of_modules(tmp_path):
     (tmp_path / "main.py").write_text(FORKED_INSPECTION)
     environment = {"PYTHONPATH": str(CHECKOUT / ".build/collections"), _startup.SWITCH: "false"}
-    output = subprocess.check_output([sys.executable, tmp_path / "main.py", version], env=environment, timeout=120)
-    assert bool(output) == resolves_paths
+    output = subprocess.check_output([sys.executable, tmp_path / "main.py"], env=environment, timeout=120)
+    assert not output

@@ -110,18 +110,9 @@ def test_an_election_at_the_release_of_the_locks_repeats_no_step(shop, monkeypat
     assert shop.document()["Spec"]["TaskTemplate"]["ForceUpdate"] == 1
 
 
-def test_the_secret_of_one_module_is_masked_only_in_its_own_result(shop, monkeypatch):
-    monkeypatch.setattr(apply_inner, "HAS_MASKING", False)
-    secrets = {"secrets": [{"name": "shop_key", "content": "shop"}]}
-    first, second, _checks = release(shop, ("secrets", secrets), ("services", web(2)))["outcomes"]
-    assert [step["item"] for step in first["steps"]] == ["secret ********_key"]
-    assert second["_release"]["updated"] == ["shop_web"]
-
-
 def test_a_password_in_the_name_of_a_service_leaves_its_release_whole(shop, monkeypatch):
     masked_by_ansible = set()
-    monkeypatch.setattr(apply_inner, "HAS_MASKING", True)
-    monkeypatch.setattr(apply_inner, "mask_in_output", masked_by_ansible.update)
+    monkeypatch.setattr(apply_inner, "register_secrets", masked_by_ansible.update)
     registries = [{"server": "registry.example.org", "username": "ci", "password": "shop_web"}]
     result = release(shop, ("services", web(2, registries=registries, _noted=[])))
     assert result["outcomes"][0]["_release"]["updated"] == ["shop_web"]
