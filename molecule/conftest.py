@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The fixtures of all scenarios. They use SSH, and no modules of this collection."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

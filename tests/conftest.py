@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Makes the checkout importable as ``ansible_collections.meshwork.swarm``, in any folder."""
 
-from __future__ import annotations
-
 import gc
 import ipaddress
 import os

@@ -12,8 +12,6 @@ Environment variables:
 - LAB_WITHOUT: a node that is not in the inventory
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

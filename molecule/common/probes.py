@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the tests of the topologies ask a host, with the docker CLI, ip and busybox."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tests of the scenario teams that hold before and after the swap of the modes."""
 
-from __future__ import annotations
-
 from probes import address, fetch, in_both_directions, on_each_node, task
 from stories.machines import Machines, eventually
 from testinfra.host import Host

@@ -7,8 +7,6 @@ Usage: ``watch.py LAB FILE``. Writes one line of JSON for each second: {"second"
 that answers. "leader" is empty if none answers. Ends if the file FILE.stop exists, or after 15 minutes.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

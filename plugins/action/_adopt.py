@@ -4,8 +4,6 @@
 
 """Writes the inventory of an existing swarm. Runs on the controller only."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping
 from pathlib import Path

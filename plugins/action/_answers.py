@@ -8,8 +8,6 @@ The module asks the services, and this plugin asks the URLs. The registered resu
 since an operation inside of `site` compares with its own. The first baseline also locks the swarm, so that no other run makes it untrue.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Collection, Sequence

@@ -4,8 +4,6 @@
 
 """Copies an archive of the swarm between a host and Ansible Vault. copy and fetch would write its cleartext to the controller."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """Runs the module `_data_node`, and carries the archives of a move from one node to the other. None is held in memory."""
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 from pathlib import Path

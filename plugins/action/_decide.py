@@ -4,8 +4,6 @@
 
 """Makes one decision for a role. Runs on the controller only."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.action import ActionBase

@@ -8,8 +8,6 @@ Otherwise, the result has what is known so far, and roles/stacks/tasks/plan_with
 The playbook site uses the same task if its tags select only objects of the swarm.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.action import ActionBase

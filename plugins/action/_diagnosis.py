@@ -4,8 +4,6 @@
 
 """Compares the evidence of all hosts, and shows the findings. Runs on the controller only."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Mapping, Sequence
@@ -79,7 +77,7 @@ class ActionModule(ActionBase):
         known = set(map(same_problem, earlier or ()))
         # the longer watch of the second reading can find the cause of a symptom of the first one
         repeated = [case for case in cases if known.intersection(_problems_of(case))]
-        confirmed = [finding for case, finding in zip(cases, findings) if case in repeated]
+        confirmed = [finding for case, finding in zip(cases, findings, strict=False) if case in repeated]
         if findings and not confirmed and (earlier is None or not self._task.args.get("last", True)):
             return {
                 "findings": [finding.shown() for finding in findings],

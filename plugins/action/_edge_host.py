@@ -4,8 +4,6 @@
 
 """Runs a module on an edge host. With `keep_error`, a failure is only a `msg` in the result, which a later task reports."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError

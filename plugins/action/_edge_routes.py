@@ -4,8 +4,6 @@
 
 """Compares the routes of the edge hosts with the swarm. Runs on the controller only."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

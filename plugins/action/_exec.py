@@ -4,8 +4,6 @@
 
 """The two steps of the playbook exec on a host: find its tasks, and run the command in the chosen one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.errors import AnsibleError

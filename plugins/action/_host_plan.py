@@ -4,8 +4,6 @@
 
 """Plans all phases of the playbook `site` for one host, in one run of the module `host_plan`."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.action import ActionBase

@@ -7,8 +7,6 @@
 The copy for a host has only the layers that the host lacks. It is a temporary file, or stays in memory if the archive is in the vault.
 """
 
-from __future__ import annotations
-
 import io
 import tarfile
 import tempfile

@@ -7,8 +7,6 @@
 The other steps of the module `_lock` are no tasks: this_run.py and lock_keeper.py run them.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from typing import Any

@@ -4,8 +4,6 @@
 
 """Checks all hosts before a swarm is created or gets new hosts, and shows one table. Runs on the controller only."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.action import ActionBase

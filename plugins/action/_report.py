@@ -4,8 +4,6 @@
 
 """Writes results to a file. Runs on the controller only."""
 
-from __future__ import annotations
-
 import time
 from typing import Any
 

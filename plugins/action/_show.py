@@ -4,8 +4,6 @@
 
 """Prints a plan or a result, or fails with a message. Runs on the controller only."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

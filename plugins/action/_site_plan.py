@@ -4,8 +4,6 @@
 
 """Shows the plans of all hosts as one table. Runs on the controller only."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

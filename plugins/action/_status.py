@@ -4,8 +4,6 @@
 
 """The steps of the playbook status: read a host, choose the manager, and show the screen."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

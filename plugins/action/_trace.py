@@ -4,8 +4,6 @@
 
 """Shows the path of a packet through the evidence of all hosts. Runs on the controller only."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

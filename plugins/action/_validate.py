@@ -4,8 +4,6 @@
 
 """Checks the inventory. Runs on the controller only."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.action import ActionBase

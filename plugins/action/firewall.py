@@ -7,8 +7,6 @@
 A separate task would be too late: it starts after the slowest host, and the first host could have restored its previous rules by then.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

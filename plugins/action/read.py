@@ -4,8 +4,6 @@
 
 """Runs a module that only reads. meta/runtime.yml lists these modules."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure

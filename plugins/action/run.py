@@ -4,8 +4,6 @@
 
 """Runs a module that changes something, with the option `_run`. meta/runtime.yml lists these modules."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.action import ActionBase

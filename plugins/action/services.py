@@ -7,8 +7,6 @@
 The modules for secrets and configs can run with it: see plugin_utils/_roles/stacks_role/shared_run.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import reduce
 from typing import Any
@@ -73,7 +71,7 @@ def _runs_of(options_by_kind: Mapping[str, Any]) -> list[ModuleRun]:
 def _results_by_kind(before: Mapping[str, Any], results: Sequence[dict[str, Any]]) -> dict[str, Any]:
     """Return what the tasks for secrets and configs would have registered, if their modules had not run `before` the services."""
     found = dict.fromkeys(before, NOTHING_TO_DO)
-    for (kind, _options), result in zip(_runs_of(before), results):
+    for (kind, _options), result in zip(_runs_of(before), results, strict=False):
         found[kind] = {name: result[name] for name in ("changed", "steps", kind) if name in result}
     return found
 

@@ -8,8 +8,6 @@ The files are read on the controller. One run of the module `host_plan` on the m
 with something to do run in their order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The documentation of the options of a standalone container."""
 
-from __future__ import annotations
-
 CONTAINER_OPTIONS = r"""
       command:
         description:

@@ -4,8 +4,6 @@
 
 """The common documentation of the modules secrets and configs."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """The options of the module. The options of an entry are in each module, because Ansible does not merge fragments into suboptions."""

@@ -4,8 +4,6 @@
 
 """The documentation of options that several modules share."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """The options and attributes of all modules that use the Docker Engine API."""

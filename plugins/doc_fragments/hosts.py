@@ -4,8 +4,6 @@
 
 """The documentation of the input of filters that compare the hosts of an inventory."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """The input of these filters."""

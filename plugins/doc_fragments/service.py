@@ -4,8 +4,6 @@
 
 """The documentation of the options of a service."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.doc_fragments.container import CONTAINER_OPTIONS
 
 

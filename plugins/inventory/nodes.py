@@ -4,8 +4,6 @@
 
 """The nodes of a live swarm as an inventory."""
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: nodes
 short_description: The nodes of a Docker Swarm as hosts

@@ -4,8 +4,6 @@
 
 """The hosts of the swarm, for playbooks and roles."""
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: _hosts
 short_description: "Internal: the hosts of the swarm in the inventory"

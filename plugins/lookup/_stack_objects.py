@@ -4,8 +4,6 @@
 
 """What Compose files define, for the tests of the Molecule scenario. Users have copies of it, so its name and its keys must stay."""
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: _stack_objects
 short_description: "Internal: the networks and services in the Compose files of the inventory"

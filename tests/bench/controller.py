@@ -7,8 +7,6 @@ It runs the real playbook ``site`` on a converged swarm whose answers are replay
 hosts. Each run counts with the CPU time of all its processes, and with the memory of the largest one.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

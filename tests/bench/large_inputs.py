@@ -7,8 +7,6 @@ A row has the CPU seconds of the real playbook ``validate``, and those of the fi
 Engine. An inventory with mistakes has no plan. A converged plan compares each secret with its digest, which takes 0.05 s on purpose.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -7,8 +7,6 @@ Each version has a lab of its own, since each would replace the files that the o
 a change of the machine's speed affects both.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -11,8 +11,6 @@ be a manager.
 Prints tables, and updates the measured parts in .build/bench/results.json.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shlex
@@ -23,6 +21,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from importlib import metadata
+from pathlib import Path
 from typing import Any
 
 from demo import require_no_change, table

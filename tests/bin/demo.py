@@ -8,8 +8,6 @@ Installs missing packages, starts the lab ``LAB_NAME`` (demo) and runs ``site.ym
 Python of this machine, since the virtual environment does not exist at the start.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -7,8 +7,6 @@
 Usage: make docs
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil
@@ -74,7 +72,9 @@ def write_pages() -> None:
         "Reference": ["Modules, roles and plugins <reference/index>"],
         "Roles": [f"{page.parent.name} <{page.relative_to(CHECKOUT)}>" for page in roles],
     }
-    (SOURCE / "index.md").write_text(with_site_links(README, on_site, repository) + "".join(map(toctree, contents, contents.values())))
+    (SOURCE / "index.md").write_text(
+        with_site_links(README, on_site, repository) + "".join(map(toctree, contents, contents.values(), strict=False))
+    )
 
 
 def main() -> int:

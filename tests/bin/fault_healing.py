@@ -13,8 +13,6 @@ A fix that has ``no command`` can heal ``by hand``, with the commands that the f
 for its sentence. The output for each fault is in .build/faults/LAB_NAME/FAULT.txt.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

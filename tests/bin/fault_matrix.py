@@ -24,8 +24,6 @@ status is 1 for a missed fault, a circle, a false finding, or a swarm that did n
 areas ``firewall``, ``routes``, ``dns`` and ``engine``.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import signal

@@ -4,8 +4,6 @@
 
 """The outcomes of a fault matrix that runs in several parts, or on several labs."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import math

@@ -4,8 +4,6 @@
 
 """Follows the advice of `doctor` to its end, for at most three rounds. Advice that was followed before is a circle."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable, Sequence

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The swarm into which the fault matrix injects its faults."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -7,8 +7,6 @@ Usage: ``firewall_matrix.py NODES RESULTS``: the number of nodes of the lab LAB_
 pytest (``firewall-*.txt``). The table and the totals come last. Exits with 1 if a test or a run of pytest failed.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -7,8 +7,6 @@ Usage: ``matrix.py RESULTS.xml...`` with JUnit files of pytest. A cell is ``ok``
 table). The last line is ``N passed, M failed``. The exit status is 1 if a test failed, a file is missing, or no test ran.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 import xml.etree.ElementTree as ET

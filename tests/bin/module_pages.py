@@ -7,8 +7,6 @@
 Usage: python tests/bin/module_pages.py
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -8,8 +8,6 @@ It changes a copy of the last commit in .build/mutants. cosmic-ray takes its mut
 Usage: make mutants [MINUTES=60] [AREAS="locks checks"]
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remembers on which commit each part of ``make test-all`` last passed, and which parts the current round must still run."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -43,6 +41,6 @@ class PassedParts:
     def _read(self, part: str) -> tuple[str, str]:
         try:
             state, commit = (self.folder / part).read_text().splitlines()
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             return DUE, "never"
         return state, commit

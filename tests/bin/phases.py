@@ -6,8 +6,6 @@
 A terminal shows the progress. Otherwise, such as in CI, there is one line at the start and one at the end of each command.
 """
 
-from __future__ import annotations
-
 import math
 import os
 import re

@@ -15,8 +15,6 @@ Limits:
 * pslint does not run, since the collection has no PowerShell.
 """
 
-from __future__ import annotations
-
 import ast
 import os
 import shutil
@@ -159,7 +157,7 @@ def runs(python: Path) -> bool:
 
 
 def python_of_hosts() -> Path:
-    """The oldest Python that the modules support. pyenv adds a program to PATH also for a version that is not enabled, and this one fails."""
+    """The oldest Python that the modules support. The program of pyenv in PATH fails if this version is not enabled."""
     pyenv = Path(os.environ.get("PYENV_ROOT", Path.home() / ".pyenv"))
     in_path = [Path(folder, PYTHON_OF_HOSTS) for folder in os.get_exec_path()]
     for python in (*pyenv.glob(f"versions/*/bin/{PYTHON_OF_HOSTS}"), *in_path):

@@ -6,8 +6,6 @@
 The last line has the counts of all tests, in the format of pytest.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

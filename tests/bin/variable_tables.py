@@ -10,8 +10,6 @@ The README of a role has its table below the heading "Variables". A page has one
 names of roles, or of files in playbooks/meta/.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -4,8 +4,6 @@
 
 """Headless Chromium, controlled with the DevTools protocol over a pipe."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

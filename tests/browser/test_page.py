@@ -4,8 +4,6 @@
 
 """The page of the playbook report in a browser. Look at the screenshots in .build/browser/ after each change of it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Any

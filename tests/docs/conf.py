@@ -4,8 +4,6 @@
 
 """The configuration of Sphinx for `make docs`. tests/bin/docs_site.py collects the pages."""
 
-from __future__ import annotations
-
 from typing import Any
 
 project = "meshwork.swarm"

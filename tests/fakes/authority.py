@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Root certificates for tests, the errors of the Engine for invalid ones, and the progress of a rotation."""
 
-from __future__ import annotations
-
 import base64
 import datetime
 import functools

@@ -4,8 +4,6 @@
 
 """A host with one backup, for tests with the real restic. A script stands in for the docker CLI."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

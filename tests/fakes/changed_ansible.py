@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An ansible-core that has renamed a private interface: its own code still works, and the collection does not find the name."""
 
-from __future__ import annotations
-
 import inspect
 import pkgutil
 import sys

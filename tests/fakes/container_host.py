@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A host with a fake Engine, on which tests run the module containers with entries of an inventory."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

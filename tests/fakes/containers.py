@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The containers of one host in the fake Engine, with their networks, images and volumes."""
 
-from __future__ import annotations
-
 import ipaddress
 import posixpath
 import re

@@ -8,8 +8,6 @@ The service db has one volume. It crashes if its file `rows` says "crashes", and
 A dump is the content of one file, which the restore command names.
 """
 
-from __future__ import annotations
-
 import functools
 import json
 import os

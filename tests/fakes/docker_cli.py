@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The calls with which the docker CLI changes services, for a simulated Engine."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The JSON of the fake Engine. It has the form of Engine 20.10.24 in the lab, with only the fields that are used."""
 
-from __future__ import annotations
-
 import copy
 import itertools
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes and services for the edge, and the configuration that the role writes for them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml

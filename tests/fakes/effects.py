@@ -4,8 +4,6 @@
 
 """Plans whose record the controller has stored."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import returned_effects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import without_effects
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A fake Engine that notes when a task starts beside one with other publishing modes, which real Engines get wrong."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import read_node

@@ -7,8 +7,6 @@ Time passes with each GET, so tests do not sleep. `Delays` sets the delays. The 
 with a real Engine, to prove that both behave the same.
 """
 
-from __future__ import annotations
-
 import json
 import pickle
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The evidence of healthy clusters: one that was recorded on the lab, and simulated ones with any number of hosts."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """Compares the CPU time of two sizes of an input. Unlike a limit in seconds, this ratio is the same on a slow or busy machine."""
 
-from __future__ import annotations
-
 import gc
 import time
 from collections.abc import Callable

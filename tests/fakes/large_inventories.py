@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Inventories that are large in one way each, and in all ways together. `size` is the number of entries of each kind."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from functools import partial

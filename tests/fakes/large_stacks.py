@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The files of stacks that are large in one way each. `number` is how often they repeat something."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 Files = dict[str, str]

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans the objects of an inventory in this process, as the controller and one manager do, on a simulated Engine."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterator

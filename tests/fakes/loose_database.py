@@ -4,8 +4,6 @@
 
 """A database without a pin on node2. The simulated Engine starts each task without a constraint on node1."""
 
-from __future__ import annotations
-
 from .engine import Json
 from .module import Runner
 from .releases import RECORD, UNVERIFIED

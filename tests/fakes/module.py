@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a module of the collection in this process, with a fake Engine and the real AnsibleModule."""
 
-from __future__ import annotations
-
 import importlib
 import inspect
 import json

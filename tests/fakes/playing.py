@@ -6,8 +6,6 @@
 The start of ansible-playbook takes longer than such a play. So one process imports Ansible once, and forks for each play.
 """
 
-from __future__ import annotations
-
 import functools
 import gc
 import importlib.util

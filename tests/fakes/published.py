@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A simulated swarm whose services publish ports, for the tests of the ingress network."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

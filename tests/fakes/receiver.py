@@ -4,8 +4,6 @@
 
 """A server on the loopback interface that notes each POST, in place of Healthchecks and ntfy."""
 
-from __future__ import annotations
-
 import threading
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer

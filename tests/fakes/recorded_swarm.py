@@ -6,8 +6,6 @@
 The join tokens and the task that attaches the standalone container are made up.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors of the fake Engine."""
 
-from __future__ import annotations
-
 NO_LEADER = (
     "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. "
     "Make sure more than half of the managers are online."

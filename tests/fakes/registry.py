@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The registries behind GET /distribution/IMAGE/json of the fake Engine."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -4,8 +4,6 @@
 
 """A stack on a simulated Engine, with a real HTTP server that answers as its running tasks would."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -4,8 +4,6 @@
 
 """What the page of the playbook report is made of: the answers of the lab, and swarms of any size in their form."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A fake Engine whose tasks follow the constraints and the update order, and that notes which tasks run together."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

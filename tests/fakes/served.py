@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A fake Engine as an HTTP server, for modules that run in their own processes."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator

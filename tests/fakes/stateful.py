@@ -7,8 +7,6 @@
 A machine has one rule for each of our commands, which calls `run`, and one for each event of the world.
 """
 
-from __future__ import annotations
-
 import itertools
 import sys
 import tempfile

@@ -4,8 +4,6 @@
 
 """Updates that Docker stops because their first new task has failed once."""
 
-from __future__ import annotations
-
 from . import documents
 from .engine import FakeEngine, Json
 from .scheduling import has_template

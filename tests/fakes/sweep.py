@@ -7,8 +7,6 @@ A write is a call that changes the Engine or a host. The run ends once as if it 
 its rescue runs, too. All operations have the same judge.
 """
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Callable, Iterable

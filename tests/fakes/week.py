@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The stack app on a simulated Engine, with what the playbooks stack, restart and rollback do on the controller."""
 
-from __future__ import annotations
-
 import base64
 from pathlib import Path
 

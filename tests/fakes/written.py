@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Values as a user could write them, for every option of every table."""
 
-from __future__ import annotations
-
 import ipaddress
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server behind the router of the lab: ``outside.py dns|web ADDRESS PID_FILE``. It ends with the last node, so that `lab down` works."""
 
-from __future__ import annotations
-
 import os
 import socket
 import struct

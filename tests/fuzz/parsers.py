@@ -6,8 +6,6 @@
 usage: python -m fuzz.parsers SECONDS [SEED]
 """
 
-from __future__ import annotations
-
 import copy
 import functools
 import random

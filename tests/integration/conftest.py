@@ -7,8 +7,6 @@ The fixtures of a file decide when it runs: first the files with hosts that are 
 that use this cluster. Each test restores the state of the cluster.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path

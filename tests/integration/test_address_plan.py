@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Subnets and MTUs that conflict with the hosts are refused before the first change, checked with the docker CLI."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

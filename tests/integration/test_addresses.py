@@ -6,8 +6,6 @@
 Management uses eth0 (br0). The tests move the container traffic to eth1 (br1) and back.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import threading

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A swarm that the docker CLI alone has made gets an inventory, with which `site` changes nothing in it. The tests run in their order."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

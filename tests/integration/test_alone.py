@@ -6,8 +6,6 @@
 The runs leave the services alone. Each test begins and ends with node1 as the only manager.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Callable

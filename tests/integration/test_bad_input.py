@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Invalid input: one message that names the entry and a fix, and no change in the swarm."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

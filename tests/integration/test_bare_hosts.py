@@ -7,8 +7,6 @@ STORY_ANSIBLE_PLAYBOOK is another ansible-playbook than that of the tests. BARE_
 `--suite unstable`. The page is the only source of the inventory and of the commands.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A swarm that the playbook of docs/start/roles.md has built refuses changes that would cut SSH or its own traffic."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

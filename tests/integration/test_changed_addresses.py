@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hosts that lose their address and get another one. The swarm uses eth1, so that SSH continues to work."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

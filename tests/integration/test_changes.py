@@ -7,8 +7,6 @@ A new case is one row in changes/rows.py. The test has a lab of its own, LAB_NAM
 CHANGES is a regular expression that selects rows. CHANGES_COMMIT is a commit to test instead of the checkout.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run fails if the application no longer answers, although Docker reports that all tasks run."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

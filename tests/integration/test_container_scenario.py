@@ -6,8 +6,6 @@
 It starts a lab of its own, whose only node is the runner. With CLOUD_RUNNER=1, this node has Debian's cloud kernel.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -4,8 +4,6 @@
 
 """Standalone containers, volumes and folders, checked with the docker CLI, stat, wget and curl. The tests build on each other."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

@@ -4,8 +4,6 @@
 
 """No run parts a container or a service from its data or its settings, or leaves it stopped. The docker CLI and curl judge."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

@@ -8,8 +8,6 @@ After each playbook, curl asks the shop on each node of the swarm, and the task 
 Pipelining is off, as by default, so that Ansible copies the modules to files on the nodes.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import shlex

@@ -6,8 +6,6 @@
 The tests run in their order.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

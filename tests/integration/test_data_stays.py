@@ -4,8 +4,6 @@
 
 """Services with local data, standalone containers and a paused node in the operations that take a node away."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

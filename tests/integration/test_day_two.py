@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Playbooks for a running cluster: rotate secrets, scale services, remove a node and add it again."""
 
-from __future__ import annotations
-
 import pytest
 from stories.machines import Machines, eventually
 from stories.playing import Ansible

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The daily deploy, judged by curl and the docker CLI: new ports, a service with data, and programs that do not start."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

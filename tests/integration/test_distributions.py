@@ -6,8 +6,6 @@
 apt, dnf, rpm and pip are the real programs. The kernel, SELinux and the packages of these distributions are not part of it.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

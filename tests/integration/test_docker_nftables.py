@@ -7,8 +7,6 @@ It needs Engine 29.10 in LAB_ENGINE. All overlay networks are encrypted, so each
 NFTABLES_LAB names a lab that stays up, and NFTABLES_STEPS the steps to run on it.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import os

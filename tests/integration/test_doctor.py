@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks doctor and preflight on the cluster of inventories/lab. `make fault-matrix` tests the diagnosis of many more faults."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

@@ -7,8 +7,6 @@ The test has a lab of its own, LAB_NAME-drawn. DRAWN_LAB names a running one ins
 DRAWN_SEEDS has the seeds to draw, such as "7 8 9".
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -6,8 +6,6 @@
 The traffic in the LAN is checked from the controller on br1 with tcpdump, and in the containers with ip.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import json
 from collections.abc import Iterator

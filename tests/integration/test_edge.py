@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """HAProxy on node3 in front of the swarm: host names, paths, client addresses, certificates, and reloads under load."""
 
-from __future__ import annotations
-
 import collections
 import csv
 import time

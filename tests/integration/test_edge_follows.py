@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The edge that version 1.7.0 configured follows a removed node, a moved task and a new port. verify and doctor ask its routes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

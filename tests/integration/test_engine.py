@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role engine installs Docker on a bare host, and restarts the Engines of a swarm one node at a time."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import os

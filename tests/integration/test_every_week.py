@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The owner of inventories/one-server follows the page "Every week", while a client writes rows. Each test continues the one before."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -7,8 +7,6 @@
 Only addresses, hosts, packages and images are replaced, by those of the lab.
 """
 
-from __future__ import annotations
-
 import importlib
 import os
 from collections.abc import Iterator

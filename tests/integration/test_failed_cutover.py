@@ -4,8 +4,6 @@
 
 """A database without a pin keeps its node and its data when a change of its endpoint_mode fails, or is killed. It has its own lab."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 

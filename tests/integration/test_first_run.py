@@ -4,8 +4,6 @@
 """The first cluster of inventories/lab. A first run is interrupted, and a second one completes it, both with -vvvv. The tests check the
 cluster, the output of both runs, and the cost of a third run."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Floating addresses, as curl and `ip` see them. The tests build on each other."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterator

@@ -8,8 +8,6 @@ The story has a lab of its own, GUARD_LAB_NAME or LAB_NAME-guard, which stays up
 and its second one iptables-legacy. All networks are encrypted, so each VXLAN packet is cleartext. The tests run in their order.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """docker_gwbridge on hosts that are not in a swarm yet, checked with the docker CLI and ip."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

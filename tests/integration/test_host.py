@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role host, checked with lsmod, sysctl, ip, iptables, ipvsadm, networkctl and the docker CLI."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

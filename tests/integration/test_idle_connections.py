@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """IPVS forgets idle connections through a virtual IP. The test shortens its timeout, and tries the remedies of the manual."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

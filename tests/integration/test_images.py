@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An image that is in no registry reaches all nodes before the service that uses it is updated."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ingress network is replaced while services publish ports: by the role without a gap, and by the module alone. Also after a kill."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import time

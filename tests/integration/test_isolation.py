@@ -4,8 +4,6 @@
 
 """What must not answer, and who may use a network. The docker CLI, wget, curl and tcpdump judge what `verify` reports."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterator

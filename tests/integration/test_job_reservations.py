@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Before Engine 29.6, completed jobs keep their reservations. The story has a lab of its own, with Debian's Engine."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes keep containers and networks if they leave a broken swarm, or if an older state is restored. The playbook site repairs it."""
 
-from __future__ import annotations
-
 import json
 
 from stories.machines import Machines, eventually

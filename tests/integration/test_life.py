@@ -6,8 +6,6 @@
 This is the story of `make test`. Its tests run in their order.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

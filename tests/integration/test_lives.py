@@ -7,8 +7,6 @@ LIVES_SEEDS="7 8" draws lives, and LIVES_STEPS has the steps of one. LIVES_CHECK
 The test has a lab of its own, LAB_NAME-lives, which stays up after a failure. LIVES_FROM is the number of the step with which to continue.
 """
 
-from __future__ import annotations
-
 import os
 import time
 from pathlib import Path

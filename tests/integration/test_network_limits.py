@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Networks that Docker accepts, and then hides or cannot serve. The docker CLI and wget in a task judge."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -7,8 +7,6 @@
 the Python of the node, and write their counts to a folder of the node. The only accepted loss is a bug of the Engine: see `failures`.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 import time

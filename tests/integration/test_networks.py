@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Networks on a running cluster: differences and removals are refused while services use the network."""
 
-from __future__ import annotations
-
 import pytest
 from stories.machines import Machines, eventually
 from stories.playing import Ansible

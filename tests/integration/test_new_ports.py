@@ -4,8 +4,6 @@
 
 """A run names each port that it has published and that curl cannot reach. The program of the lab's image listens on 8080."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A volume on the NFS server of Linux, which runs on the manager."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook upgrade takes three managers from Engine 26.1 to that of Debian unstable, and loses no request. It has its own lab."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

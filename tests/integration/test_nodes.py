@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes of a running cluster: labels, availability and roles. No demotion costs the majority."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from functools import partial

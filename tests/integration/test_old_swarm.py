@@ -6,8 +6,6 @@
 The tests run in their order, on a lab of their own. With KEEP_LAB=1, the lab stays, and a later run can continue with any test.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

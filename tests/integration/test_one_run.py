@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only one run at a time changes a swarm. If a run is killed, its modules end on the hosts."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -6,8 +6,6 @@
 SeaweedFS serves the bucket. LAB_PROGRAMS is the folder with the programs traefik and weed.
 """
 
-from __future__ import annotations
-
 import os
 
 import pytest

@@ -6,8 +6,6 @@
 Unlike the Engine in test_node_upgrade.py, this package can also change under the dockerd of LAB_ENGINE, so the story needs no new lab.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

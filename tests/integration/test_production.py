@@ -6,8 +6,6 @@
 Each test can run alone, on the swarm that an earlier run has left. The last one removes it.
 """
 
-from __future__ import annotations
-
 import shutil
 import time
 from collections.abc import Iterator

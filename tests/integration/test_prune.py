@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The timer of the role host prunes images, and the plan warns about logs without a size limit."""
 
-from __future__ import annotations
-
 from stories.machines import Machines
 from stories.playing import Ansible
 

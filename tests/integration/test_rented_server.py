@@ -6,8 +6,6 @@
 The nodes have Debian's cloud kernel, a public address behind NAT, the MTU 1460, and a hostname that is not their name in the inventory.
 """
 
-from __future__ import annotations
-
 import os
 import re
 

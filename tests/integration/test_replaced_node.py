@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A database does not start on a node that has only the name of the one with its data. cat in the task judges."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@
 
 """A change goes through CI: drift, a stale plan, the approved plan, and the report of the result. The tests depend on their order."""
 
-from __future__ import annotations
-
 import json
 import xml.etree.ElementTree as ET
 from collections.abc import Iterator

@@ -7,8 +7,6 @@
 The judges are the lines that the jobs write on their node, and those of a receiver on each manager.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 

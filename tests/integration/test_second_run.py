@@ -4,8 +4,6 @@
 
 """A pipeline cancels a deploy, retries it, and deploys the fix. Each test begins with a release that works."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from functools import partial

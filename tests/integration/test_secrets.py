@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """New contents of secrets and configs on running services, and images of a private registry."""
 
-from __future__ import annotations
-
 import base64
 import json
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Services on a running cluster: options that are not set survive, and failures show the errors of the tasks."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

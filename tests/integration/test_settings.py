@@ -6,8 +6,6 @@
 contract/test_swarm_options.py tests each option separately, in check mode and in a real run.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

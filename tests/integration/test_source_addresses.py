@@ -7,8 +7,6 @@
 The story has a lab of its own, LAB_NAME-sources, with the kernel of `make lab-kernel`. Version 1.7.0 creates the swarm.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a boot, a task waits for its share, and Docker for its tunnel. The story has its own lab with one node."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ A new case is one row in stock_hosts/hosts.py or steps.py. The test has a lab of
 HOSTS_LAB_KEEP=1. HOSTS_FROM names the step with which to continue on that lab. HOSTS_COMMIT is a commit to test instead of the checkout.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -6,8 +6,6 @@
 psql, curl and tcpdump judge. The story has a lab of its own, LAB_NAME-takeover. The tests run in their order.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ Both nodes have the stock firewalld, and the worker also has a direct rule of it
 which stays up with HOSTS_LAB_KEEP=1.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

@@ -4,8 +4,6 @@
 
 """Several pipelines deploy at the same time, one of them as a user without sudo."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Aliases and the playbook verify in the cluster of inventories/lab. The scenarios of molecule/ test its other traffic."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -7,8 +7,6 @@
 The tests run in their order. They need the commit of that release in the clone.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

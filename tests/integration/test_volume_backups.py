@@ -4,8 +4,6 @@
 
 """The data of a service on a worker is backed up, moved and restored. stat, getfattr, sha256sum and restic judge."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

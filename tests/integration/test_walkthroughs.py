@@ -8,8 +8,6 @@ They run as they are, one after the other on one growing swarm. Only the address
 gets the names of their images.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import sys

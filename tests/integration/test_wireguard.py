@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A swarm over WireGuard, with a /32 address on each host. These addresses are in the first subnet of Docker's default pool."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 from collections.abc import Iterator

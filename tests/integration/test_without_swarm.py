@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hosts that are not in a swarm: check mode, and invalid states."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

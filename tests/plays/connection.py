@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connects Ansible to a simulated host. A host without a folder is down."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -6,8 +6,6 @@
 They know only what any host has: programs, files and the API of Docker. So they work with each release.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

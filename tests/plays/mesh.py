@@ -4,8 +4,6 @@
 
 """The ingress network of a host, with real VXLAN. Its sandbox also has the addresses of the tasks, so these answer a ping."""
 
-from __future__ import annotations
-
 from fakes.engine import Json
 
 from .hosts import Host, run

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a play has done, as subjects with their lines. The lines have no ID, time or other value that differs between two runs."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The published TCP ports of the services on a simulated host. Each accepts a connection and ends it, which counts as an answer."""
 
-from __future__ import annotations
-
 import ctypes
 import socket
 import threading

@@ -4,8 +4,6 @@
 
 """Replaces, for the Python programs of a host, what differs between machines and what root cannot do in a user namespace."""
 
-from __future__ import annotations
-
 import os
 import socket
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Records what the plays do with a release: `make record-plays`."""
 
-from __future__ import annotations
-
 import argparse
 import subprocess
 import tempfile

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs ansible-playbook with the collection in a folder, on the simulated hosts."""
 
-from __future__ import annotations
-
 import shutil
 import socket
 import subprocess

@@ -4,8 +4,6 @@
 
 """What a play leaves on the controller: its reports, its archives, and the tables that it prints."""
 
-from __future__ import annotations
-
 import json
 import re
 import tarfile

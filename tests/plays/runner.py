@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs plays with one release. The runner is a process with its own network, so nothing reaches this machine or another one."""
 
-from __future__ import annotations
-
 import copy
 import os
 import pickle

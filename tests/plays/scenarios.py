@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs several plays in a row on the simulated hosts, with a release or with this tree. A scenario is a function that takes a `Stage`."""
 
-from __future__ import annotations
-
 import importlib
 import os
 import pickle

@@ -6,8 +6,6 @@
 The start of a module takes longer than its work. So this process imports the modules of a release once, and forks for each command.
 """
 
-from __future__ import annotations
-
 import ctypes
 import gc
 import importlib

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook site keeps a database with its data, its password and its snapshots."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from plays.scenarios import TREE, Stage, play_scenario

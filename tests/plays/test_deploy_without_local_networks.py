@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A deploy does not need the variables and facts that only the local networks use."""
 
-from __future__ import annotations
-
 import pytest
 
 from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The first run with an ingress network whose subnet Docker chooses."""
 
-from __future__ import annotations
-
 import pytest
 
 from plays.scenarios import LAST, TREE, Ended, Stage, play_scenario

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Unusual plays that must keep working. They run on the simulated hosts with this tree, and with the last release as the control."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the inventory sets on hosts and nodes goes with its line, and the archive of the swarm is never in cleartext on the controller."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """A client outside of a limit never gets an answer while the port is moved and retired."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Iterator

@@ -4,8 +4,6 @@
 
 """The playbook service deploys a tag that has moved, and site does not ask for it."""
 
-from __future__ import annotations
-
 import pytest
 
 from plays.scenarios import TREE, Stage, play_scenario

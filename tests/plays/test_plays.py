@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each play does with this tree what it did with each recorded release, apart from the listed differences."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import tempfile

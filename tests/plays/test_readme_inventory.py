@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A correct inventory prints no warning."""
 
-from __future__ import annotations
-
 import re
 
 import yaml

@@ -4,8 +4,6 @@
 
 """A release that does not answer fails each retry, in each way to deploy it."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.releases import http_server
 

@@ -4,8 +4,6 @@
 
 """A swarm of the last release is taken over, and then a deleted line is a change in `site`, `stack` and a role."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Hosts with a workload: tasks with data, the real restic with a shared repository, and units that run."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager

@@ -4,8 +4,6 @@
 
 """A fake Engine whose tasks follow their constraints, and have containers and volumes. Its swarm is also in the files of its host."""
 
-from __future__ import annotations
-
 import pickle
 import shutil
 from collections.abc import Mapping

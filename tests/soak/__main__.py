@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a sequence of operations on a new lab with the name LAB_NAME, and the Engine of LAB_ENGINE. See docs/contributing/testing.md."""
 
-from __future__ import annotations
-
 import argparse
 import random
 import signal

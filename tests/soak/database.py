@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Makes dumps of the database, and judges its drills, restores and moves."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

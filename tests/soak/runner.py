@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs steps on a lab, and checks the swarm after each one."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The steps of a seed, and their names."""
 
-from __future__ import annotations
-
 import random
 import re
 from collections.abc import Iterable

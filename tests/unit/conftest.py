@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Fixtures of all unit tests."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Iterator

@@ -4,8 +4,6 @@
 
 """Goes through all messages: what one advises exists, and is not the command that has just run."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

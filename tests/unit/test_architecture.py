@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the source code for the rules of docs/contributing/architecture.md. Each check is tested with code that breaks its rule."""
 
-from __future__ import annotations
-
 import ast
 import functools
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The goals of `make bench`, and its replayed hosts."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

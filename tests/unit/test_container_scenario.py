@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The shipped molecule scenario knows each variable through which a run could reach production."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The faults in tests/faults, and how `make fault-matrix` judges the findings."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Sequence
 from itertools import pairwise

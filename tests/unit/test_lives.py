@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The steps that a seed draws for a life of the members, and which last lines name a fault."""
 
-from __future__ import annotations
-
 import pytest
 from integration.lives.verdict import Fault, is_named
 from integration.lives.world import KINDS, LENGTH, draw, parse, worlds

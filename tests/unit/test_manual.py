@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The manual: its links, its tables, its paths, and the generated pages of the modules."""
 
-from __future__ import annotations
-
 import functools
 import re
 from fnmatch import fnmatch

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The texts that users read: docs/diagnosis/troubleshooting.md quotes messages that exist, and the words of UNCLEAR are not used."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

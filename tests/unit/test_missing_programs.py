@@ -4,8 +4,6 @@
 
 """`make test` must not pass with tests that it has skipped for a missing program."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands of the README work when a user copies them: in a new clone, and in another folder."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

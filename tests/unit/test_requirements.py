@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The pinned versions in requirements/*.txt match the requirements in the .in files."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

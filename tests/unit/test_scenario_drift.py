@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tests of the molecule scenario `containers` compare a swarm with the inventory and its Compose files."""
 
-from __future__ import annotations
-
 import ast
 import copy
 import importlib

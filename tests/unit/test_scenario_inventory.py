@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How the tests of the molecule scenario `containers` read an inventory."""
 
-from __future__ import annotations
-
 import runpy
 import shutil
 import textwrap

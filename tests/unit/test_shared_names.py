@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the names that YAML and Python share. For Python, a misspelled result looks like that of a task that has not run."""
 
-from __future__ import annotations
-
 import functools
 import importlib
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The sequences of `make soak`, the commands of their steps, and how it judges the swarm."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tables for a terminal."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.text_table import text_table
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The programs of the make targets: how they evaluate results."""
 
-from __future__ import annotations
-
 import importlib
 import io
 import json

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The variables of playbooks have a spec, and the tables of variables in the documentation are those of the specs."""
 
-from __future__ import annotations
-
 import re
 
 import jinja2

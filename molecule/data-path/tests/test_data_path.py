@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which network carries which traffic. In the lab, br0 connects all eth0, and br1 all eth1."""
 
-from __future__ import annotations
-
 import json
 from ipaddress import ip_address, ip_network
 from pathlib import Path

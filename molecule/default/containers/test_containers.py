@@ -4,8 +4,6 @@
 
 """The standalone container of inventory.yml, with its volume and its folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The hosts of the lab for testinfra, which uses SSH and no modules of this collection."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Callable, Mapping

@@ -4,8 +4,6 @@
 
 """What must not answer: api is only on the network back, and agent only on front. web is on both, and is the positive control."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from testinfra.host import Host

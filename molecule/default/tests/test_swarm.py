@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The swarm, its services and its firewall on each host."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from testinfra.host import Host

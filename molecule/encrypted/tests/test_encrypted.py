@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """firewalld, IPsec and the ingress network, in the kernel of each node and between the nodes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The five hosts, with the docker CLI over SSH, and the recorded managers."""
 
-from __future__ import annotations
-
 import json
 import os
 import time

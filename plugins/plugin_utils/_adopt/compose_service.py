@@ -4,10 +4,8 @@
 
 """A service in a Compose file, from its options for the module `services`. It reverses _compose/convert_service.py."""
 
-from __future__ import annotations
-
-from collections.abc import Mapping
-from typing import Any, Callable
+from collections.abc import Callable, Mapping
+from typing import Any
 
 from ...module_utils._base.core.item import STACK_LABEL
 from ...module_utils._base.core.stack import IMAGE_LABEL

@@ -4,8 +4,6 @@
 
 """The entries of the standalone containers and of the volumes of one host."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any

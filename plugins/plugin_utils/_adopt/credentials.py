@@ -7,8 +7,6 @@
 A value is harmless only if a rule says so: a password in a repository costs more than a harmless value in the vault.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any

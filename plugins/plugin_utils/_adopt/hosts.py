@@ -4,8 +4,6 @@
 
 """The nodes of a swarm as the hosts of an inventory."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any

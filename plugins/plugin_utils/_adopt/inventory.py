@@ -4,8 +4,6 @@
 
 """The files of the inventory of a swarm, from what its hosts have answered."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, cast

@@ -4,12 +4,10 @@
 
 """What adopt has read from a host, and the entry of an object."""
 
-from __future__ import annotations
-
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, Callable
+from typing import Any
 
 from ...module_utils._base.core.errors import EngineError, SwarmError
 from ...module_utils._base.core.item import Item

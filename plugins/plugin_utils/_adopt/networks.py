@@ -4,8 +4,6 @@
 
 """The entries of networks: those of the swarm, the ingress network, and those of one host."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Mapping
 from dataclasses import replace

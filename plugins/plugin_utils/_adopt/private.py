@@ -4,12 +4,10 @@
 
 """Values that can be credentials. They go to one file, and the other files refer to them as variables."""
 
-from __future__ import annotations
-
 import itertools
 import re
-from collections.abc import Mapping
-from typing import Any, Callable
+from collections.abc import Callable, Mapping
+from typing import Any
 
 from ...module_utils._base.core.private import hide
 from .credentials import is_harmless
@@ -35,7 +33,7 @@ def marked(options: Any, name: str) -> Any:
         if isinstance(value, Mapping):
             return {option: mark(item, hidden[option], option) for option, item in value.items()}
         if isinstance(value, list):
-            return [mark(item, other, key) for item, other in zip(value, hidden)]
+            return [mark(item, other, key) for item, other in zip(value, hidden, strict=False)]
         hides = isinstance(value, str) and value not in ("", hidden) and not isinstance(value, Private)
         return private(value, f"{name}_{key}") if hides and not is_harmless(key, value) else value
 

@@ -4,13 +4,11 @@
 
 """The entries of services, secrets and configs."""
 
-from __future__ import annotations
-
 import base64
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any, Callable
+from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import Item

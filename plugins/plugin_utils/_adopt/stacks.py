@@ -4,8 +4,6 @@
 
 """The Compose file of a stack. It has only what the module `stacks` reads back as it runs now. All else is in the variables."""
 
-from __future__ import annotations
-
 import errno
 import re
 from collections.abc import Mapping

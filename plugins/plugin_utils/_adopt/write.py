@@ -4,8 +4,6 @@
 
 """Writes the files of an inventory: all of them or none, and never over another file."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from contextlib import suppress
@@ -53,5 +51,5 @@ def write_files(folder: Path, files: Mapping[str, bytes], vault: str, checking: 
 def _has(path: Path, content: bytes) -> bool:
     try:
         return path.is_file() and decrypted(path.read_bytes()) == content
-    except (OSError, AnsibleError):
+    except OSError, AnsibleError:
         return False

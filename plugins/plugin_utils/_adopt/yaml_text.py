@@ -4,8 +4,6 @@
 
 """YAML as a person writes it, in which each string stays the same string for Ansible and for Docker."""
 
-from __future__ import annotations
-
 import re
 import sys
 from typing import Any

@@ -8,14 +8,12 @@ The objects get the names, labels and values of `docker stack deploy` (docker/cl
 can manage the same stack.
 """
 
-from __future__ import annotations
-
 import base64
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import partial
 from graphlib import TopologicalSorter
-from typing import Any, Callable
+from typing import Any
 
 from ...module_utils._base.core.docker_names import VNI_OPTION
 from ...module_utils._base.core.item import STACK_LABEL

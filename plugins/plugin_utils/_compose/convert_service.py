@@ -7,8 +7,6 @@
 Docker replaces the tasks of a service if the order in a list differs. So all lists have the order of `docker stack deploy`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any

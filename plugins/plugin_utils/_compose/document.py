@@ -4,8 +4,6 @@
 
 """YAML documents of Compose files: their values with variables replaced, and the places of `!reset` and `!override`."""
 
-from __future__ import annotations
-
 import base64
 import re
 from collections import ChainMap
@@ -45,7 +43,7 @@ class YamlNode:
 
     def items(self) -> Iterator[tuple[YamlNode, YamlNode]]:
         """Return the names and values of a mapping."""
-        return zip(self.children[::2], self.children[1::2]) if self.kind == "mapping" else iter(())
+        return zip(self.children[::2], self.children[1::2], strict=False) if self.kind == "mapping" else iter(())
 
 
 @dataclass(frozen=True)

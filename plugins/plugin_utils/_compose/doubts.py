@@ -4,8 +4,6 @@
 
 """Values that are valid, but probably not meant. They refuse a deploy, and the stack still loads, since other work needs its objects."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace

@@ -8,8 +8,6 @@ Docker has two parsers: that of `docker compose` (compose-go, dotenv/parser.go),
 which the Compose specification calls `raw`. Messages have the number of a line, and never its content, which can be a secret.
 """
 
-from __future__ import annotations
-
 import re
 from collections import ChainMap
 from collections.abc import Iterator, Mapping

@@ -4,8 +4,6 @@
 
 """The values that Jinja has inserted into a file. YAML and env files have a syntax, to which they can lose a part."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field

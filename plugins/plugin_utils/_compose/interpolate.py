@@ -7,12 +7,9 @@
 Source: 12-interpolation.md of the Compose specification.
 """
 
-from __future__ import annotations
-
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Callable
 
 from .limits import MAX_FILE, MAX_LEVELS, MIB
 from .model import Message

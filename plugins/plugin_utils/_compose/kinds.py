@@ -7,14 +7,12 @@
 Each type converts a value to the long syntax, and merges it with the value of an earlier file (13-merge.md of the Compose specification).
 """
 
-from __future__ import annotations
-
 import difflib
 import math
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Callable
+from typing import Any
 
 from ...module_utils._base.core import values
 from ...module_utils._base.core.errors import OptionErrors, SwarmError

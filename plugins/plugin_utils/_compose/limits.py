@@ -8,8 +8,6 @@ Aliases, variables, `include`, `extends` and port ranges all repeat something, s
 repeats something counts it. Time and memory are then linear in what is counted.
 """
 
-from __future__ import annotations
-
 MIB = 2**20
 MAX_FILE = 10 * MIB
 MAX_TEXT = 50 * MIB

@@ -4,11 +4,9 @@
 
 """The entry point: it parses the text of Compose files with PyYAML, which Ansible installs on the controller."""
 
-from __future__ import annotations
-
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, Callable
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
 
 import yaml
 

@@ -4,8 +4,6 @@
 
 """Refuses a template whose inserted value loses a part. No message has the value."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Any
 

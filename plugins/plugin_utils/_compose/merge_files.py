@@ -4,14 +4,12 @@
 
 """Several Compose files as one mapping: later files override earlier ones, `extends` and `include` add services of other files."""
 
-from __future__ import annotations
-
 import errno
 import posixpath
 from collections import ChainMap
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Callable
+from typing import Any
 
 from .._runtime.known_secrets import learn, learn_definitions
 from .document import YamlDocument, YamlNode, read_document, within, without

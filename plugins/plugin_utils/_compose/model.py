@@ -8,8 +8,6 @@ Source of the rules in this folder: the Compose specification (github.com/compos
 answer is that of `docker compose` (github.com/compose-spec/compose-go) or `docker stack` (github.com/docker/cli).
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping

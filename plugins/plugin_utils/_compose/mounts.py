@@ -4,8 +4,6 @@
 
 """What is mounted into the containers of a service: volumes, devices, configs and secrets."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from typing import Any
@@ -139,7 +137,7 @@ def _parse_device(value: Any, place: Place) -> Json:
     if isinstance(value, dict):
         found: Json = _DEVICE.parse(value, place)
     else:
-        found = dict(zip(("source", "target", "permissions"), text(value, place).split(":")))
+        found = dict(zip(("source", "target", "permissions"), text(value, place).split(":"), strict=False))
     return {"source": found["source"], "target": found["source"], "permissions": "rwm", **found}
 
 

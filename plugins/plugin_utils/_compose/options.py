@@ -4,8 +4,6 @@
 
 """The options of a stack in the inventory and in the module `stacks`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -52,7 +50,7 @@ def with_stack_options(services: Sequence[Mapping[str, Any]], entry: Mapping[str
     pins = {**dict.fromkeys(entry.get("unpinned") or (), False), **dict.fromkeys(entry.get("pinned") or (), True)}
     shared = {option: entry[option] for option in DEPLOY_OPTIONS if entry.get(option) is not None}
     completed = []
-    for name, service in zip(names, services):
+    for name, service in zip(names, services, strict=False):
         options = {**service, **shared}
         if name in pins:
             options["pinned"] = pins[name]

@@ -4,8 +4,6 @@
 
 """The runs of modules that deploy stacks: one that plans everything, and then those with something to do, in their order."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any

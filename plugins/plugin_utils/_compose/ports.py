@@ -4,8 +4,6 @@
 
 """Published ports: the short syntax `[[IP:]PUBLISHED:]TARGET[/PROTOCOL]`, and the long syntax."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from typing import Any
@@ -83,7 +81,7 @@ def _parse(value: Any, place: Place) -> list[Json]:
         return [{"target": target, **common} for target in targets]
     if len(targets) == 1:
         return [{"target": targets[0], "published": found["published"], **common}]
-    return [{"target": target, "published": str(port), **common} for target, port in zip(targets, published)]
+    return [{"target": target, "published": str(port), **common} for target, port in zip(targets, published, strict=False)]
 
 
 def _long_range(value: Json, place: Place) -> list[Json]:

@@ -4,8 +4,6 @@
 
 """The project of several Compose files: its name, its active services, and the networks, volumes, configs and secrets that they use."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re

@@ -4,8 +4,6 @@
 
 """Reads the files of stacks on the controller, and never more of them than the limits allow."""
 
-from __future__ import annotations
-
 import errno
 import io
 import os

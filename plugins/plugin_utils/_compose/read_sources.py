@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads the files of stacks as `copy` and `template` do: from the vault, and with the variables of the inventory."""
 
-from __future__ import annotations
-
 import base64
 import os
 import re

@@ -4,8 +4,6 @@
 
 """Scalars without quotes, as Docker's YAML library reads them (github.com/yaml/go-yaml, resolve.go). `22:22` and `yes` are strings."""
 
-from __future__ import annotations
-
 import math
 import re
 from decimal import Decimal
@@ -29,7 +27,7 @@ def number_of(text: str) -> int | float | None:
     digits = text.replace("_", "")
     if digits != "-0" and (found := _INTEGER.fullmatch(digits)):
         sign, *forms = found.groups()
-        value = next(int(sign + digits, base) for digits, base in zip(forms, (10, 8, 16, 2)) if digits)
+        value = next(int(sign + digits, base) for digits, base in zip(forms, (10, 8, 16, 2), strict=False) if digits)
         if -(2**63) <= value < 2 ** (63 if sign else 64):
             return value
     return float(digits) if _FLOAT.fullmatch(digits) and math.isfinite(float(digits)) else None

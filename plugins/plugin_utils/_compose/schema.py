@@ -7,8 +7,6 @@
 Source: 05-services.md, 06-networks.md to 09-secrets.md and deploy.md of the Compose specification, and its schema.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Mapping

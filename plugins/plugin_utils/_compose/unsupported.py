@@ -4,8 +4,6 @@
 
 """The options of Compose files that Docker Swarm does not support. Each is a problem, unless the service works the same without it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 

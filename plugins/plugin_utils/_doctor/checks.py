@@ -4,8 +4,6 @@
 
 """Finds the causes of problems in the evidence of all hosts. A pure function."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
 

@@ -4,8 +4,6 @@
 
 """The evidence of each finding: what Docker and the kernel say on its nodes, and how these differ from the nodes that work."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """Which findings can be repaired, and whether a repair helped. Pure functions on the findings and test results as JSON."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The decisions of the role mend. The state is one key of their result, because Ansible takes `results` for those of a loop."""
 
-from __future__ import annotations
-
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.wording import list_names
 from .._model.run import Run

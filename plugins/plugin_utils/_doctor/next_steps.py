@@ -7,8 +7,6 @@
 a probe fails --> the fix of its cause --> restart Docker --> the node joins again --> say what was tried
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """What a diagnosis says besides its findings: what it has not checked, and what is worth a look. Notes never fail a run."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@
 
 """Findings as text for a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -137,7 +135,7 @@ def render_preflight(results: Sequence[Result]) -> list[Line]:
         first, *others = [f"{problem.text}. {problem.fix}." for problem in result.problems] or [result.untested or result.passed]
         rows += [(result.name, result.state, first), *(("", "", text) for text in others)]
         colors += [PREFLIGHT_COLORS[result.state]] * (1 + len(others))
-    lines = [(line, color) for row, color in zip(text_table(rows, WIDTH), colors) for line in row]
+    lines = [(line, color) for row, color in zip(text_table(rows, WIDTH), colors, strict=False) for line in row]
     return [("", ""), *lines, ("", ""), (preflight_summary(results), "")]
 
 

@@ -4,8 +4,6 @@
 
 """Whether each route leads to its service, for `verify` and `doctor`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._base.core.table import Json

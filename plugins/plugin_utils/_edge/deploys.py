@@ -4,8 +4,6 @@
 
 """What a deploy means for the edge, before any edge host is read."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 

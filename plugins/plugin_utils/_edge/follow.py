@@ -4,8 +4,6 @@
 
 """The backends that keep the routes of an edge host working. Only the role `edge` adds or removes a route."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -4,8 +4,6 @@
 
 """The configuration file of HAProxy, from the variables of the role `edge` and the routes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The edge hosts in a run of another role: what the tasks have read on them, their updates, and what remains to do."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@
 
 """The changes to the limits of published ports that would block an edge host."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from ipaddress import ip_address, ip_network

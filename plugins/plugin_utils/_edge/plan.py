@@ -4,8 +4,6 @@
 
 """The configuration of a reverse proxy for the swarm: which host names lead to which service, and on which nodes it answers."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@
 
 """What the role `edge` applies on one host, and the TCP ports that other programs use there."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import fields
@@ -128,7 +126,9 @@ def refusal(result: Shown) -> str:
     # the path of the temporary file that was checked, and the ID of the process
     reasons = [re.sub(r"\[/[^\]]*:(\d+)\]", r"line \1", re.sub(r"^\[ALERT\][^:]*: *(config : )?", "", line)) for line in output]
     shown = [
-        reason for line, reason in zip(output, reasons) if line.strip() and not re.match(r"\[NOTICE\]|.*[Ee]rror(\(s\)|s) found in", line)
+        reason
+        for line, reason in zip(output, reasons, strict=False)
+        if line.strip() and not re.match(r"\[NOTICE\]|.*[Ee]rror(\(s\)|s) found in", line)
     ]
     return "\n".join(
         ["HAProxy refuses the new configuration, and keeps the current one. Correct the variables `edge_*` or the certificates:", *shown]

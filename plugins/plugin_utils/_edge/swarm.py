@@ -4,8 +4,6 @@
 
 """On which nodes a published port leads to which service."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

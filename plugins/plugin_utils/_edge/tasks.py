@@ -4,8 +4,6 @@
 
 """The decisions of the role edge."""
 
-from __future__ import annotations
-
 from ...module_utils._base.core.table import Document, Json
 from .._model.node_names import node_names
 from .._model.run import Run

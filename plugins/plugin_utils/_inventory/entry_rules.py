@@ -4,8 +4,6 @@
 
 """The rules for an entry that the inventory and the options of a task share."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Finds the extra variables that were meant for a playbook, but that it would ignore."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@
 
 """Distinguishes an inventory file from the other files in its folder, also if its syntax is wrong."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from pathlib import PurePath
@@ -74,7 +72,7 @@ def yaml_root(text: str) -> Any:
     """Return the YAML nodes of a text. None if it is no YAML."""
     try:
         return yaml.compose(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader))
-    except (yaml.YAMLError, RecursionError, UnicodeError):
+    except yaml.YAMLError, RecursionError, UnicodeError:
         return None
 
 

@@ -4,8 +4,6 @@
 
 """A part of the inventory that a run lacks, or can lack."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Sequence

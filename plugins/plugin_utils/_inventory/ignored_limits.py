@@ -4,8 +4,6 @@
 
 """Finds the extra variables that ask a run to do less than it would: a dry run, or fewer hosts."""
 
-from __future__ import annotations
-
 import fnmatch
 import re
 from collections.abc import Collection, Mapping

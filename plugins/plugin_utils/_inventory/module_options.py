@@ -4,8 +4,6 @@
 
 """The short forms of the inventory in the options of a task."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@
 
 """What the user has meant by a name that we do not know."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Mapping
@@ -220,7 +218,7 @@ def _similar(name: str, known: frozenset[str]) -> str:
 
 def one_typo(typed: str, ours: str) -> bool:
     """Return whether one letter is missing, added, swapped with the next, or wrong. In a short word, a wrong letter makes another word."""
-    same = next((index for index, (one, other) in enumerate(zip(typed, ours)) if one != other), min(len(typed), len(ours)))
+    same = next((index for index, (one, other) in enumerate(zip(typed, ours, strict=False)) if one != other), min(len(typed), len(ours)))
     left, right = typed[same:], ours[same:]
     is_added = left[1:] == right
     is_missing = left == right[1:]

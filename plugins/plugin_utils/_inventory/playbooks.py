@@ -4,8 +4,6 @@
 
 """The playbooks, and their argument specs in playbooks/meta/. No task validates these: the code that reads a variable checks it."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -8,8 +8,6 @@ A source stops a run only if it is certainly a part of the swarm's inventory: th
 and names a group or a host of the swarm. A file whose text cannot tell, such as a script, counts directly in an inventory folder.
 """
 
-from __future__ import annotations
-
 import codecs
 import os
 import re

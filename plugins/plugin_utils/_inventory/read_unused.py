@@ -4,8 +4,6 @@
 
 """Finds the files of variables that Ansible applies to no host. That is meant so, except for a misspelled group and a broken link."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Sequence
@@ -108,7 +106,7 @@ def _fix_of_name(name: str, siblings: Sequence[Path]) -> str:
 
 
 def _is_misspelling(typed: str, ours: str) -> bool:
-    wrong_letters = sum(one != other for one, other in zip(typed, ours))
+    wrong_letters = sum(one != other for one, other in zip(typed, ours, strict=False))
     return one_typo(typed, ours) or (len(typed) == len(ours) and wrong_letters <= 1)
 
 

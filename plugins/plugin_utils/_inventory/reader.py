@@ -4,14 +4,12 @@
 
 """Reads the value of one variable along its spec: evaluates templates, restores what YAML has changed, and expands short forms."""
 
-from __future__ import annotations
-
 import datetime
 import posixpath
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
-from typing import Any, Callable, NamedTuple
+from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.validation import check_type_dict

@@ -7,11 +7,9 @@
 Each function takes a string and raises ValueError or SwarmError. No error shows the value of an environment variable.
 """
 
-from __future__ import annotations
-
 import re
-from collections.abc import Mapping
-from typing import Any, Callable
+from collections.abc import Callable, Mapping
+from typing import Any
 
 from .._compose.kinds import COMMAND, Kind
 from .._compose.model import Place
@@ -83,7 +81,7 @@ def _only(option: str) -> Callable[[str], list[Json]]:
 ENTRIES: Mapping[str, Callable[[str], list[Json]]] = {
     "publish": ports,
     "mounts": mount,
-    "devices": lambda text: [dict(zip(("source", "target", "permissions"), text.split(":", 2)))],
+    "devices": lambda text: [dict(zip(("source", "target", "permissions"), text.split(":", 2), strict=False))],
     "networks": _only("name"),
     "secrets": _only("source"),
     "configs": _only("source"),

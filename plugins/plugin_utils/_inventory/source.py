@@ -8,8 +8,6 @@ Ansible reads YAML 1.1, in which 1.10 is the number 1.1, NO is false and 22:22 i
 A text counts only if it gives the same value again, since a filter can keep the origin of a value that it has changed.
 """
 
-from __future__ import annotations
-
 import ast
 import json
 import os
@@ -46,7 +44,7 @@ def where(raw: Any, *path: str | int) -> str:
     for part in path:
         try:
             inner = raw if isinstance(raw, str) else raw[part]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             break
         # a list or a mapping can begin below the line of its name
         name = next((key for key in raw if key == part), None) if isinstance(raw, Mapping) else None

@@ -4,8 +4,6 @@
 
 """Finds the variables that the user's templates and conditions read."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -4,13 +4,11 @@
 
 """The Jinja templates in a variable. Each is evaluated alone, so that a mistake has its own place and spoils nothing else."""
 
-from __future__ import annotations
-
 import datetime
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
-from typing import Any, Callable
+from typing import Any
 
 from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
 from ansible.template import trust_as_template

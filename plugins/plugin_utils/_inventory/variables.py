@@ -4,12 +4,10 @@
 
 """The variables of the inventory, and the parser of their values."""
 
-from __future__ import annotations
-
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
-from typing import Any, Callable
+from typing import Any
 
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 

@@ -4,8 +4,6 @@
 
 """In the inventory and in the roles, an entry with an image defines the whole service or container."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ...module_utils._base.core.table import Document

@@ -4,8 +4,6 @@
 
 """Nodes with wrong addresses. Each fix names the playbook that accepts the swarm in this state."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._cluster.membership.address_checks import READDRESS, address_differences, knows_a_manager

@@ -4,8 +4,6 @@
 
 """The address of a host in the swarm, if the inventory has only the way for SSH: a name, an address behind NAT, or a forwarded port."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence

@@ -4,8 +4,6 @@
 
 """The upgrades and joins that break encrypted networks (moby/moby#51798), or those with an IPv6 subnet (moby/moby#52469)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 

@@ -7,8 +7,6 @@
 The load balancer and the tasks are connected to these subnets, so their replies never leave the host.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from ipaddress import IPv4Network
 from itertools import product

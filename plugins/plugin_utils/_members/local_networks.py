@@ -8,8 +8,6 @@ The Engine of a host does not know the local networks of other hosts. If address
 containers, or a container and a host, get the same address (moby/moby#33793).
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@
 
 """What works in a swarm today, and would not on a node with a newer Engine: after an upgrade, a restart or a join."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 

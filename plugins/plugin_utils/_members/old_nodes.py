@@ -4,8 +4,6 @@
 
 """The nodes that hosts were before a new installation, or before they left without a removal."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...module_utils._base.core.table import Document

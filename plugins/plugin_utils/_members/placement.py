@@ -4,8 +4,6 @@
 
 """Placement constraints, held against a node as `cluster_info` lists it, or as the inventory defines it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 
 from ...module_utils._base.core.constraint import ARCHITECTURE, ENGINE_LABELS, Constraint

@@ -4,8 +4,6 @@
 
 """The hosts of a play as they report themselves, and the nodes that the swarm lists."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

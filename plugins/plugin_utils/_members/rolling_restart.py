@@ -8,8 +8,6 @@ A restart of the Engine stops the tasks of its node, since Docker does not suppo
 first. It saves the availability of the node on its host before that, so that the next run can complete an interrupted restart.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any

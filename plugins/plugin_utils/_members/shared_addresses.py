@@ -7,8 +7,6 @@
 Docker accepts any config-only network. A node creates the real one with its first task, and only then finds a conflict.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@
 
 """Problems that only a comparison shows: of all hosts of a play with each other, and with the nodes that the swarm lists."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

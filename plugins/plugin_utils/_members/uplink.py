@@ -4,8 +4,6 @@
 
 """The interface through which a host reaches other networks. docker_gwbridge must not send larger packets than it can."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ...module_utils._base.core.table import Document

@@ -4,8 +4,6 @@
 
 """Which clients of published ports the user's own rules in the chain DOCKER-USER drop."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace

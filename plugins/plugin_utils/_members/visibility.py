@@ -7,8 +7,6 @@
 The state of these hosts is never guessed. A playbook names what it must see, and stops before the first change if that is missing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -94,14 +92,14 @@ def read_view(
     """
     names = [str(host["inventory_hostname"]) for host in inventory]
     failed = set(targeted) - set(run)
-    answered = {name: host for name, host in zip(names, inventory) if name not in failed and _info(host)}
+    answered = {name: host for name, host in zip(names, inventory, strict=False) if name not in failed and _info(host)}
     order = sorted(answered, key=lambda name: (name not in run, name not in managers))
     hosts = tuple(read_host({"name": name, "info": _info(answered[name]), "manager": name in managers}) for name in order)
     live = live_managers(hosts)
     info = _info(answered[live[0]]) if live else {}
     errors = {}
     lost = []
-    for name, host in zip(names, inventory):
+    for name, host in zip(names, inventory, strict=False):
         error = _error(host)
         if error:
             errors[name] = error

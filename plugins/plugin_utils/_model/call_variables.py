@@ -4,8 +4,6 @@
 
 """The variables that one call of a role sees in a play of the user."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

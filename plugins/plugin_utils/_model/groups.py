@@ -4,8 +4,6 @@
 
 """Which hosts of an inventory form the swarm, and which of them are managers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Notices hosts whose connections all end on the controller, as with ansible-pull."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ansible import context

@@ -4,8 +4,6 @@
 
 """Ansible masks each value of an encrypted file in all output, also inside of other words."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 

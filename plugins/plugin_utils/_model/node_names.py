@@ -4,8 +4,6 @@
 
 """Which node of the swarm is which host of the inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...module_utils._base.core.node_names import match_names, read_identities

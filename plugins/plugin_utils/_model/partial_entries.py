@@ -4,8 +4,6 @@
 
 """Reads a few options of the entries of a list that the run does not apply."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ansible.errors import AnsibleError

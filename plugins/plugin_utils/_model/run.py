@@ -4,8 +4,6 @@
 
 """What a task knows: the site, the hosts of the play, and what they have reported. All decisions take it as their only argument."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property

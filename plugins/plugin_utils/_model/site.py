@@ -4,8 +4,6 @@
 
 """The inventory as one value: the hosts of the swarm with their variables, and the mistakes that only a look at all hosts shows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -153,5 +151,5 @@ def used_variables(raw: Mapping[str, Any], source: str) -> list[str]:
 def _names(template: str) -> set[str]:
     try:
         return {name.name for name in Environment().parse(template).find_all(nodes.Name)}
-    except (TemplateError, RecursionError):
+    except TemplateError, RecursionError:
         return set()

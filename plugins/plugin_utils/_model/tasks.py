@@ -4,8 +4,6 @@
 
 """How a function becomes a task. YAML names it in `_phase`, in `what` of `_decide`, or in `outcome` of `_show`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
@@ -18,7 +16,7 @@ Options_co = TypeVar("Options_co", bound="Json | None", covariant=True)
 
 
 @dataclass(frozen=True)
-class ModuleTask(Generic[Options_co]):
+class ModuleTask[Options_co: "Json | None"]:
     """A task whose `function` returns the options of its module, or None if there is nothing to do."""
 
     function: Callable[[Run], Options_co]

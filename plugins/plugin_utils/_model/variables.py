@@ -4,8 +4,6 @@
 
 """The variables of one host: parsed, in their long form, and with the defaults of the roles."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Collection, Iterator, Mapping
 from pathlib import Path

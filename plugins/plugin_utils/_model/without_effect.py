@@ -4,8 +4,6 @@
 
 """The variables that the user has written for this collection and that no run reads, and what a run must keep for them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import PurePath
 

@@ -4,8 +4,6 @@
 
 """The hops in a container: its state, its interface on a network, and the program that listens on the port."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._base.core.table import Document

@@ -4,8 +4,6 @@
 
 """The paths from a container to names and addresses on its overlay networks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

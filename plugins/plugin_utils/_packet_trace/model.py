@@ -4,8 +4,6 @@
 
 """What a trace returns: hops, and the paths that they form."""
 
-from __future__ import annotations
-
 from collections.abc import Generator, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar
@@ -115,7 +113,7 @@ class Path:
         return self.hops[-1].lookup == CONNECTION and self.entrance in case.ports
 
 
-def follow(steps: Steps[Value]) -> tuple[tuple[Hop, ...], Value | None]:
+def follow[Value](steps: Steps[Value]) -> tuple[tuple[Hop, ...], Value | None]:
     """Return the hops up to the one where the packet ends, and what they lead to (None if it ends)."""
     hops: list[Hop] = []
     while not hops or hops[-1].symptom is None:

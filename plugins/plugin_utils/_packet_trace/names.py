@@ -4,8 +4,6 @@
 
 """What the names of a trace mean: the source, and the destination with its port."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from ipaddress import ip_address

@@ -4,8 +4,6 @@
 
 """The paths to published ports: from a client, a host, or a container that leaves its networks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

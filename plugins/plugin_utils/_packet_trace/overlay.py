@@ -4,8 +4,6 @@
 
 """The hops of a packet on an overlay network: the load balancer, the bridge, VXLAN and IPsec."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from ...module_utils._base.core.overlay_links import vxlan_of

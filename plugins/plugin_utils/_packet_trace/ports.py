@@ -4,8 +4,6 @@
 
 """The hops of a packet to a published port: from the address of a host to the routing mesh, or to a container on the host."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ...module_utils._base.core.errors import SwarmError

@@ -4,8 +4,6 @@
 
 """The real connections that test the paths of a trace, and the counters that show how far their packets come."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

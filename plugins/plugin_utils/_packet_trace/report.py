@@ -4,8 +4,6 @@
 
 """A trace as text for a terminal, with one line for each hop."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
@@ -30,11 +28,11 @@ def render(paths: Sequence[Path], answers: Answers = (), details: bool = False, 
     """
     shown = list(paths) if details else _most_telling(paths)
     hops = [hop for path in shown for hop in path.hops]
-    rows = dict(zip(hops, text_table([(hop.host, hop.lookup, hop.found) for hop in hops], WIDTH, indent="  ")))
+    rows = dict(zip(hops, text_table([(hop.host, hop.lookup, hop.found) for hop in hops], WIDTH, indent="  "), strict=False))
     lines: list[Line] = []
     before: tuple[Hop, ...] = ()
     for path in shown:
-        same = len([*takewhile(lambda pair: pair[0] == pair[1], zip(before, path.hops))])
+        same = len([*takewhile(lambda pair: pair[0] == pair[1], zip(before, path.hops, strict=False))])
         until = f" (the same up to {path.hops[same - 1].lookup})" if same else ""
         lines += [("", ""), (f"{path.source} -> {path.to}{until}", "")]
         lines += [(line, "red" if hop.symptom else "") for hop in path.hops[same:] for line in rows[hop]]

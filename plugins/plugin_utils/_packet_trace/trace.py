@@ -4,8 +4,6 @@
 
 """Follows a packet through the evidence of all hosts. A pure function."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

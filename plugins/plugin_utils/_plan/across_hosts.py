@@ -4,8 +4,6 @@
 
 """Adds to the plans of the hosts what only the controller can plan, since it spans hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """One plan for all hosts and the swarm, from the plans of the modules on each host."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -198,7 +196,7 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
     """Yield the changes of one plan: its steps, what the role restarts for it, and what it waits for."""
     place = (SWARM,) if phase.manager else (host,)
     results = plan["results"]
-    for step, values in zip(plan["steps"], chain(plan.get("_digests", ()), repeat({}))):
+    for step, values in zip(plan["steps"], chain(plan.get("_digests", ()), repeat({})), strict=False):
         # a swarm begins on one host, which can need its docker_gwbridge first
         begins = step["action"] == "init" or (phase.name, step["action"]) == ("cluster", "create")
         where = (host,) if begins else place

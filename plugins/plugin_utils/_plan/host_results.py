@@ -4,8 +4,6 @@
 
 """The plans that the hosts of a run have returned."""
 
-from __future__ import annotations
-
 from .._model.run import Run
 from .._results.common import SITE_HOST_PLAN, STACKS_PLAN, HostPlan
 from .._results.objects import STACKS_HOSTS

@@ -7,8 +7,6 @@
 The manager decides only an ordinary case. In any other, the run reads all hosts, so that their plans and messages count.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._base.core.table import Json

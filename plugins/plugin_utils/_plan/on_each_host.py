@@ -4,8 +4,6 @@
 
 """What the module host_plan plans on one host: its own phases, and on the manager those of the swarm."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import zip_longest

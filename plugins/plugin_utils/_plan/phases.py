@@ -4,8 +4,6 @@
 
 """The phases of `site` in their order. The plan walks this table, and the run walks the phases that have steps."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from itertools import groupby

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What `--tags`, `--skip-tags` and `--limit` leave out of a run, in words for its plan."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@
 
 """The unverified releases of earlier runs that the plan takes over. The comparison at the end of the run judges them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ...module_utils._services.http_checks.check_results import CheckResults

@@ -4,8 +4,6 @@
 
 """The warnings that the controller adds to a plan. A planner of a module returns its own, and so does a rule that also finds problems."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .._inventory.facts import templates_in

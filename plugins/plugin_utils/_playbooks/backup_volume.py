@@ -4,8 +4,6 @@
 
 """Which backups the playbook backup_volume makes, and whether it has made them all."""
 
-from __future__ import annotations
-
 from ...module_utils._backups.restic.records import read_record
 from ...module_utils._backups.schedules.report import Attempt
 from ...module_utils._base.core.errors import SwarmError

@@ -4,8 +4,6 @@
 
 """The decisions of the playbook exec: the words of the command, its task, and the line for a shell. Each can raise SwarmError."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Mapping

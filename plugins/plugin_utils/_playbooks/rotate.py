@@ -4,8 +4,6 @@
 
 """The tasks of the playbook rotate."""
 
-from __future__ import annotations
-
 from ansible.module_utils.common.validation import check_type_list
 
 from ...module_utils._base.core.errors import SwarmError

@@ -4,8 +4,6 @@
 
 """The result of the playbook site, and of those that deploy a part of it."""
 
-from __future__ import annotations
-
 from ...module_utils._base.core.wording import list_names
 from .._model.run import Run
 from .._model.tasks import VERIFY, Outcome, last_lines, next_command

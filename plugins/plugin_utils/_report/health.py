@@ -4,11 +4,9 @@
 
 """What the page says about the state of the swarm: the majority, the certificates, the free addresses and the tests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.model import majority
@@ -78,7 +76,7 @@ def root_validity(pem: str) -> Iterator[tuple[float, float]]:
         return
     # cryptography 42 has deprecated the times without a zone
     suffix = "_utc" if hasattr(root, "not_valid_after_utc") else ""
-    begin, end = (getattr(root, f"not_valid_{side}{suffix}").replace(tzinfo=timezone.utc).timestamp() for side in ("before", "after"))
+    begin, end = (getattr(root, f"not_valid_{side}{suffix}").replace(tzinfo=UTC).timestamp() for side in ("before", "after"))
     yield begin, end
 
 
@@ -86,7 +84,7 @@ def _certificate(name: str, begin: float, end: float, warning: float, now: float
     left = end - now
     units = ((2 * 365 * DAY, 365.25 * DAY, "year"), (2 * DAY, DAY, "day"), (7200, 3600, "hour"), (0, 60, "minute"))
     value = next((count(round(left / size), unit) for least, size, unit in units if left > least), "expired")
-    date = datetime.fromtimestamp(end, timezone.utc).strftime("%Y-%m-%d")
+    date = datetime.fromtimestamp(end, UTC).strftime("%Y-%m-%d")
     if left <= 0:
         state = BAD
     elif left < warning:

@@ -4,8 +4,6 @@
 
 """The results of `verify` and `doctor` as JUnit XML, which CI systems show as tests."""
 
-from __future__ import annotations
-
 import re
 import xml.etree.ElementTree as ET
 from collections.abc import Iterable, Sequence

@@ -7,8 +7,6 @@
 A value that the run could not read has no sample: 0 free addresses would be a wrong alarm.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 

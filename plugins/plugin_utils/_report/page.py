@@ -4,10 +4,8 @@
 
 """The page of the playbook `report`: one file without scripts, which requests nothing."""
 
-from __future__ import annotations
-
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
@@ -39,7 +37,7 @@ def render_page(sources: Sources) -> tuple[str, str]:
     environment.filters.update(counted=count, reached=reached, spans=_spans)
     page = environment.get_template("page.html.j2").render(
         title=sources.title,
-        time=datetime.fromtimestamp(sources.now, timezone.utc).strftime("%Y-%m-%d %H:%M UTC"),
+        time=datetime.fromtimestamp(sources.now, UTC).strftime("%Y-%m-%d %H:%M UTC"),
         swarm_id=(sources.info.get("membership") or {}).get("cluster_id", ""),
         verdict=verdict,
         tiles=tiles,

@@ -4,8 +4,6 @@
 
 """The swarm as the page draws it. Only the fields here reach the page: no environment, command, option, or label of a service."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

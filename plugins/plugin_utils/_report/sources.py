@@ -4,8 +4,6 @@
 
 """What the page is made of: the results that the roles `live_manager`, `verify` and `doctor` have left."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property

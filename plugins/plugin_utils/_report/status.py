@@ -4,8 +4,6 @@
 
 """The screen of the playbook status."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -87,7 +85,7 @@ def status_lines(status: Status) -> list[Line]:
         colors = [""]  # of the header
         colors += ["" if row.is_well else RED for row in rows]
         lines.append(("", ""))
-        lines += [(text[0], color) for text, color in zip(text_table([header, *cells]), colors)]
+        lines += [(text[0], color) for text, color in zip(text_table([header, *cells]), colors, strict=False)]
     return lines
 
 

@@ -4,8 +4,6 @@
 
 """The results of the roles that configure hosts and members."""
 
-from __future__ import annotations
-
 from ...module_utils._base.core.table import Json
 from .result import Registered, Result
 

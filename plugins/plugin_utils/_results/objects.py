@@ -4,8 +4,6 @@
 
 """The results of the roles for networks, images and services."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

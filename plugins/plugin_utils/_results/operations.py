@@ -4,8 +4,6 @@
 
 """The results of the roles and playbooks that work on a swarm in use."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 from ...module_utils._base.core.table import Json

@@ -4,11 +4,9 @@
 
 """The name and the type of a result."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, Generic, TypedDict, TypeVar, cast
+from typing import Any, TypedDict, TypeVar, cast
 
 Fields_co = TypeVar("Fields_co", bound=Mapping[str, Any], covariant=True)
 
@@ -28,7 +26,7 @@ class Registered(TypedDict, total=False):
 
 
 @dataclass(frozen=True)
-class Result(Generic[Fields_co]):
+class Result[Fields_co: Mapping[str, Any]]:
     """The `name` under which YAML registers a result, and the type of its `fields`."""
 
     name: str

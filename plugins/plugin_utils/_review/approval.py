@@ -4,8 +4,6 @@
 
 """Compares a plan with the one that was reviewed, both as JSON."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Mapping
@@ -37,7 +35,7 @@ def parse_plan(text: str | bytes, where: str) -> Json:
     """Return a plan of this or of an earlier version. Raises SwarmError."""
     try:
         document = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         document = None
     plan = readable("plan", document, where) if isinstance(document, dict) else {}
     if not (isinstance(plan.get("changes"), list) and all(map(_is_change, plan["changes"])) and _are_texts(plan.get("unplanned", []))):

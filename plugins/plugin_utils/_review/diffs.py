@@ -4,8 +4,6 @@
 
 """The diffs of `--diff`: one for each object, under its hosts and its name."""
 
-from __future__ import annotations
-
 import difflib
 import json
 from collections.abc import Iterator, Mapping

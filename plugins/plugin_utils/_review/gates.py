@@ -4,8 +4,6 @@
 
 """The contract of `site` with a CI system: the files of a plan, the failure on drift, and the approved plan. See docs/deploy/ci.md."""
 
-from __future__ import annotations
-
 import difflib
 import errno
 import functools

@@ -7,8 +7,6 @@
 Names and errors come from hosts. So all of them are inside of code blocks, where they cannot become links, mentions, HTML or quick actions.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -4,8 +4,6 @@
 
 """The plan of the site as text: the changes by role, each with a sign, then the warnings and problems, and a summary in one line."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
@@ -34,7 +32,7 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
     rows = [(f"{sign_of(change):>3}", *_place(change, plan.hosts)) for change in changes]
     lines = []
     role = ""
-    for change, row in zip(changes, text_table(rows, WIDTH)):
+    for change, row in zip(changes, text_table(rows, WIDTH), strict=False):
         if change.role != role:
             role = change.role
             lines.append((role, ""))

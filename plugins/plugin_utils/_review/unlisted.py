@@ -4,8 +4,6 @@
 
 """What the swarm has and the inventory lacks. No run removes it without `exclusive`, but an object of ours counts as drift."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._base.core.table import Json

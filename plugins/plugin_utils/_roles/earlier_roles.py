@@ -7,8 +7,6 @@
 The variables of that role are not visible to a later one. So the registered result of each task has what all runs of it have planned.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

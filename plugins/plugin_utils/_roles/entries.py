@@ -4,8 +4,6 @@
 
 """Selects from the entries of a list of the inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Who removes what has no entry: `site` if it is the whole run, and else the role prune, after all calls of the roles."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...module_utils._base.core.table import Json

@@ -7,8 +7,6 @@
 A play, a role, a task or `-e` can give the inventory single values, such as a tag or a password, but no entries, options or keys.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The plays of the command line, as their files have them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any

@@ -4,8 +4,6 @@
 
 """Whether a run can encrypt the secrets that it writes on the controller."""
 
-from __future__ import annotations
-
 from ansible.errors import AnsibleError
 
 from .ansible_internals import encrypted, has_vault_password

@@ -4,8 +4,6 @@
 
 """Connects the controller with an Engine: over a socket, TLS or SSH, with the addresses of DOCKER_HOST."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import socket

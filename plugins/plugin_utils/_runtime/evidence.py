@@ -4,8 +4,6 @@
 
 """The results of the module `evidence`, for the action plugins that compare all hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Writes the files that a user asked for on the controller: plans, results and reports."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

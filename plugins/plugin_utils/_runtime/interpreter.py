@@ -5,8 +5,6 @@
 """The Python of the inventory can be missing until the role engine has created its virtual environment. Until then, hosts are read with
 the Python of the system."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

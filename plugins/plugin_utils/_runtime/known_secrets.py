@@ -7,8 +7,6 @@
 Ansible does not record from which variables a template made a text. So the output is searched for their values.
 """
 
-from __future__ import annotations
-
 import base64
 import functools
 import json

@@ -4,8 +4,6 @@
 
 """The inventory that Ansible has loaded. A plugin gets only its hosts and groups in public, and not which sources have failed."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Mapping, Sequence

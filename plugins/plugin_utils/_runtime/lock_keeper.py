@@ -8,8 +8,6 @@ Ansible ends the process of each task, and a task on a worker can take hours. A 
 run is killed. So a task forks the keeper, which uses the connection settings of this task.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal
@@ -137,7 +135,7 @@ class Keeper:
         shell.tmpdir = None
         try:
             result = self._action._execute_module(MODULE, {"step": step, "_run": self._run}, task_vars=self._variables)
-        except (AnsibleError, OSError):
+        except AnsibleError, OSError:
             return ""
         finally:
             returned.set()

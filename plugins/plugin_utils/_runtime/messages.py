@@ -4,8 +4,6 @@
 
 """Shortens the message of a module for a task of our roles, whose user did not write the options of the module."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 

@@ -4,8 +4,6 @@
 
 """Lets the messages of our modules call each node by its name in the inventory, and each entry by its name and not by its position."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any

@@ -4,8 +4,6 @@
 
 """Prints the results, warnings and errors of our tasks, each once and with any setting of the callback."""
 
-from __future__ import annotations
-
 import contextvars
 import functools
 import json

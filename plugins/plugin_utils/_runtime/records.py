@@ -8,8 +8,6 @@ Tasks share no memory, and a record can have values from the vault. So it is enc
 at the end of the run, and the plan gets the random key in its place. Neither the file nor the result alone reveals anything.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,6 @@
 
 """The results of modules that an action plugin runs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

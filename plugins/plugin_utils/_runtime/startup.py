@@ -4,8 +4,6 @@
 
 """Prepares the controller for the import of the collection."""
 
-from __future__ import annotations
-
 import inspect
 import io
 import os

@@ -4,8 +4,6 @@
 
 """Tables for a terminal, with aligned columns as in the docker CLI."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Sequence
 
@@ -15,10 +13,10 @@ Line = tuple[str, str]
 
 def text_table(rows: Sequence[Sequence[str]], width: int = 0, indent: str = "") -> list[list[str]]:
     """Return the lines of each row. With a `width`, the last column is wrapped; paths, addresses and options stay whole."""
-    sizes = [max(map(len, column)) for column in zip(*rows)]
+    sizes = [max(map(len, column)) for column in zip(*rows, strict=False)]
     lines = []
     for *first, last in rows:
-        begin = indent + "".join(f"{text:<{size}}  " for text, size in zip(first, sizes))
+        begin = indent + "".join(f"{text:<{size}}  " for text, size in zip(first, sizes, strict=False))
         if width and last:
             lines.append(wrapped(last, width, begin))
         else:

@@ -4,8 +4,6 @@
 
 """The run of Ansible that a task belongs to. Modules name it in their locks, and end with it."""
 
-from __future__ import annotations
-
 import getpass
 import multiprocessing
 import os
@@ -137,7 +135,7 @@ def describe_run(variables: Mapping[str, Any]) -> dict[str, Any]:
     """Return the run of Ansible and its user, and for a deploy what it claims."""
     try:
         user = getpass.getuser()
-    except (KeyError, OSError):
+    except KeyError, OSError:
         user = str(os.getuid())
     controller = os.uname().nodename
     playbook = "module_name" not in context.CLIARGS

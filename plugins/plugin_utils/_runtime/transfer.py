@@ -4,8 +4,6 @@
 
 """Sends the plain text of a vault file to a host, and keeps it off the disk of the controller."""
 
-from __future__ import annotations
-
 import shlex
 from typing import Any
 

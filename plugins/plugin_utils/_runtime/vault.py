@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decrypts the files that the collection reads on the controller. Their plain text stays in memory."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible.errors import AnsibleError

@@ -4,8 +4,6 @@
 
 """Runs the modules that deploy stacks, and ends a deploy that has failed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
 from functools import partial

@@ -8,8 +8,6 @@ The services of a stack start in several runs of the module `services`, so only 
 all that a release has changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The option `keep_env` of a stack: these variables have the value of the last deploy, unless the run sets them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -4,8 +4,6 @@
 
 """Reads the Compose files of stacks on the controller, and prepares their plan."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

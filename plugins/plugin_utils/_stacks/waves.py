@@ -4,8 +4,6 @@
 
 """Keeps a job or a service that fails from stopping the part of a release that does not depend on it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """In check mode, the role engine installs and starts nothing. The later tasks of such a host are planned as `site` plans a new host."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

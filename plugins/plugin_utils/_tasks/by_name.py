@@ -4,8 +4,6 @@
 
 """Finds the function that a task names in YAML. No two of them have the same name."""
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Iterator
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """Waits for ports and checks, and shows meanwhile which of them fail."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Sequence
 

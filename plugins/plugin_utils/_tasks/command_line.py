@@ -4,8 +4,7 @@
 
 """Checks the extra variables, the tags and the limit of a playbook, before its first task."""
 
-from __future__ import annotations
-
+import itertools
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -138,7 +137,7 @@ def check_quotes_of_command(options: Sequence[str], own: Sequence[str]) -> None:
         if option.startswith(("@", "{", "[")):
             continue
         words = words_of(option)
-        for word, following in zip(words, words[1:]):
+        for word, following in itertools.pairwise(words):
             name, _equals, value = word.partition("=")
             if name != "exec_command" or has_quotes(value):
                 continue

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Gathers the facts of a host in the task that reads it. So a run whose variables need no facts has no task for them."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Mapping
 from typing import Any

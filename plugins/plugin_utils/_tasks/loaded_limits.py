@@ -4,8 +4,6 @@
 
 """Limits come from the inventory. A port opens on all nodes, and no run can tell what a task would have set on another one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 
@@ -29,7 +27,7 @@ def loaded_limit_problems(task: Any, run: Run, manager: str) -> list[str]:
     lacking = list(_lacking(task, run, outside))
     if not lacking:
         return []
-    names, hosts = (list_names(list(dict.fromkeys(column))) for column in zip(*lacking))
+    names, hosts = (list_names(list(dict.fromkeys(column))) for column in zip(*lacking, strict=False))
     reason = f"tasks such as include_vars or set_fact have changed the limits of ports, but have not run on {hosts}"
     return [f"{names}: {reason}. Move {names} to group_vars, or run this play on all nodes without `serial`."]
 

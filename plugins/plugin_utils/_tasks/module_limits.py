@@ -4,8 +4,6 @@
 
 """A user's task that publishes ports cannot set the limits of swarm_published. So it checks its host, and that no node is down."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -46,7 +44,7 @@ def _valid_ports(entries: Sequence[Json], role: str) -> dict[str, Port]:
     """The module has not validated its entries yet, and reports their mistakes."""
     try:
         return container_ports(entries) if role == "containers" else ports_of(entries)
-    except (AttributeError, TypeError):
+    except AttributeError, TypeError:
         return {}
 
 

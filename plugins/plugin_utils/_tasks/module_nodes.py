@@ -4,8 +4,6 @@
 
 """A user's task with the module nodes can name a host of the inventory in place of its hostname, and can promote a node."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

@@ -8,8 +8,6 @@ A module has no output before it ends. So it ends when a service has made progre
 After a plan, all modules of a task run inside of the module `_deploy`.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,6 @@
 
 """A role that gets its own entries touches only these, and what they use. The other lists of the inventory belong to other plays."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """A role in a play of the user: its hosts, and what it reports in place of the plan of `site`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import cache, partial

@@ -4,8 +4,6 @@
 
 """Decides, reads and plans for an action plugin. A task does one of these, or all for a deploy."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace

@@ -7,8 +7,6 @@
 A role has no plan of the site to compare. So with either variable, it changes nothing, and fails if it has changes.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from ...module_utils._base.core.errors import SwarmError

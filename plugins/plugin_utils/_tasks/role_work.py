@@ -7,8 +7,6 @@
 The tasks in these files have their own conditions, and report the problems. So in doubt, the role includes the file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """Connects a task of Ansible with the functions that decide: it builds their `Run`, and hands their options to the module."""
 
-from __future__ import annotations
-
 import functools
 import gc
 from collections.abc import Callable, Iterable, Mapping

@@ -4,8 +4,6 @@
 
 """The check for unknown variables in a role. Unlike `site`, a role also sees the variables of the user's own tasks and roles."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@
 The missing part can have a service, a peer or the limit of a port. So all that only reads continues, and nothing changes.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping, Sequence

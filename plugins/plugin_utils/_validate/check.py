@@ -4,8 +4,6 @@
 
 """Walks the phases of `site` for each host, and collects what their parsers and planners refuse."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress

@@ -4,8 +4,6 @@
 
 """Finds the file and the line of an option in the Compose files of a stack."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from functools import cache
@@ -107,5 +105,5 @@ def _root(file: str) -> Any:
 def _text(file: str) -> str:
     try:
         return read_text(file)
-    except (OSError, SwarmError):
+    except OSError, SwarmError:
         return ""

@@ -4,8 +4,6 @@
 
 """Entries that are valid alone, and contradict another one. `site` finds them only in the state of its swarm."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Mapping, Sequence

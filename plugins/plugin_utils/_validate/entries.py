@@ -4,8 +4,6 @@
 
 """Finds all mistakes in a list. A module stops at invalid options, before it compares the entries with each other."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial

@@ -4,8 +4,6 @@
 
 """What an inventory leaves to its hosts and to existing objects. Only a real run can check it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 

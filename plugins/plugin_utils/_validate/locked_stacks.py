@@ -4,8 +4,6 @@
 
 """Loads a stack of which the vault hides a part. A placeholder stands for each hidden value, and all else is checked."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Mapping

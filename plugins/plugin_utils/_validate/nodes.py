@@ -4,8 +4,6 @@
 
 """Plans the services with the hosts of the inventory as the nodes of the swarm."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, OS, ROLE, Constraint

@@ -4,8 +4,6 @@
 
 """Finds the file and the line for a message of a module."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The part of each module that needs no host. Nothing here may read the controller's own Docker, kernel or files."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from types import SimpleNamespace
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@
 
 """The result of a validation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 

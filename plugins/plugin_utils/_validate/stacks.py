@@ -4,8 +4,6 @@
 
 """Reads the Compose files of the inventory, and gives each of their objects its place."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from functools import partial

@@ -4,8 +4,6 @@
 
 """The values that a run without hosts and passwords cannot know. Each becomes a placeholder."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path

@@ -7,8 +7,6 @@
 Every packet goes to a host of the run. For a container, another node is outside, too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ...module_utils._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT

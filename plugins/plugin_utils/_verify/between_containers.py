@@ -4,8 +4,6 @@
 
 """Plans the tests between containers: those on a common network reach each other by name, and the others do not reach each other."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice

@@ -4,8 +4,6 @@
 
 """The hosts of a swarm and their containers, as the tests of isolation see them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple

@@ -4,8 +4,6 @@
 
 """Combines the results of all hosts to a report."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The decisions of the role verify: what each host sends for the tests of isolation, and the report of all hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice

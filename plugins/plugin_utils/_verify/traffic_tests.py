@@ -4,8 +4,6 @@
 
 """A traffic test is traffic that must not arrive, with positive controls: other traffic that shows that both of its ends work."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

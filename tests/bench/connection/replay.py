@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A connection to hosts that answer at once, as the members of a converged swarm do. Only the controller does any work."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

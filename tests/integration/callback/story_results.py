@@ -6,8 +6,6 @@
 The run waits for its interruption before a task whose heading contains STORY_INTERRUPT_AT.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keeps what Ansible computes again in each run: packed modules and compiled templates. The tests start Ansible a thousand times."""
 
-from __future__ import annotations
-
 import gc
 import hashlib
 import marshal

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Draws the networks, services and containers of a swarm from a seed. It does not know which of them can work."""
 
-from __future__ import annotations
-
 import random
 import re
 from collections.abc import Iterator, Sequence

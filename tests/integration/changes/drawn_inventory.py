@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Drawn entries as the files of an inventory, and as commands of the docker CLI."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Sequence

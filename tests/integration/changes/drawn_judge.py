@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The judge of the drawn swarms. An entry is right if its ports and its names answer, or if a message has named those that do not."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import re

@@ -7,8 +7,6 @@
 remove it from its swarm.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -6,8 +6,6 @@
 FULL also has a value for every option inside of a list, such as `mounts`. It must differ from the default of this option.
 """
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator, Mapping
 from typing import Any

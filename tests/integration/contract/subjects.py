@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The fake and the real Engine, with the same interface for the tests."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A hundred networks and a hundred services in one run each. The next run needs as many calls as for five."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

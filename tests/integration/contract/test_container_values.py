@@ -4,8 +4,6 @@
 
 """Values of containers that Docker stores in another form, or completes. Each is applied once, and then nothing is left to do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

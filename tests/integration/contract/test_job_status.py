@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the Engine counts in the status of a job."""
 
-from __future__ import annotations
-
 from fakes.scheduling import SchedulingEngine
 
 from .subjects import IMAGE, Fake, Subject

@@ -6,8 +6,6 @@
 Docker cannot change an existing network, so the last two runs are refused.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Where the networks of Engine 29 differ from those of older ones. Here, the simulated Engine has the version 29."""
 
-from __future__ import annotations
-
 import pytest
 
 from .subjects import Fake

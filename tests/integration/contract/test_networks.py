@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Networks: allocation, refusals, removal, and the ingress network."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

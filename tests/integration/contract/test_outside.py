@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A host in no swarm: what its Engine reports and refuses."""
 
-from __future__ import annotations
-
 from .subjects import Subject
 
 NO_MANAGER = "This node is not a swarm manager."

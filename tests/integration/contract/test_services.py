@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Services in the Engine API: refused requests, updates of single options, and the start of tasks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The swarm and its nodes: a new swarm, object versions, and updates that change only one setting."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The same tests run on each firewall. For a new backend, add a class in test_hosts/ and an entry here."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module on each backend, tested with connections and with the output of the firewall's own programs."""
 
-from __future__ import annotations
-
 import threading
 from typing import Any
 

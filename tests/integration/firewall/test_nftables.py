@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests for nftables only: the reload of its service, tables for one address family, the choice of the backend, and a large cluster."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

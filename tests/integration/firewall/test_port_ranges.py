@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A range in the limits of published ports, on each backend."""
 
-from __future__ import annotations
-
 from test_hosts.base import OTHER, PEERS, FirewallHost
 from test_hosts.traffic import OPEN, SILENT
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rollback of a change that blocks SSH, on a node with systemd and sshd."""
 
-from __future__ import annotations
-
 import json
 import time
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """The rule for floating addresses on each backend, as the firewall's own tools print it."""
 
-from __future__ import annotations
-
 import re
 
 from stories.machines import eventually

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What happens to the machines without the collection."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory of a world. One global service has all networks and ports, since each task costs time."""
 
-from __future__ import annotations
-
 from changes.rows import CLIENT, INGRESS, NETWORKS, QUICKLY, Json, on, port, service
 
 from .world import ENCRYPTED_NETWORKS, HOST_PORT, LIMITS, MANAGER, OPEN_PORT, WORKER, World

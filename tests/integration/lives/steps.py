@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Takes each step as the manual says. The user begins with the world after the step."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
 

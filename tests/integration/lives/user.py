@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The user of the collection, who keeps the inventory, runs the playbooks and follows the advice of a refusal."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whether the last lines of a run have named a fault."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

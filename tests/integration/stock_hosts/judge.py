@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The judge of the table of changes, with the questions about a host."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Breaks the swarm of the scenario `containers`, and expects that each of its tests notices."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A client that sends numbered requests while a story runs."""
 
-from __future__ import annotations
-
 import subprocess
 import threading
 import time

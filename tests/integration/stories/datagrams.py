@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends datagrams to a published UDP port of an echo service without a pause, from outside of the swarm."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

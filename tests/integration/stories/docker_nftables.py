@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes with Docker's firewall backend nftables."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping

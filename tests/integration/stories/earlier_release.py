@@ -4,8 +4,6 @@
 
 """An earlier release of the collection, from the history of the clone."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Mapping

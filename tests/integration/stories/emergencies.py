@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands of docs/diagnosis/emergencies.md, so that the stories run what the page says."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -7,8 +7,6 @@ firewalld asks polkit for each call, even for root, and Docker makes dozens of c
 firewalld 175 s. If the message bus cannot start polkit, firewalld checks for root itself.
 """
 
-from __future__ import annotations
-
 _POLKIT = "/usr/share/dbus-1/system-services/org.freedesktop.PolicyKit1.service"
 
 WITHOUT_POLKIT = f"systemctl stop polkit; mv {_POLKIT} {_POLKIT}.away; systemctl reload dbus"

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A registry that wants a login. It runs on the manager, whose Engine trusts its own loopback address."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from .machines import LAB, Machines, run

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The machines of the lab. The tests check them only with standard tools: ssh, the docker CLI, ip, iptables and curl."""
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -36,7 +34,7 @@ def run(argv: Iterable[str], *, stdin: str | None = None, check: bool = True, ti
     return done
 
 
-def eventually(read: Callable[[], Value], accept: Callable[[Value], bool], within: float, what: str) -> Value:
+def eventually[Value](read: Callable[[], Value], accept: Callable[[Value], bool], within: float, what: str) -> Value:
     """Call `read` until `accept` returns true for its result. After `within` seconds, raises AssertionError with the last result."""
     until = time.monotonic() + within
     while True:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A service with one replica, and a count of its failed requests while nodes are drained. curl is the judge."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import threading

@@ -7,8 +7,6 @@ A node that learns of a stop from the periodic bulk sync, before the gossip arri
 happens in any rolling update, and no client of the Engine can prevent it. docs/deploy/updates.md describes it.
 """
 
-from __future__ import annotations
-
 from .machines import Machines
 
 MISSED_STOP = "addServiceBinding .* possible transient state ok:false entries:1 "

@@ -6,8 +6,6 @@
 They run in the namespace of the lab. Their files stay in a folder, so that a later run continues with the same swarm.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -9,8 +9,6 @@
 - POST /ping/NAME appends its path to the file `pings`, in place of Healthchecks.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import sys

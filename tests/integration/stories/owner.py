@@ -6,8 +6,6 @@
 LAB_PROGRAMS is the folder with the program traefik. pebble stands in for Let's Encrypt.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

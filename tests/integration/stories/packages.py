@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sources from which hosts install packages: a signed apt repository with the layout of Docker's, and a folder with Python wheels."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs Ansible as a user does, and returns the result of each task."""
 
-from __future__ import annotations
-
 import functools
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """inventories/production on the lab. As a team does, it copies the folder, and changes only the hosts, the settings and the vault."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A user who follows docs/start/get-started.md. STORY_ANSIBLE_PLAYBOOK is another ansible-playbook than that of the tests."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Images of real programs, from the registry of the lab."""
 
-from __future__ import annotations
-
 import os
 
 from .machines import LAB, Machines, run

@@ -7,8 +7,6 @@ Their programs are Debian's, in each version. There are two states: `released` h
 containerd 2, and updates of the system.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A client that asks one URL all the time."""
 
-from __future__ import annotations
-
 import collections
 import subprocess
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The project of a team, with the collection from its archive and a node of the lab as the Docker of its runner."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends requests to published ports without a pause, from outside of the swarm."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import threading

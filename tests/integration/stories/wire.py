@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Captures the packets between the nodes with tcpdump, and counts them."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 from collections.abc import Iterator

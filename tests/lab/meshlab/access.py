@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """SSH access to the nodes: one SSH configuration for each lab, which the lab and Ansible use."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The addresses in a lab. They are the same in each lab, since each lab has its own network namespace."""
 
-from __future__ import annotations
-
 import hashlib
 import ipaddress
 import re

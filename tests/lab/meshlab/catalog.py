@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The container images that the registry of a lab can serve. To add one, add a row."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command line of the lab."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

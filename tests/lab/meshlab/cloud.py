@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes like the servers of a provider: Debian's cloud kernel in QEMU, behind NAT, and with a hostname of the provider."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

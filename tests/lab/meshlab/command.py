@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs other programs. If one fails, the error contains its output."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The error of the lab."""
 
-from __future__ import annotations
-
 
 class LabError(Exception):
     """An error that the user can fix. The message has the problem and the fix."""

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Builds the disk images of the nodes, and stores them in a cache outside of the repository."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

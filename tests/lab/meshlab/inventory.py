@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The Ansible inventory of a lab, as static YAML."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from . import addresses

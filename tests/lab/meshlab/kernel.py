@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Starts the kernel of a node, which is a process on this machine."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Selects the kernel of the nodes: the one that `lab kernel` has built, or else that of Debian, which is slower."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Builds the container images of the catalog, each as one layer, and stores them in the cache."""
 
-from __future__ import annotations
-
 import gzip
 import hashlib
 import json

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Starts, stops and shows a lab."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Callable, Sequence
@@ -165,7 +163,7 @@ def _kill_unknown_kernels(lab: Lab) -> None:
         try:
             words = (entry / "cmdline").read_bytes().split(b"\0")
             group = int((entry / "stat").read_text().rpartition(")")[2].split()[2])
-        except (OSError, ValueError, IndexError):
+        except OSError, ValueError, IndexError:
             continue
         if marks.intersection(words) and group not in known and start_time(group) is not None:
             Process.of(group).kill()

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The network of a lab: bridges, TAP devices and the addresses of the controller, all in one network namespace."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Gives the nodes the kernel modules of NFS, which their image does not have."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Starts and stops a node."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable, Iterable

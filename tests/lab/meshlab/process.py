@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Processes, identified by PID and start time. So the lab never stops another process that has got the same PID."""
 
-from __future__ import annotations
-
 import os
 import signal
 import time
@@ -23,7 +21,7 @@ def start_time(pid: int, proc: Path = _PROC) -> int | None:
     """The start time of ``pid``, in clock ticks since the boot (field 22 of stat in proc(5)). None if it does not exist, or is a zombie."""
     try:
         stat = (proc / str(pid) / "stat").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return None
     fields = stat[stat.rindex(")") + 2 :].split()
     return None if fields[0] == "Z" else int(fields[19])

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A workaround for processors with a larger register state than User Mode Linux supports."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The parts of an image, and the key under which it is stored. Images with the same parts have the same key."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The registry of a lab: Debian's docker-registry, at the address of the controller in the namespace of the lab."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

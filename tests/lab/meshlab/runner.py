@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Makes a node the runner of a CI job: its Docker starts containers that stand for hosts, and this machine can use its socket."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

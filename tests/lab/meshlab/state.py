@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state file of a lab. It is written after each step, so that `lab down` finds everything, also after an interruption."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

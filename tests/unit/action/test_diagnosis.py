@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which findings the action plugin diagnosis confirms."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest.mock import MagicMock
 

@@ -4,8 +4,6 @@
 
 """A later ansible-core can lack the private interfaces that only shorten the output. The message must still reach the user."""
 
-from __future__ import annotations
-
 import sys
 from types import SimpleNamespace
 

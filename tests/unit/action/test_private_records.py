@@ -4,8 +4,6 @@
 
 """The records between the controller and a module are in no result, log or file."""
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

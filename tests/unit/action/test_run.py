@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A module ends if ansible-playbook is killed."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The action plugin of the module services, with prepared results of the module."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

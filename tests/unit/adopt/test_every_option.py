@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`adopt` keeps each option of a service, also inside of a list: in an entry of swarm_services, and in a Compose file."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """adopt overwrites no file, and keeps credentials out of its output and of readable files."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

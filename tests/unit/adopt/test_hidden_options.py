@@ -4,8 +4,6 @@
 
 """An option that the output hides is adopted into the vault."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.recorded_swarm import RecordedEngine
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The hosts of an adopted inventory, with their containers and volumes."""
 
-from __future__ import annotations
-
 import copy
 from dataclasses import replace
 from typing import Any

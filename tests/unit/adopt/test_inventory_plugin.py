@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory plugin `nodes`, against servers with recorded answers."""
 
-from __future__ import annotations
-
 import json
 import os
 import socket

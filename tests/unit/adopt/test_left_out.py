@@ -4,8 +4,6 @@
 
 """What adopt leaves out and names, and what it keeps because a person has chosen it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Any

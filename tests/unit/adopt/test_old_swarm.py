@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a swarm has that others built: stale nodes, a keepalived, agents, and other names for Docker's objects."""
 
-from __future__ import annotations
-
 import copy
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """Which values go to the vault, and which places are listed for review."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory of a recorded swarm plans nothing, and after one change by hand exactly that one."""
 
-from __future__ import annotations
-
 import base64
 import json
 import sys

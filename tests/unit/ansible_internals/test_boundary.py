@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only the package `ansible_internals` uses private interfaces of ansible-core, and a test takes each of them away."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

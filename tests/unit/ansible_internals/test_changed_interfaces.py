@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Takes each private interface away in turn. A safeguard stops the run with one message, and a convenience turns itself off."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

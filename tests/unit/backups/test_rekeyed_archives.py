@@ -4,8 +4,6 @@
 
 """An archive restores after the usual work with Ansible Vault."""
 
-from __future__ import annotations
-
 import hashlib
 from types import SimpleNamespace
 from unittest.mock import MagicMock

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Any input gives a value or our error, and what is written correctly is read as it was meant. `make fuzz` tries more inputs."""
 
-from __future__ import annotations
-
 import itertools
 import random
 import shlex

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files as people write them. The expected values are those of `docker stack deploy` 29.5.2, or else of `docker compose config`."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

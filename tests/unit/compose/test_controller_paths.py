@@ -4,8 +4,6 @@
 
 """A path on the nodes can get a variable of the controller's shell."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.stack_folder import load_folder
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compose files become options of the modules. tests/unit/stacks compares the services with those of `docker stack deploy`."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Unset variables, and what Docker would ignore or read as something else, refuse a stack. Their harmless neighbors do not."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.stack_folder import load_folder
 

@@ -4,8 +4,6 @@
 
 """A value that a template inserts arrives whole, or the plan says why not."""
 
-from __future__ import annotations
-
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Below the limits of docs/deploy/stacks.md, the work is linear. Above them, a stack gets one clear message, with 2 GB of memory."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

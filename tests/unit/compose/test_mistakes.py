@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The messages about mistakes in Compose files: the file, the option, what is wrong and how to fix it."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError

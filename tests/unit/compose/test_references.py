@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The networks, volumes, configs, secrets and dependencies of a project."""
 
-from __future__ import annotations
-
 from fakes.compose_files import load_files
 
 

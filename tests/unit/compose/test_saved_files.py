@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compose files and env files give the same stack, with any line ends. Another encoding gets a message."""
 
-from __future__ import annotations
-
 import codecs
 import os
 import re

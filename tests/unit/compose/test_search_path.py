@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Where a relative Compose file is found."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options of a service: each case has the YAML in a file, and the long syntax that the loader makes of it."""
 
-from __future__ import annotations
-
 from textwrap import dedent, indent
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Several files as one project: overrides, `extends`, `include`, env files and profiles."""
 
-from __future__ import annotations
-
 from fakes.compose_files import load_files
 
 BASE = """

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Variables in Compose files, and files with variables."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.env_file import parse_env_file, parse_raw_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.interpolate import substitute

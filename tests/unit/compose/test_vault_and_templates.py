@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The files of a stack can be in the vault, and can be templates."""
 
-from __future__ import annotations
-
 import base64
 import codecs
 import json

@@ -4,8 +4,6 @@
 
 """An unset variable is refused, whichever way it reaches a service."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import convert_project
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.load import load_project

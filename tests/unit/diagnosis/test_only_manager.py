@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After its restart, the only manager calls the other nodes if none of them calls it."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

@@ -4,8 +4,6 @@
 
 """Whether a port is closed, with the rules of a real kernel in a network namespace of the test."""
 
-from __future__ import annotations
-
 import os
 import socket
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A host in memory. It behaves like real hosts with iptables, ipset, nft, systemctl and firewall-cmd."""
 
-from __future__ import annotations
-
 import copy
 import json
 import re

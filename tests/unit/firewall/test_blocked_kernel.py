@@ -4,8 +4,6 @@
 
 """A host that filters its output, and one that rejects listed clients. The rules are real, in a network namespace of the test."""
 
-from __future__ import annotations
-
 import re
 import socket
 from typing import Any

@@ -4,8 +4,6 @@
 
 """A host with the firewall of an earlier release ends with the same rules and files as a new host."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """A call that only limits a port changes no other rule: that of a user, and that of a deploy."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

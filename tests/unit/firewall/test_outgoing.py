@@ -4,8 +4,6 @@
 
 """Each outgoing port opens only where the swarm uses it. The rules are real, in a network namespace of the test."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 from pathlib import Path

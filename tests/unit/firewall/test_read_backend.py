@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The choice of the backend, and the problems of a host."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

@@ -4,8 +4,6 @@
 
 """An upgrade has flushed the rules of Docker only if their jumps are gone."""
 
-from __future__ import annotations
-
 import re
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Changes that block SSH: the module refuses them if it can, and the host rolls them back otherwise."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan of `site` has one line for each requested change of the firewall, with each backend."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import planned
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import plan_site

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Published ports that the options do not define: existing rules stay."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

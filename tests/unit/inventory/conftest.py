@@ -4,8 +4,6 @@
 
 """Messages name files relative to the current folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Reads variables from files with Ansible's own loader, inventory plugins and templates."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The private interfaces of ansible-core. Run these tests with the oldest and with the newest version."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Properties of the parser for any value of a variable."""
 
-from __future__ import annotations
-
 import json
 import sys
 from typing import Any

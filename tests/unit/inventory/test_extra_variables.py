@@ -4,8 +4,6 @@
 
 """Which extra variables stop a playbook, which get a warning, and which pass."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError

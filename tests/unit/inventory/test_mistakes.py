@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mistakes in the variables of the inventory: misspelled names, missing options, wrong types and wrong values."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

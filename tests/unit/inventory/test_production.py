@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """inventories/production, with its templates evaluated."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The short forms of Compose and the docker CLI."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Commands and headers that are one text."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
 

@@ -4,8 +4,6 @@
 
 """Values that YAML, JSON or INI change arrive as the user has typed them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The addresses in a lab."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command line of the lab, without a running lab."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes like the servers of a provider."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.meshwork.swarm.tests.lab.meshlab import cloud, node, recipe, state

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which core each node gets."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Another Engine for the nodes, from a folder of programs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

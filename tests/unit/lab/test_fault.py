@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Network faults as nftables rules on the bridges of the lab."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory that the lab prints."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

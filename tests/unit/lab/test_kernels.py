@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The selection of the kernel for a new lab."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Processes are identified by PID and start time."""
 
-from __future__ import annotations
-
 import dataclasses
 import subprocess
 from collections.abc import Iterator

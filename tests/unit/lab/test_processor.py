@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Detection of processors with a large register state."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.tests.lab.meshlab import processor
 

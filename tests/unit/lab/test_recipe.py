@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The key of an image depends on all its parts."""
 
-from __future__ import annotations
-
 import dataclasses
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The container images of the lab, without a build."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

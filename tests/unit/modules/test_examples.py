@@ -7,8 +7,6 @@
 tests/integration/test_examples.py runs all of them on a lab.
 """
 
-from __future__ import annotations
-
 import importlib
 
 import pytest

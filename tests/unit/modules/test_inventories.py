@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The modules can create the swarms of the examples in inventories/, and a second run changes nothing."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

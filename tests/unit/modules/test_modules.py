@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """All modules: their options and documentation, their messages for invalid input, and secrets in their results."""
 
-from __future__ import annotations
-
 import importlib
 import json
 import sys

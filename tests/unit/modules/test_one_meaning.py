@@ -4,8 +4,6 @@
 
 """An entry means the same in a task and in the inventory, also if a module has returned it."""
 
-from __future__ import annotations
-
 import json
 from contextlib import nullcontext
 from types import SimpleNamespace

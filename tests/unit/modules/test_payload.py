@@ -9,8 +9,6 @@ about a second for each megabyte, on each run. The limits leave room for ordinar
 an import that brings in a whole folder.
 """
 
-from __future__ import annotations
-
 import ast
 import functools
 from collections import Counter

@@ -4,8 +4,6 @@
 
 """The public modules get no further private options, and their pages show none."""
 
-from __future__ import annotations
-
 import re
 
 import module_pages

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The address plan: the subnets of hosts, the interface for container traffic, and the free subnets and addresses."""
 
-from __future__ import annotations
-
 import ipaddress
 from typing import Any
 

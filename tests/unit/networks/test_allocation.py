@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Why a network has no subnet, and which subnets of the default pools are free."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item, parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.allocation import describe_missing_subnet

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No subnet that the collection chooses, or lets Docker choose, covers an address that the hosts talk to."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Conflicts between the local networks of hosts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

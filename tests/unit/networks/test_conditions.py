@@ -4,8 +4,6 @@
 
 """The conditions under which a network is created, kept or removed."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.address_plan import (

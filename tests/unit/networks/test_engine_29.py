@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the module networks reads from the host because the API does not show it."""
 
-from __future__ import annotations
-
 import json
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

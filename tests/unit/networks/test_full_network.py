@@ -4,8 +4,6 @@
 
 """A network without free addresses can be enlarged."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

@@ -4,8 +4,6 @@
 
 """A network whose tasks all run, and use its last address. One of its services has a constraint, as each pinned database does."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from fakes.scheduling import SchedulingEngine

@@ -4,8 +4,6 @@
 
 """The header of an IPv6 data path is subtracted once: by the Engine, or by the plan."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

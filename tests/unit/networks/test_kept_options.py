@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Values that Docker would lose: those of a recreated network, and a subnet size without a pool."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.engine import FakeEngine
 

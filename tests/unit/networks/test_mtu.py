@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The MTU of overlay networks on small and on IPv6 underlays, and what counts as encrypted."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

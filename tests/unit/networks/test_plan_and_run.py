@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a run creates is what its plan showed, also if the plan was made before there was a swarm."""
 
-from __future__ import annotations
-
 import importlib
 import ipaddress
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The networks that the preflight compares with the hosts: those of the inventory, and those that the swarm has."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

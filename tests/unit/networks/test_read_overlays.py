@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a host reports about the overlay networks of its Engine."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Services with data on a network that is recreated."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Networks that are recreated while services use them, on a simulated Engine."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

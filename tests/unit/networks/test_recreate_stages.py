@@ -6,8 +6,6 @@
 These tests only model how containers resolve names (docs/contributing/engine-facts/networks.md), without the rules of the planner.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

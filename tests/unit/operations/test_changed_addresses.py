@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After an address has changed, the first message of site names a command, and this command accepts the swarm in that state."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """readdress knows from the routes of the hosts whether their containers reach each other during and after the moves."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.tasks import plan_address_moves

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the roles removal, recover, readdress and reset and the playbooks rotate and scale decide."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

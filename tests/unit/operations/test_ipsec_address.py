@@ -4,8 +4,6 @@
 
 """The address for IPsec: what a host reports, what the plan says, and what readdress does."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """readdress moves a worker although a drained node, which needs no IPsec, has another address for it."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role import tasks
 

@@ -4,8 +4,6 @@
 
 """Which node counts as one without a routing mesh, or without gossip."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """A service in a crash loop can run at the moment of the baseline. No operation demands its task afterwards."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The last test of readdress and remove_node asks only the ready Linux nodes."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No restart leaves the unlock key only in the memory of a run."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.maintenance_role.unlock_key import unsaved_key_problems
 

@@ -10,8 +10,6 @@ The names in `/services` are those of `objects/services.yml`, and so on. `from` 
 in a case as well as in `objects/*.yml`.
 """
 
-from __future__ import annotations
-
 import copy
 import functools
 from pathlib import Path

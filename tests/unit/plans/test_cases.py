@@ -13,8 +13,6 @@ A case is a folder cases/OBJECT/NAME with three files:
 `python -m pytest tests/unit/plans --write-plans` updates every plan.yml. Read the changes before you commit them.
 """
 
-from __future__ import annotations
-
 import importlib
 import json
 import re

@@ -7,8 +7,6 @@ The tests use the answers of the golden cases, and empty one such place after th
 only read the Engine must accept the result.
 """
 
-from __future__ import annotations
-
 import copy
 import importlib
 from collections.abc import Callable, Iterator, Mapping

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Properties of all plans: after a run, the next plan has no steps, and no step costs the majority of the managers."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -7,8 +7,6 @@ The roles, playbooks and filters are real. The Python interpreter of each host i
 module with its options, and returns a prepared result. So a test sees what a run would change, and on which host.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Callable, Mapping, Sequence

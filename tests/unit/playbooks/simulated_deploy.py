@@ -4,8 +4,6 @@
 
 """The module `_deploy` of a simulated host. It does the jobs of other modules, and `run` logs and answers each of them."""
 
-from __future__ import annotations
-
 
 def serve(options, run):
     """Return the result for these options."""

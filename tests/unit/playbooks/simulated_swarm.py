@@ -6,8 +6,6 @@
 Each host has a firewall that denies all but the rules of the module firewall. The state is a file, which the modules of all hosts share.
 """
 
-from __future__ import annotations
-
 import copy
 import fcntl
 import json

@@ -7,8 +7,6 @@
 `site` gets the plans of the real planners, with their masking. Its module calls then run on a simulated Engine.
 """
 
-from __future__ import annotations
-
 import base64
 import copy
 import json

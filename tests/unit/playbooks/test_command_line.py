@@ -4,8 +4,6 @@
 
 """Extra variables, as Ansible reads them."""
 
-from __future__ import annotations
-
 import shlex
 from dataclasses import replace
 

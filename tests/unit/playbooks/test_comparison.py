@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each playbook that changes the swarm fails if a port dies during its run, or the manual says why it compares nothing."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

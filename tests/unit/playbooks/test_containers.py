@@ -4,8 +4,6 @@
 
 """The playbook site with standalone containers."""
 
-from __future__ import annotations
-
 import pytest
 
 from . import conftest

@@ -4,8 +4,6 @@
 
 """The tasks of roles hand the results of their decisions to the modules."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@
 
 """A role or `site` is not the whole run: other plays come before and after it."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs that change what a route depends on, with an edge host that version 1.7.0 configured."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import asdict, replace
 

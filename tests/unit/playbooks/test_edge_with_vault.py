@@ -4,8 +4,6 @@
 
 """The edge follows a deploy also if the domain of a route is in the vault."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 
 import pytest

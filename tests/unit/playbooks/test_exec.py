@@ -4,8 +4,6 @@
 
 """The exit code of the playbook exec."""
 
-from __future__ import annotations
-
 import pytest
 
 from . import conftest

@@ -4,8 +4,6 @@
 
 """What a user reads when a task of a playbook fails."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

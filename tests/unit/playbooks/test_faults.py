@@ -4,8 +4,6 @@
 
 """A fault stops no work, and fails the run at its end."""
 
-from __future__ import annotations
-
 import json
 import re
 

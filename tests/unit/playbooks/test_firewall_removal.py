@@ -4,8 +4,6 @@
 
 """The role firewall removes no rule while one host refuses it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

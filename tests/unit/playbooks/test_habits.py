@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What users of Ansible expect from any role: the vault, templates, facts, other roles beside it, tags, and ansible-pull."""
 
-from __future__ import annotations
-
 import base64
 import json
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs that must leave the hosts as they are."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The nodes have the images of services and stacks before these change."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import CHANGED, IMAGE, Node, Play, Played

@@ -4,8 +4,6 @@
 
 """Short forms and values that YAML changes, from a file through the playbook `site` to the modules."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from .conftest import CHANGED, Node, Play

@@ -4,8 +4,6 @@
 
 """readdress stores the address for IPsec only on the hosts that it may restart, since site restarts a host with a stored one."""
 
-from __future__ import annotations
-
 import pytest
 
 from . import conftest

@@ -4,8 +4,6 @@
 
 """The playbook and the roles compare the Engine of a new host with those of the nodes."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

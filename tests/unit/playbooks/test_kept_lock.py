@@ -4,8 +4,6 @@
 
 """A process on the controller renews the lock of an operation, from its note to its last task."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks of playbooks before the first change: hosts in another swarm, and hosts outside of --limit."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

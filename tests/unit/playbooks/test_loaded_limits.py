@@ -4,8 +4,6 @@
 
 """Limits come from the inventory. A role refuses those that tasks have changed on only some nodes."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node

@@ -4,8 +4,6 @@
 
 """A gap in the inventory costs no service and no limit. What Ansible leaves out by its own rules is no gap."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.gaps import Gap
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_HOST_PLAN

@@ -4,8 +4,6 @@
 
 """Each module run costs a second or two. A deploy that needs only its manager has few, all of one module."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from fakes.releases import http_server

@@ -4,8 +4,6 @@
 
 """The playbook site with tags for objects alone reads one manager, and all hosts whenever they can change its result."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

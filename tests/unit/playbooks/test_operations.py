@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The roles readdress, recover and reset hand their decisions to the modules, and accept their old variables with one warning."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node, Play, listed

@@ -4,8 +4,6 @@
 
 """What a user reads with `display_ok_hosts = false` and `display_skipped_hosts = false`."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node

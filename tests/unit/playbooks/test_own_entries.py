@@ -4,8 +4,6 @@
 
 """A role touches only the entries of its call, names its steps, and refuses the variables that it would ignore."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node

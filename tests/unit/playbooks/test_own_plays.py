@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The roles in the playbooks of a team: any hosts, conditions, and several application roles."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """In a play of the user, only the role prune removes what has no entry. It counts the calls that have run."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A node that has joined again must answer like the others, whatever it did before."""
 
-from __future__ import annotations
-
 import pytest
 
 from . import conftest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook remove_node finds the node of a host that does not answer, or fails. It never removes the node of another host."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook site on hosts that Ansible reaches through NAT or forwarded ports."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node, Play

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook restore_volume demands the checks of its own service, also if they failed before."""
 
-from __future__ import annotations
-
 import pytest
 
 from . import conftest

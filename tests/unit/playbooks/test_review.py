@@ -4,8 +4,6 @@
 
 """The playbook site in a CI system."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

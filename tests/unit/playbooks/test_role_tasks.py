@@ -4,8 +4,6 @@
 
 """The roles have few tasks if nothing changes, and still reach their rare work."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """A deploy gives each manager the timers of its jobs, or says that it does not."""
 
-from __future__ import annotations
-
 from .conftest import CHANGED, Node, Play
 
 HOSTS = {"m1": Node("manager"), "m2": Node("manager"), "m3": Node("manager"), "w1": Node()}

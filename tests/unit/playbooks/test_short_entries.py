@@ -4,8 +4,6 @@
 
 """The entries of a play take nothing from those of the inventory, or of another call."""
 
-from __future__ import annotations
-
 import json
 
 from fakes.container_host import Host

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module runs of the playbook site. Each one costs a host a second or two, and each different module costs the controller as much."""
 
-from __future__ import annotations
-
 import pytest
 
 from . import conftest

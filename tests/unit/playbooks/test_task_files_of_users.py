@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """For an import in an included file, Ansible looks in `tasks/` of the current folder before it looks in the role."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

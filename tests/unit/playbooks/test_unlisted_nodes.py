@@ -4,8 +4,6 @@
 
 """The swarm has a node that the inventory lacks: what `site` says, and what `remove_node` does."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

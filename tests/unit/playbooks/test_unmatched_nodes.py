@@ -4,8 +4,6 @@
 
 """A new limited port in a run that has not read all hosts. Neither their names nor `swarm_address` show which nodes they are."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

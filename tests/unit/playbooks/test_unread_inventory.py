@@ -4,8 +4,6 @@
 
 """No playbook and no role acts on a part of the inventory. The table of ways has the deploys."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A new machine does not join if it would start a database without its data."""
 
-from __future__ import annotations
-
 import pytest
 
 from .conftest import Node, hostname, listed

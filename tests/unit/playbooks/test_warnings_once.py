@@ -4,8 +4,6 @@
 
 """A module plans again, and so returns the warnings that the plan of the run has shown."""
 
-from __future__ import annotations
-
 from .conftest import CHANGED, Node
 
 WARNINGS = {"networks": ["network back: its subnet is nearly full."], "firewall": ["published[0]: it allows each client."]}

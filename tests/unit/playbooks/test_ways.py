@@ -6,8 +6,6 @@
 A row has a judge. Each way must pass it, unless the row has the message of this way, or the reason why it does not apply.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks restart and rollback take the path of a deploy, and `keep_env` gets its values from the manager."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

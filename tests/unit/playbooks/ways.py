@@ -8,8 +8,6 @@ The real modules then get these options on a simulated Engine, once for each sit
 For a change of the members or their ports, the hosts themselves remember the state of the swarm.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 from functools import cached_property

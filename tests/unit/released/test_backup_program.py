@@ -4,8 +4,6 @@
 
 """The backup program of 1.5.0 is replaced on a host while its timers fire, and while a backup runs."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

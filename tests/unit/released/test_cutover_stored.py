@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What version 1.7.0 leaves on a service if a change of its publishing modes is interrupted. Never edit the samples."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import IS_STOPPED, without_stops
 

@@ -4,8 +4,6 @@
 
 """The switches that each version has stored open as the history of their service."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

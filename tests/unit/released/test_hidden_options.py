@@ -4,8 +4,6 @@
 
 """The labels with which version 1.7.0 names the options that have a secret."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.private import hide
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import read_service
 

@@ -4,8 +4,6 @@
 
 """The layouts of inventories that worked with 1.7.0 still work. In each, production publishes port 8080 for any client."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Today's code reads what each release has stored for a job with a schedule, and refuses a newer format."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers import apply_run

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Today's code continues the deploys that released versions recorded."""
 
-from __future__ import annotations
-
 import base64
 import json
 from pathlib import Path

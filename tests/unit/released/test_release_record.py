@@ -4,8 +4,6 @@
 
 """The record of an unproved release, as 1.5.0-beta1 and 1.5.0 store it. Never change the sample."""
 
-from __future__ import annotations
-
 import base64
 import json
 

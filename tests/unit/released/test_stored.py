@@ -8,8 +8,6 @@ stored/ has one file for each distinct set of formats, with the name of the firs
 tests/unit/firewall/test_earlier_releases.py reads its firewall rules.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -4,8 +4,6 @@
 
 """Today's code completes what an interrupted run of 1.5.0 has left. firewall/test_earlier_releases.py updates its guard."""
 
-from __future__ import annotations
-
 import base64
 import json
 import time

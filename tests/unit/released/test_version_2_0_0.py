@@ -4,8 +4,6 @@
 
 """What version 2.0.0 stores in new formats. Never edit the texts."""
 
-from __future__ import annotations
-
 import base64
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

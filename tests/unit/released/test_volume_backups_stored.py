@@ -4,8 +4,6 @@
 
 """Today's code reads what each release has stored for swarm_backups, and refuses a newer format."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -4,8 +4,6 @@
 
 """The end of `make demo`."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

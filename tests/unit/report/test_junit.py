@@ -4,8 +4,6 @@
 
 """The results of verify and doctor as JUnit XML."""
 
-from __future__ import annotations
-
 import xml.etree.ElementTree as ET
 from typing import Any
 

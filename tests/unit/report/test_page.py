@@ -4,8 +4,6 @@
 
 """What the page of the playbook report says. tests/browser checks how it looks."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The screen of the playbook status."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

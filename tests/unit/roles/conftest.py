@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs tasks of roles with Ansible on this machine. The modules of the collection only log their options."""
 
-from __future__ import annotations
-
 import json
 import os
 import sys

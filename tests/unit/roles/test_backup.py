@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role backup fetches an archive over SSH and with become, and Ansible does not print it."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only what the manual teaches is public, and each variable of a version 1.x leads to one of today."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -4,8 +4,6 @@
 
 """The wiring of the role maintenance and of the operations that it drives, with modules that only record their options."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

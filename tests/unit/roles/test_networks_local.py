@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role networks compares the local networks of all hosts before it creates one."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`-e name=false` and an INI inventory set the text "false", which is true in an expression, and no valid result of a condition."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

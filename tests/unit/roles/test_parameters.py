@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A role takes the variables of the inventory as its parameters."""
 
-from __future__ import annotations
-
 import json
 from importlib.resources import files
 

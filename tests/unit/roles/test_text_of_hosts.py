@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The controller never treats text from a host as a template."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An archive in the vault reaches its host decrypted, and no file on the controller has its plain text."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

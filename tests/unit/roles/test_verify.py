@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role verify."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership

@@ -4,8 +4,6 @@
 
 """A service with local data stays on its node without an option, and a job runs where its data is."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import pin_of, without_auto_pin
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The waits of moves, restores and drains name their tasks, with nodes and states."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.read import list_nodes, name_tasks, tasks_on
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.baseline import ServiceBaseline, missing_services

@@ -4,8 +4,6 @@
 
 """Each operation that replaces tasks completes, although Engine 29 cancels the start of one."""
 
-from __future__ import annotations
-
 import pytest
 from fakes import documents
 from fakes.scheduling import has_template

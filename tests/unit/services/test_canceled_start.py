@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Engine 29 cancels the start of a task of a good release, and pauses the update."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import LockLost
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation

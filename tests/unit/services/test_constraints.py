@@ -4,8 +4,6 @@
 
 """Docker accepts many spellings of one constraint, and each place reads them alike."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.service import user_constraints
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.constraint import Constraint, canonical, named_node

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The progress of services. The documents and tasks are from Engine 20.10.24 in the lab, without irrelevant keys."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

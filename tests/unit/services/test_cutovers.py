@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Changes of publishing modes, for which all old tasks stop before the first new one starts."""
 
-from __future__ import annotations
-
 import copy
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rule for data, through each module that replaces tasks."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 from unittest.mock import patch

@@ -4,8 +4,6 @@
 
 """A wait ends at once if a service may run only on nodes that are down."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.scheduling import SchedulingEngine
 

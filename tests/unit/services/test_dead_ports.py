@@ -4,8 +4,6 @@
 
 """The published ports that Docker accepts, although they never answer."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

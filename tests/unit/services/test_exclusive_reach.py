@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`exclusive` for one team, and beside the other roles of a run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Failed deploys: when the wait gives up, what it reports, and which tasks have completed."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@
 
 """A marker from the vault in each text option stays out of all output and of the record: in a deploy, a failed one, and a rollback."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os
@@ -60,7 +58,7 @@ def of_the_table():
 def accepts(row, value):
     try:
         return OLD in str(row.kind.parse(with_marker(value, OLD)))
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         return False
 
 

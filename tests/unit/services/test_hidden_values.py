@@ -4,8 +4,6 @@
 
 """No plan, diff or result has a value from the vault or the content of a secret, nor the value that it replaces."""
 
-from __future__ import annotations
-
 import base64
 import json
 from pathlib import Path

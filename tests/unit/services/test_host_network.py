@@ -4,8 +4,6 @@
 
 """The plan refuses what no task on the network host can have."""
 
-from __future__ import annotations
-
 import pytest
 
 from .test_data_rule import swarm

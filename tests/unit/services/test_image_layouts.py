@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Where the data of an image really is, and how the plan words its warnings."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """What a deploy adds to a job, and which operations wait for one."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from types import SimpleNamespace
 

@@ -4,8 +4,6 @@
 
 """The module `services` does not end for progress in the last seconds of its wait."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
 

@@ -4,8 +4,6 @@
 
 """Which mounts of a service are local data."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import Storage, local_data, unknown_declarations
 

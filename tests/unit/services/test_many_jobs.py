@@ -4,8 +4,6 @@
 
 """The Engine asks the leader about each service in a filter of tasks."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock, call
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.jobs.read_running import read_running_jobs

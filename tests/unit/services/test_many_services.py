@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Secrets, configs and networks of many services: one update for each service, and no list for each of them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

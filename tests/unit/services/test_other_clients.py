@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A wait during which another client changes the service, and a wait for the tasks of removed services."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

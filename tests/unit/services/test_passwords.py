@@ -4,8 +4,6 @@
 
 """A new password in the spec of a database needs the word that its server has it."""
 
-from __future__ import annotations
-
 import pytest
 
 from .test_data_rule import FREE_DB, Swarm

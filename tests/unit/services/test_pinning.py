@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The option `pinned`, and the warnings of an update about local data and Traefik."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import InvalidOption
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import parse_items

@@ -4,8 +4,6 @@
 
 """The conditions under which a service gets a published port."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The task of a module has no comparison at its end, and tests its new ports itself."""
 
-from __future__ import annotations
-
 import socket
 
 import pytest

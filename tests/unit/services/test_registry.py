@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Credentials of registries: selected by the image, and never shown."""
 
-from __future__ import annotations
-
 import base64
 import json
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """New credentials of a registry reach the services, without a restart and without being shown."""
 
-from __future__ import annotations
-
 import base64
 import json
 from typing import Any

@@ -4,8 +4,6 @@
 
 """A pin follows its node to a new hostname, and no repair starts the database on another copy without the user's word."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Each state of a service with local data, with each number of replicas and each way in. The simulated Engine spreads the tasks."""
 
-from __future__ import annotations
-
 import pytest
 
 from .test_auto_pins import KEEP, RESTART, WIKI, moved_to_node2, pin, service

@@ -4,8 +4,6 @@
 
 """The run after a canceled, failed or stuck release."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import mark_verified, note_broken

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs of the module services: failed updates and rollbacks, jobs, forced updates, published ports and the progress."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

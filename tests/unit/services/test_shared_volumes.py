@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Services that share a volume, or take it over from a renamed stack."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

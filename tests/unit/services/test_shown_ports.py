@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The output of a task hides the values of its environment, except the number of a port."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.logs import printable
 
 

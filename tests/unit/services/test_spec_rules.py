@@ -4,8 +4,6 @@
 
 """What a plan refuses in the spec of a service although Docker would accept it, and what it only names as an impact."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

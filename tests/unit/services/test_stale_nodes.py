@@ -4,8 +4,6 @@
 
 """A swarm that still lists the old nodes of its hosts gets the same Engine calls and files as one that does not."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The record of a canceled release counts only for its spec and for a day, and its rollback keeps the replicas."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Before a task stops, the plan knows that the next one can start."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Published ports that SSH, the swarm or another program uses."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The team of a service, and services on encrypted networks in a swarm with a Windows node."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

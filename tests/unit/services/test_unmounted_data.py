@@ -4,8 +4,6 @@
 
 """A service and a container need the same consent to start without their data."""
 
-from __future__ import annotations
-
 import pytest
 
 from .test_whole_entries import swarm

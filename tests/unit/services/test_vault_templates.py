@@ -4,8 +4,6 @@
 
 """A value of an encrypted file stays hidden if it has a template."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

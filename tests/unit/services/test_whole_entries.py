@@ -4,8 +4,6 @@
 
 """An entry with an image defines the whole service or container, and takes over an object without a loss."""
 
-from __future__ import annotations
-
 import copy
 import re
 

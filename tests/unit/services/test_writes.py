@@ -4,8 +4,6 @@
 
 """No write of a service loses its pin, and a failed one returns a database to its node."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped

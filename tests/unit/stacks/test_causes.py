@@ -4,8 +4,6 @@
 
 """A failed release names its cause, and the usual repairs of one server need no more than the same command."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

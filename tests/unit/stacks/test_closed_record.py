@@ -4,8 +4,6 @@
 
 """A rollback undoes the last deploy, whatever old states and later restarts there are."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.stopped_updates import EXITED, StoppedUpdate
 from fakes.week import OPTIONS, App

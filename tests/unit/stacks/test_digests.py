@@ -4,8 +4,6 @@
 
 """Which build of a tag the tasks of a service run."""
 
-from __future__ import annotations
-
 import hashlib
 
 import pytest

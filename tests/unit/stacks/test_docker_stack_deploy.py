@@ -6,8 +6,6 @@
 deployed_by_docker.yml has the services of a real swarm. tests/integration/test_stacks.py compares both on the lab.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """A stack removes a service that has left its files, and asks if that can be a mistake."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
 from fakes.releases import CheckedStack, http_server

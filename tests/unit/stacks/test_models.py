@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The deployment models in inventories/models are valid, and their services are where the models promise."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

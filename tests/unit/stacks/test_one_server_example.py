@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """inventories/one-server has no published password, and survives a second application."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook rollback returns, finds the earlier release running, or fails without a change."""
 
-from __future__ import annotations
-
 import base64
 import json
 

@@ -4,8 +4,6 @@
 
 """The record of a deploy has no value from the vault, and a rollback still returns to it."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.sensitive import KNOWN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn

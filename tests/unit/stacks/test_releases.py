@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Releases of a stack that fail, are refused or are rolled back. The modules run in this process, on a fake Engine."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

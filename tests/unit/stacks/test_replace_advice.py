@@ -4,8 +4,6 @@
 
 """The advice to replace the network of a stack names the place in which the option works."""
 
-from __future__ import annotations
-
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes.releases import CheckedStack, http_server, plan_modules

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks restart and rollback, with the modules on a simulated Engine."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

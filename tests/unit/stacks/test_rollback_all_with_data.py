@@ -4,8 +4,6 @@
 
 """The plan refuses a release that rollback_all could not undo as a whole."""
 
-from __future__ import annotations
-
 import pytest
 
 from .test_releases import REGISTRY, WEB, Shop, shop

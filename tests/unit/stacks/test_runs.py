@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which modules deploy several stacks, and in which order."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook site plans the stacks of the inventory together with everything else."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Updates and cutovers of a database that has no pin, or loses it again. No sequence starts it on another node."""
 
-from __future__ import annotations
-
 import itertools
 from functools import partial
 

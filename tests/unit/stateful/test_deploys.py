@@ -4,8 +4,6 @@
 
 """Deploys that end at any write, while other clients change the service, its database fails, and days pass."""
 
-from __future__ import annotations
-
 import itertools
 from functools import partial
 

@@ -7,8 +7,6 @@
 The judge reads no record. It has its own list of what ran before each deploy.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 from functools import partial

@@ -4,8 +4,6 @@
 
 """Restores, undos and moves that end at any write, while clients write, nodes change, and days pass."""
 
-from __future__ import annotations
-
 import itertools
 import re
 import time

@@ -4,8 +4,6 @@
 
 """A restore, an undo and a move end on the right data, wherever they or their rescues were interrupted."""
 
-from __future__ import annotations
-
 import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass

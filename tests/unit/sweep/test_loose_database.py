@@ -4,8 +4,6 @@
 
 """Updates and cutovers of a database without a pin, ended at each write to the Engine and repeated."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial

@@ -4,8 +4,6 @@
 
 """A good release, a bad release and its rollback, ended at each write to the Engine and repeated."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Each test has its own project folder."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

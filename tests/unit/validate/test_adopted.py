@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Inventories of swarms that others built."""
 
-from __future__ import annotations
-
 import pytest
 
 from .test_validate import HOSTS, STACK, validated

@@ -4,8 +4,6 @@
 
 """The ciphertext of SOPS or git-crypt does not become a secret. Like a locked vault, it is no mistake for `validate`."""
 
-from __future__ import annotations
-
 import base64
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """What Docker refuses or ignores is named with its file and its line."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.parents import OnParent, judge_parents

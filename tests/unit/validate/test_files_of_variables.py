@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """validate names the files that Ansible leaves out or cannot parse, and finds the examples of the collection."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

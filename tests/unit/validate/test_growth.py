@@ -4,8 +4,6 @@
 
 """The work for an inventory grows as its entries do. The tests count executed lines, so they need no clock."""
 
-from __future__ import annotations
-
 import hashlib
 import sys
 from collections import Counter

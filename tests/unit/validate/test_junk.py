@@ -4,8 +4,6 @@
 
 """A value that cannot work gets one message, with the place of the definition that counts."""
 
-from __future__ import annotations
-
 import pytest
 
 from .validating import assert_messages, project

@@ -4,8 +4,6 @@
 
 """Large input gets a result or its limit, and a message has the place of the value that counts."""
 
-from __future__ import annotations
-
 import pytest
 from ansible import context
 from ansible.utils.vars import load_extra_vars

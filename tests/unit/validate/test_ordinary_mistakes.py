@@ -4,8 +4,6 @@
 
 """The mistakes of a first inventory: each gets one message, at its place, with a hint that leads to the fix."""
 
-from __future__ import annotations
-
 from textwrap import indent
 
 import pytest

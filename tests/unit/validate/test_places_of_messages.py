@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A new wording of a message cannot change its place."""
 
-from __future__ import annotations
-
 import json
 import pickle
 from dataclasses import replace

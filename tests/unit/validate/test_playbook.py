@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook validate in a pull request: without an SSH key, and without the password of the vault."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -4,8 +4,6 @@
 
 """The inventory with several swarms, as the manual prints it."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The files of an inventory that Ansible does not read: those that stop a run, those with a warning, and stray ones."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

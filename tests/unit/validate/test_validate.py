@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the role validate finds in an inventory, and what it leaves to a real run."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 from collections.abc import Callable

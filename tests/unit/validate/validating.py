@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Validates an inventory without a run of Ansible."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible.inventory.manager import InventoryManager

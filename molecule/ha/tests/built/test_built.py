@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After the creation of the cluster: three managers in three zones, and two workers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from testinfra.host import Host

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After the loss of the first manager, and the promotion of a worker."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 Listed = Callable[[str], dict[str, tuple[str, str, str]]]

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After the recovery from the lost majority: the same swarm, with three managers again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from testinfra.host import Host

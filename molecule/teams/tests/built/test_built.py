@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The applications of both teams, as their roles deploy them by default."""
 
-from __future__ import annotations
-
 from probes import fetch, task
 from publishing import Hosts, Publishing
 from stories.machines import Machines

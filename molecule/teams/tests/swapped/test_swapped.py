@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After the side effect, each service works as if it had been created with its new modes."""
 
-from __future__ import annotations
-
 from publishing import Hosts, Publishing
 
 

@@ -4,8 +4,6 @@
 
 """Backups that have failed, are overdue, cannot be restored, or save other data than they should."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterator
 

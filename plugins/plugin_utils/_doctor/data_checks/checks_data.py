@@ -4,8 +4,6 @@
 
 """Tasks that run, but not on their data."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._base.core.node_names import with_hostname

@@ -4,8 +4,6 @@
 
 """Services that a restore or a move has stopped, and the temporary ones that it has left."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 

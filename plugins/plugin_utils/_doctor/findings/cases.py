@@ -4,8 +4,6 @@
 
 """Which findings have the same cause."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import dataclass, replace

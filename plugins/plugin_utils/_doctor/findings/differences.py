@@ -4,8 +4,6 @@
 
 """How a node differs from those that work. A difference is evidence for a finding, and never a finding itself."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -79,7 +77,8 @@ def _same(part: str, one: str | None, two: str | None) -> bool:
         return part != "limits"
     words = one.split(), two.split()
     return len(words[0]) == len(words[1]) and all(
-        left == right or (left.isdigit() and right.isdigit() and _similar(int(left), int(right))) for left, right in zip(*words)
+        left == right or (left.isdigit() and right.isdigit() and _similar(int(left), int(right)))
+        for left, right in zip(*words, strict=False)
     )
 
 

@@ -4,8 +4,6 @@
 
 """The services and containers that exist, by the names and addresses under which a task can ask for them."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@
 
 """One entry of the report for each cause. The returned findings stay apart, since repairs and metrics belong to one host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
@@ -53,7 +51,7 @@ def _as_one(group: Sequence[Finding]) -> Finding:
 def _by_host(group: Sequence[Finding], texts: Sequence[str]) -> str:
     """Join the texts. Each names its hosts, unless all have it."""
     hosts: dict[str, list[str]] = {}
-    for finding, text in zip(group, texts):
+    for finding, text in zip(group, texts, strict=False):
         hosts.setdefault(text, []).append(finding.host)
     everywhere = {finding.host for finding in group}
     return "; ".join(text if set(names) == everywhere else f"on {listed(_distinct(names))}, {text}" for text, names in hosts.items())
@@ -64,7 +62,7 @@ def _commands(group: Sequence[Finding]) -> tuple[Command, ...]:
     scripts: dict[tuple[str, ...], Sequence[Command]] = {}
     for finding in group:
         lines = tuple(step.line for step in finding.steps)
-        pairs = zip(scripts.get(lines, finding.steps), finding.steps)
+        pairs = zip(scripts.get(lines, finding.steps), finding.steps, strict=False)
         scripts[lines] = [Command(_distinct(earlier.hosts + step.hosts), step.line) for earlier, step in pairs]
     commands = [command for script in scripts.values() for command in script]
     # a command that several fixes end with runs once, after all of them

@@ -4,8 +4,6 @@
 
 """What a diagnosis returns: findings, and repairs that are safe on one host."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Mapping, Sequence

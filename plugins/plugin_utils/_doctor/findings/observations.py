@@ -8,8 +8,6 @@ Much of it is normal in a swarm that works: a standby waits for a lock, and a jo
 limit. So only a FAULT is always a finding. The rest counts when the service has a symptom.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass, replace
 from enum import IntEnum

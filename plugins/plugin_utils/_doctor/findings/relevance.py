@@ -4,8 +4,6 @@
 
 """Which errors of a host, and which of its differences from other hosts, bear on a finding."""
 
-from __future__ import annotations
-
 import re
 
 from ....module_utils._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT

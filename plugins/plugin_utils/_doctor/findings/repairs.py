@@ -4,8 +4,6 @@
 
 """Repairs as commands. Their values come from hosts, so each word must match a strict pattern. No shell reads them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

@@ -4,8 +4,6 @@
 
 """A restart of Docker moves all tasks of a node, so it follows the other fixes. Only a new join costs more."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@
 
 """Checks of the Engine of each host, of its disks, and of the number of managers that run."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Iterator, Mapping

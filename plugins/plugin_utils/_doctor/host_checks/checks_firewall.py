@@ -4,8 +4,6 @@
 
 """Checks that closed ports are closed: the kernel has the rules that the last run has stored, and these are those of the inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState

@@ -4,8 +4,6 @@
 
 """Floating addresses that are on no host, or on several."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._diagnosis.evidence.cluster import Cluster, addresses_of

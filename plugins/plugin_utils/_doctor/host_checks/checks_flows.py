@@ -4,8 +4,6 @@
 
 """Judges the rules and routes at which connections end. What is probably intended is a hint, and has its fix, too."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple

@@ -4,8 +4,6 @@
 
 """Checks of docker_gwbridge, through which containers reach other networks, and of the number of ports that a bridge has."""
 
-from __future__ import annotations
-
 import shlex
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@
 
 """Checks of the kernel and the firewall of each host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple

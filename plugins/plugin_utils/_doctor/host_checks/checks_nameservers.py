@@ -4,8 +4,6 @@
 
 """Checks of the names outside of the swarm: for each host, and for each distinct resolv.conf of its containers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import takewhile

@@ -4,8 +4,6 @@
 
 """Checks of the hosts as nodes of the swarm."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ....module_utils._base.core.values import host_part

@@ -4,8 +4,6 @@
 
 """Checks of the network configuration of each host: addresses, the default route, rules for routing and rp_filter."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections import Counter

@@ -4,8 +4,6 @@
 
 """Checks of what the updates of a host have changed for Docker: the AppArmor labels of containers, and the installed Engine."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._base.core.wording import list_names

@@ -4,8 +4,6 @@
 
 """Checks of the way from each host to the other nodes: the route that its kernel chooses, the source address and the neighbor."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@
 
 """If a unit has failed, the last error of its last start is the cause."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Mapping

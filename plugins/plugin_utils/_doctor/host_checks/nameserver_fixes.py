@@ -4,8 +4,6 @@
 
 """Where a setting for DNS that fails comes from, and what corrects it there."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

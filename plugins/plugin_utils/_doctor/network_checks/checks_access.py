@@ -4,8 +4,6 @@
 
 """Checks who uses the networks that list their teams or stacks. Only the inventory has these lists."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

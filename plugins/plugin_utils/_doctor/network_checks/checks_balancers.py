@@ -4,8 +4,6 @@
 
 """Checks of the load balancer that each node has for each overlay network: virtual IPs, firewall marks, IPVS and DNS records."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any

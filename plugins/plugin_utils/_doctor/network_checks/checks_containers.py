@@ -4,8 +4,6 @@
 
 """Checks of the containers on overlay networks: their interfaces, their DNS server and the rules for their published ports."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from ipaddress import ip_interface

@@ -4,8 +4,6 @@
 
 """Addresses and ports of services behind which the packets of a client reach no task."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from ipaddress import ip_address
 

@@ -4,8 +4,6 @@
 
 """Checks of encrypted networks: the IPsec states and policies that each node must have for each other one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 

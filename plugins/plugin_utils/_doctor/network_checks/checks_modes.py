@@ -4,8 +4,6 @@
 
 """Services that a change of their publishing modes has left with wrong names, a blocked port, or no task."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._base.core.table import Document

@@ -4,8 +4,6 @@
 
 """Checks of the networks of the swarm against each other and against the addresses and MTUs of all hosts."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@
 
 """Checks of each overlay network on each host: its VXLAN interface, its bridge, and the entries for the endpoints of other nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
@@ -91,7 +89,7 @@ def _needed_vnis(network: Document) -> set[int]:
         return set(network["vnis"])
     return {
         vni
-        for subnet, vni in zip(network["subnets"], network["vnis"])
+        for subnet, vni in zip(network["subnets"], network["vnis"], strict=False)
         if any(overlap(f"{address}/32", subnet) for address in network["endpoints"])
     }
 

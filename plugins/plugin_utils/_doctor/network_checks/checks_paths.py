@@ -7,8 +7,6 @@
 These are symptoms. `losses` has the findings for those that no state of a host explains.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

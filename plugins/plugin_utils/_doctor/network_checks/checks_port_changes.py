@@ -4,8 +4,6 @@
 
 """Services whose tasks or load balancers have not followed a change of the published ports."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ....module_utils._base.core.table import Document

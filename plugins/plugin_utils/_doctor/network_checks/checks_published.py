@@ -4,8 +4,6 @@
 
 """Checks of the published ports of services: whether a program listens behind each, and whether real connections get an answer."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

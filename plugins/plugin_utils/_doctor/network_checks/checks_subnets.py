@@ -4,8 +4,6 @@
 
 """Checks of overlay networks whose subnet a host uses, too. Docker does not compare them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ....module_utils._base.core.table import Document

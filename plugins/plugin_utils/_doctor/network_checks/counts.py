@@ -4,8 +4,6 @@
 
 """Where packets are lost, from the packets that both ends have counted at the same time."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

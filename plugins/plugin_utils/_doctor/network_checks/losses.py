@@ -4,8 +4,6 @@
 
 """Packets between nodes that no state of a host explains: which ones, in which direction, and where they end."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

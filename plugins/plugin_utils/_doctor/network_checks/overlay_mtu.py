@@ -4,8 +4,6 @@
 
 """The MTU that the Engine of a host gives to the interfaces of an overlay network."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from ....module_utils._base.core.table import Document

@@ -4,8 +4,6 @@
 
 """The checks of `swarm_checks` and of labels. One that fails is a symptom, which other findings can explain."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -4,8 +4,6 @@
 
 """Why one task does not run, from its error, from the state of its container, and from the nodes. Without evidence, there is no cause."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

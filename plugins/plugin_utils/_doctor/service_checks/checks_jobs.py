@@ -4,8 +4,6 @@
 
 """Jobs with a schedule that have failed, are overdue, lack a timer, or have left many tasks, and the reservations of any job."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterator
 

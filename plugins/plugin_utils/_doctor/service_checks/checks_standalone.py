@@ -4,8 +4,6 @@
 
 """Standalone containers of the inventory that do not run, or whose ports are not open."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._base.core.table import Document

@@ -4,8 +4,6 @@
 
 """Checks of the tasks of each service: which ones wait, end again and again, or are not restarted. `checks_errors` finds the causes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@
 
 """Whom does a task try to reach? Compares the names and connections that fail with what exists."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterator
 from dataclasses import replace

@@ -4,8 +4,6 @@
 
 """What is a task waiting for? Judges its limits, its blocked processes, its mounts and its image."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """The tasks of the role backup."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

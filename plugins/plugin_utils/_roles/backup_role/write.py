@@ -4,8 +4,6 @@
 
 """Writes an archive of the swarm on the controller."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from contextlib import suppress

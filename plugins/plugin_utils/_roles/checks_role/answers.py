@@ -4,8 +4,6 @@
 
 """The controller's part of the comparison around a run: what it asks, and how it judges the answers."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """What must answer at the end of a run, although it did not answer before."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 

@@ -7,8 +7,6 @@
 The task of the role checks judges the results as if it had asked for them. It asks itself if there are none.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import asdict, replace
 

@@ -4,8 +4,6 @@
 
 """Applies `on_failure` to a changed service whose check fails only in the comparison at the end of a run."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 

@@ -4,8 +4,6 @@
 
 """Asks the ports of a release that the baseline does not cover, and decides whether a dead one fails the run."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 
 """Refuses a check that no run would send, because its service or stack does not exist."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.similar import by_short_name, similar_name
 from ..._model.run import Run
 from ..._model.variables import Variables

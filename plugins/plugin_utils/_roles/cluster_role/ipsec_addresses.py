@@ -7,8 +7,6 @@
 A restart repairs nothing that is in use until a network is encrypted, so only then does a run restart Docker.
 """
 
-from __future__ import annotations
-
 from ....module_utils._cluster.membership.ipsec_address import IpsecAddress, reported_ipsec_address
 from ..._model.run import Run
 from ..nodes_role.availability import availability

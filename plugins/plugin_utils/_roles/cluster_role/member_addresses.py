@@ -4,8 +4,6 @@
 
 """Finds the addresses in the inventory that a host does not have. A new one cannot join, and no playbook could move a member there."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import host_part
 from ..._members.address_states import DIFFERS, ON_EVERY_HOST

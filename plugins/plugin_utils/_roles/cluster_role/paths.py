@@ -4,8 +4,6 @@
 
 """A join, a promotion and a new encrypted network need open ports. A run that does not open them tests them before its first change."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
@@ -130,7 +128,9 @@ def _closed(run: Run) -> Iterator[Path]:
     for name in run.active:
         for answer in run.site[name].result(CLUSTER_TESTED_PATHS).get("results", ()):
             request = answer["cluster_request"]
-            yield from (Path(*path) for sent, path in zip(request["paths"], request["_paths"]) if sent in answer.get("closed", ()))
+            yield from (
+                Path(*path) for sent, path in zip(request["paths"], request["_paths"], strict=False) if sent in answer.get("closed", ())
+            )
 
 
 @decision()

@@ -4,8 +4,6 @@
 
 """The tasks of the role cluster."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection
 from dataclasses import replace

@@ -4,8 +4,6 @@
 
 """Services that wait for the lost node with their data. A new machine that meets their constraints would start them on empty data."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....module_utils._base.core.constraint import HOSTNAME, NODE_LABELS, ROLE

@@ -4,8 +4,6 @@
 
 """The options of the module for standalone containers."""
 
-from __future__ import annotations
-
 import json
 from urllib.parse import quote
 

@@ -4,8 +4,6 @@
 
 """What `site`, `upgrade` and `reboot` say about an Engine that waits for its start, and about one that AppArmor hinders."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ....module_utils._hosts.daemon.updates import Updates

@@ -4,8 +4,6 @@
 
 """Compares the Engine of a host that enters the swarm with those of the nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import asdict
 from typing import Any

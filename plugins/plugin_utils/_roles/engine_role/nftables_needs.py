@@ -4,8 +4,6 @@
 
 """What a host with Docker's firewall backend nftables must know about the swarm and the inventory."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.constraint import HOSTNAME, ID, NODE_LABELS, ROLE
 from ....module_utils._base.core.table import Document, Json
 from ..._members.placement import may_run

@@ -4,8 +4,6 @@
 
 """The decisions of the role `engine` that span hosts: which nodes of the swarm restart, and what the plan of `site` says about it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ....module_utils._base.core.table import Json

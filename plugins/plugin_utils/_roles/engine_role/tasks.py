@@ -4,8 +4,6 @@
 
 """The tasks of the role engine."""
 
-from __future__ import annotations
-
 import posixpath
 
 from ....module_utils._base.core.bridge_subnets import OPTION

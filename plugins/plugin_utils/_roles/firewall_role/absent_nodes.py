@@ -4,8 +4,6 @@
 
 """The nodes whose firewall a run cannot see. The routing mesh opens each port there, too, at the latest when they return."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 

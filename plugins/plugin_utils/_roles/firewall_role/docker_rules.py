@@ -4,8 +4,6 @@
 
 """What the role firewall does if a reload or a flush has removed rules of Docker."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ....module_utils._hosts.daemon.zones import RELOAD, RESTART
 from ..._model.run import Run

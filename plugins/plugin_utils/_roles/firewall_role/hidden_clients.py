@@ -4,8 +4,6 @@
 
 """The warnings of a run about allowed clients that are in a subnet of Docker."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....module_utils._base.core.bridge_subnets import GWBRIDGE

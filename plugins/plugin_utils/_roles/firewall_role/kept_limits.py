@@ -4,8 +4,6 @@
 
 """A limit whose entry is deleted stays while its port is open, unless the inventory itself publishes this port."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....module_utils._base.core.table import Json

@@ -4,8 +4,6 @@
 
 """Whether a run may publish its limited ports, from the answers of the nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 

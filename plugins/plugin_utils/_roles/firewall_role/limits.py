@@ -7,8 +7,6 @@
 The run asks all nodes first, and changes none unless each one can get its limits.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypedDict

@@ -4,8 +4,6 @@
 
 """The ports that a limit is meant for, but misses: it names the target port or another protocol, or the port has moved away from it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
@@ -117,7 +115,7 @@ def all_ports(service: Json) -> Sequence[Port]:
     """Return also the ports that Docker chooses. The plan of the services reports one that is not valid."""
     try:
         return parse_ports(service.get("publish") or ())
-    except (Unfit, KeyError):
+    except Unfit, KeyError:
         return ()
 
 

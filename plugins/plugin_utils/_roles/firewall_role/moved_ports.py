@@ -4,8 +4,6 @@
 
 """The limits in a plan: those that a deploy adds, those of a rollback, and those whose ports close."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

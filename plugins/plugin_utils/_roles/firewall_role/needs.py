@@ -4,8 +4,6 @@
 
 """Which hosts a run asks for their limits, because it publishes a port there without the role firewall."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@
 
 """What is left to do on the nodes that have missed a change of the firewalls."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.rules.model import parse_published
 from ..._model.run import Run

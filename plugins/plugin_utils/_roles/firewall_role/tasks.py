@@ -4,8 +4,6 @@
 
 """The tasks of the role firewall."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace

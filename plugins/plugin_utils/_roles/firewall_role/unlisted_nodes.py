@@ -4,8 +4,6 @@
 
 """What a run says about the nodes that the inventory lacks. It cannot change their firewalls, and all others admit them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@
 
 """Which hosts share each floating address, the options of the module `_floating`, and whether each address is on one host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 

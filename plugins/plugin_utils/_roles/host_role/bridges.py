@@ -4,8 +4,6 @@
 
 """The addresses in the inventory that the hosts talk to. No subnet of Docker may cover them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace

@@ -4,8 +4,6 @@
 
 """The tasks of the role host."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.bridge_subnets import GWBRIDGE, OPTION, reported_gwbridge
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.model import DEFAULT_MTU, MTU_OPTION

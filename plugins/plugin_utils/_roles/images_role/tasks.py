@@ -4,8 +4,6 @@
 
 """The tasks of the role images."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ....module_utils._base.core.table import Json

@@ -4,8 +4,6 @@
 
 """The options of the tasks of the role ingress: those on a manager, and those of the bypass on each node."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ....module_utils._networks.definitions.address_plan import parse_host_addresses
 from ....module_utils._networks.definitions.free_subnets import first_ingress_subnet

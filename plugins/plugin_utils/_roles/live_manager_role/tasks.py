@@ -4,8 +4,6 @@
 
 """Reads the hosts, and compares their reports once for all of them."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from dataclasses import asdict, replace

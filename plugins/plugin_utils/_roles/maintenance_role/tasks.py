@@ -4,8 +4,6 @@
 
 """The decisions of the roles maintenance and drain."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -62,7 +60,7 @@ def choose_returning_availability(run: Run) -> Json:
 
 def returning(nodes: Sequence[Node], reports: Sequence[Node] = ()) -> list[dict[str, str]]:
     """Return the option that gives each node its availability. A paused node is active while its host reports that something `waits`."""
-    awake = {node["node_id"] for node, report in zip(nodes, reports) if report["waits"] and node["availability"] == "pause"}
+    awake = {node["node_id"] for node, report in zip(nodes, reports, strict=False) if report["waits"] and node["availability"] == "pause"}
     return [_entry(node, "active" if node["node_id"] in awake else node["availability"]) for node in nodes]
 
 

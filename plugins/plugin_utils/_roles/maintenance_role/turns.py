@@ -8,8 +8,6 @@ The contract: no node goes while another operation is incomplete. The run notes 
 back. Whatever is worse at the end, and was not in the plan, fails the run by name. An operation only says which hosts need which work.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -118,7 +116,7 @@ def _plan_order(run: Run, operation: Operation) -> Json:
         if not any(restart.drain for restart in batch):
             undrained += node_ids
     resumed = [host.node_id for host in hosts if host.saved and not host.outdated]
-    steps = [] if run.check_mode else [_step(batch, previous) for batch, previous in zip(batches, earlier)]
+    steps = [] if run.check_mode else [_step(batch, previous) for batch, previous in zip(batches, earlier, strict=False)]
     members = {host.name: current[host.node_id] for host in hosts if host.state != "inactive" and host.node_id in current}
     return {
         "problems": [str(problem) for problem in problems],

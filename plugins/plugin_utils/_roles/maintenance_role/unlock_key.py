@@ -4,8 +4,6 @@
 
 """Whether the unlock key outlasts a restart of a manager."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ....module_utils._base.core.wording import list_names

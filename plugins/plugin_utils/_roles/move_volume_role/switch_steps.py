@@ -4,8 +4,6 @@
 
 """The kinds of steps of a restore, an undo and a move. switches.py has their order."""
 
-from __future__ import annotations
-
 from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

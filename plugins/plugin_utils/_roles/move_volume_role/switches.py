@@ -7,8 +7,6 @@
 Each operation is a generator, so that it reads from the top. Tasks share no memory, so `next_step` replays it with the results so far.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass, replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """What a restore, an undo and a move have in common: they find the service, switch it to new data, and take that back."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import asdict, replace
 

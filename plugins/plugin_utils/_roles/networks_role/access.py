@@ -4,8 +4,6 @@
 
 """Refuses the services, stacks and containers of the inventory that use a network which does not allow them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """What the networks of the swarm must fit: the subnets and MTUs of the hosts, and the rest of the inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from ipaddress import ip_network
 
@@ -27,7 +25,7 @@ def host_addresses(run: Run) -> Json:
     """Return the subnets that networks of the swarm must not overlap, and the MTUs that they must fit."""
     hosts = []
     bridges: set[str] = set()
-    for name, document in zip(run.known_hosts, run.documents(run.known_hosts)):
+    for name, document in zip(run.known_hosts, run.documents(run.known_hosts), strict=False):
         report = document[LIVE_MANAGER_INFO.name]
         if report.get("addresses"):
             networks = [*report["addresses"]["networks"], *(planned_bridges(run, name) if run.planning else ())]

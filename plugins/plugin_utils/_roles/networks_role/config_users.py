@@ -4,8 +4,6 @@
 
 """The options that stop and start services while the hosts replace a config-only network."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 

@@ -4,8 +4,6 @@
 
 """Keeps two tasks from getting the one address that each host assigns on a macvlan or ipvlan network."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

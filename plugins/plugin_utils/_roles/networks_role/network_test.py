@@ -4,8 +4,6 @@
 
 """The test of a parallel network on the hosts, for which the module `networks` has ended."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Literal
 

@@ -4,8 +4,6 @@
 
 """Finds the macvlan and ipvlan networks that cannot work. For those of the swarm, Docker shows it only when a container starts."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator
 from itertools import combinations

@@ -4,8 +4,6 @@
 
 """The networks that the inventory and its Compose files define."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....module_utils._base.core.errors import SwarmError

@@ -4,8 +4,6 @@
 
 """The tasks of the role networks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any

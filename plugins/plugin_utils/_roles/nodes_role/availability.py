@@ -4,8 +4,6 @@
 
 """Whether the node of a host takes tasks."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 

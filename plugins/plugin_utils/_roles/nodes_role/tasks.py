@@ -4,8 +4,6 @@
 
 """The tasks of the role nodes."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._cluster.nodes.own_labels import with_record

@@ -4,8 +4,6 @@
 
 """The checks before a swarm is created or gets new hosts. Each has a name, with which users can ignore it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 

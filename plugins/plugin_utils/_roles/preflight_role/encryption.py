@@ -4,8 +4,6 @@
 
 """When a run must test ESP between hosts that are already in the swarm."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._diagnosis.preflight.peers import ALL_PORTS, ESP, NO_PORTS

@@ -4,8 +4,6 @@
 
 """What the preflight checks compare, and what they return."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import permutations

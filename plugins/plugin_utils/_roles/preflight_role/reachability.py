@@ -4,8 +4,6 @@
 
 """The preflight checks whether the hosts have their addresses, and reach each other there."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace

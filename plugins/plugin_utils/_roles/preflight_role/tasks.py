@@ -4,8 +4,6 @@
 
 """The tasks of the role preflight, and its checks on the results that they have registered."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Collection, Mapping
 from typing import Any

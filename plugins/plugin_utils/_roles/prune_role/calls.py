@@ -4,8 +4,6 @@
 
 """The record of the calls that have run. A later role no longer sees their variables."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace

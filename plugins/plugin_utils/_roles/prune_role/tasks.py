@@ -4,8 +4,6 @@
 
 """The role prune turns the calls that have run into entries for the roles services, attachments and networks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ansible import context

@@ -8,8 +8,6 @@ The routes of a host choose the source address of its VXLAN packets. The receive
 of the sender (Linux, vxlan_snoop: Docker's forwarding entries are permanent).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import combinations, permutations

@@ -9,8 +9,6 @@ its role, availability and addresses. The old node stays in the swarm until the 
 run finds the label and continues. Nodes that cannot leave and join come first, and restart instead (restarts_in_place.py).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from typing import Any

@@ -7,8 +7,6 @@
 These are the only manager, and workers that no manager reaches: their own address is gone, or those of their managers are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

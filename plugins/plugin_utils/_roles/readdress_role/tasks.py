@@ -7,8 +7,6 @@
 After all moves, Docker restarts on the nodes that use another address for IPsec, or that shared theirs for a while.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
@@ -97,7 +95,7 @@ def plan_address_moves(run: Run) -> Json:
     shown = show_moves(plan)
     if rejoining and not any(move.host == rejoining for move in plan.moves) and not plan.problems:
         shown["problems"].append(_not_a_node(run, rejoining))
-    for planned, move in zip(plan.moves, shown["moves"]):
+    for planned, move in zip(plan.moves, shown["moves"], strict=False):
         _add_task_options(run, planned, move)
     renamed = [restart.host for restart in plan.restarts if restart.addresses.advertise_addr]
     ipsec = plan_ipsec_repairs(run, [*renamed, *(move.host for move in plan.moves if move.leaves)], bool(plan.moves or plan.restarts))

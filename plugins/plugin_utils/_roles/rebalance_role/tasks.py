@@ -4,8 +4,6 @@
 
 """The tasks of the playbook rebalance."""
 
-from __future__ import annotations
-
 from ..._model.run import Run
 from ..._model.tasks import Outcome, last_lines
 from ..._results.operations import REBALANCE_RESULT

@@ -4,8 +4,6 @@
 
 """Whether the role recover can force a new cluster without splitting the swarm, and which lost nodes it removes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._base.core.errors import SwarmError

@@ -4,8 +4,6 @@
 
 """Which node the role removal removes, and which manager does it. It never takes the node of another host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from ....module_utils._base.core.errors import SwarmError

@@ -4,8 +4,6 @@
 
 """The tasks of the role reset."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run

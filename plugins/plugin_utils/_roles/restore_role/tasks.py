@@ -4,8 +4,6 @@
 
 """The tasks of the role restore."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ....module_utils._backups.restic.records import read_record

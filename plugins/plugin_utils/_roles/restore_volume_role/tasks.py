@@ -4,8 +4,6 @@
 
 """The tasks of the role restore_volume."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 
 from ....module_utils._backups.restic.job import DRILL, RESTORE

@@ -7,8 +7,6 @@
 The roles services and stacks install the timers of the jobs that they deploy. Each manager needs them, also outside of the play.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

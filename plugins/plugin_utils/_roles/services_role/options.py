@@ -4,8 +4,6 @@
 
 """The options of the modules services and stacks, also those that decide how they wait for a release, and who verifies it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....module_utils._base.core.table import Json

@@ -4,8 +4,6 @@
 
 """The ports that the inventory publishes, compared with what the hosts have reported before the run."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace

@@ -7,8 +7,6 @@
 A service whose tasks do not run, and that the run does not change, must not stop other changes. So the run waits for it last.
 """
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task

@@ -4,8 +4,6 @@
 
 """Gives the stacks with `keep_env` what the swarm remembers of their last deploy."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """A deploy of selected objects needs one manager. It reads the other hosts only if their state can change its plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The volumes of a stack begin with its name. So a new name in the entry starts it empty, beside the old stack."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ....module_utils._base.core.plan import Problem

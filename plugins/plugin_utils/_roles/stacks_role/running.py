@@ -4,8 +4,6 @@
 
 """The playbooks restart and rollback: they are deploys whose entries come from the services that run, and not from the inventory."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@
 
 """The playbooks `stack` and `service` are `site` with a smaller inventory: the named entries, and those that they use."""
 
-from __future__ import annotations
-
 import difflib
 import os
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -8,8 +8,6 @@ This needs options that are known before the first module has run. The lock of a
 secrets and configs there will be.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

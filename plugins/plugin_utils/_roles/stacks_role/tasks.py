@@ -4,8 +4,6 @@
 
 """The task of the role stacks that deploys."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task

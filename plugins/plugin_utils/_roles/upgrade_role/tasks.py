@@ -4,8 +4,6 @@
 
 """The plan of the roles reboot and upgrade: workers in batches, then the managers one at a time, and the leader last."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 

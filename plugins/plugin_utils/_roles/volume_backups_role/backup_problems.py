@@ -4,8 +4,6 @@
 
 """The entries of swarm_backups that cannot work, as far as the inventory shows it. A node also asks the running task."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from ....module_utils._base.core.similar import by_short_name, similar_name

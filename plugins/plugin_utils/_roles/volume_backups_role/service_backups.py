@@ -4,8 +4,6 @@
 
 """What the plan of services must know about their backups."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import asdict

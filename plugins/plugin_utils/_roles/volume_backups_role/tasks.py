@@ -4,8 +4,6 @@
 
 """The options of the modules for the timers of backups, and for the option `restore_on_create`."""
 
-from __future__ import annotations
-
 from ....module_utils._base.core.formats import write_json
 from ....module_utils._base.core.table import Json
 from ....module_utils._services.spec.local_data import AWAITS_LABEL

@@ -4,8 +4,6 @@
 
 """The manager chooses the node of a new service, and only the hosts see which of them has files in its folder."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Mapping
 

@@ -4,8 +4,6 @@
 
 """The options of the module for volumes and folders, with the mounts that it compares with its host."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from ....module_utils._base.core.plan import Problem

@@ -11,8 +11,6 @@ The members that ActionBase gives to each action plugin, such as `_task` and `_e
 its documented interface despite their underscore, so other files use them, too.
 """
 
-from __future__ import annotations
-
 from .changes import UnsupportedAnsible
 from .inventory import (
     hosts_in_limit,

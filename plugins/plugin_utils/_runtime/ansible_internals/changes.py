@@ -4,8 +4,6 @@
 
 """What happens if ansible-core has changed a private interface: a convenience turns itself off, and a safeguard stops the run."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable
 from typing import Any, TypeVar, cast

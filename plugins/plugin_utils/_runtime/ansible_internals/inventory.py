@@ -4,8 +4,6 @@
 
 """The inventory of the run. A plugin gets only its hosts and groups in public, and not which sources have failed."""
 
-from __future__ import annotations
-
 import traceback
 from collections.abc import Mapping
 from types import SimpleNamespace

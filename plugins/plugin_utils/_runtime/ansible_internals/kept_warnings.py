@@ -4,8 +4,6 @@
 
 """The warnings that Ansible keeps for the result of a task. They can have secrets, and only callbacks get them in public."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from importlib import import_module
 from typing import Any

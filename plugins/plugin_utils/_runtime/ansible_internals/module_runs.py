@@ -4,8 +4,6 @@
 
 """How an action plugin runs a module, and what the logs get of it."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext

@@ -8,8 +8,6 @@ Ansible parses all source of a module to pack it, and keeps the pack for one run
 A pack has only source: Ansible adds the options of a task afterwards.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import fcntl
 import functools

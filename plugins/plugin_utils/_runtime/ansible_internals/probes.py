@@ -4,8 +4,6 @@
 
 """Probes the interfaces of all safeguards once for a run, before its first change."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible import constants

@@ -4,8 +4,6 @@
 
 """What has happened in the earlier plays of this run."""
 
-from __future__ import annotations
-
 import inspect
 import traceback
 

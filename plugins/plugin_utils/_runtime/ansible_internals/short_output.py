@@ -4,8 +4,6 @@
 
 """Shortens the output of a task. Without these interfaces, Ansible prints its usual output."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from importlib import import_module

@@ -4,8 +4,6 @@
 
 """Evaluates templates and files whose values are partly unknown."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, NamedTuple

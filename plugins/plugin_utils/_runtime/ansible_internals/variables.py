@@ -4,8 +4,6 @@
 
 """The variables of other hosts, of single roles and of `-e`. A plugin gets only those of its task, and only merged."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@
 
 """The passwords of the vault, and which values come from it."""
 
-from __future__ import annotations
-
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path

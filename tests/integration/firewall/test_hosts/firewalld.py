@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hosts with firewalld: what they have in common, and a host of network namespaces with firewalld on nftables."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

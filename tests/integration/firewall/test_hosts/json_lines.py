@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Requests to a running program, as lines of JSON."""
 
-from __future__ import annotations
-
 import json
 import select
 import subprocess

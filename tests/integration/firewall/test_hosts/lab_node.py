@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes of the lab, with systemd and a Docker Engine. The module runs as Ansible has packed it."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A host of network namespaces on this machine. The module runs in this process."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import shlex

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hosts with nftables, without and with rules of the administrator."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands of the option `database`, with the servers of Debian. Each dump is loaded into a second server."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import tempfile

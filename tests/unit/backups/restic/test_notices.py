@@ -4,8 +4,6 @@
 
 """What a backup and a drill send to Healthchecks and ntfy."""
 
-from __future__ import annotations
-
 import http.client
 import threading
 from types import SimpleNamespace

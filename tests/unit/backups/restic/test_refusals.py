@@ -4,8 +4,6 @@
 
 """A wrong key, a missing bucket, and what the units and the copies of a task need to work later."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_programs, apply_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_container import security_options

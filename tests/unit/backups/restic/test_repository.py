@@ -4,8 +4,6 @@
 
 """Several users of one repository, and entries that cannot work, with each restic that this machine has."""
 
-from __future__ import annotations
-
 import json
 import time
 from concurrent.futures import ThreadPoolExecutor

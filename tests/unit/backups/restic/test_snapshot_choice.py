@@ -4,8 +4,6 @@
 
 """A restore asks for an ID where it would take a snapshot by chance."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.model import DAY, Failed
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.snapshots import LATEST, Lineage, Own, Snapshot, choose

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """restic knows the hostname of a node, and the user its name in the inventory."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 

@@ -4,8 +4,6 @@
 
 """Whose snapshot a restore takes, who else saves, and which snapshots expire."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime
 

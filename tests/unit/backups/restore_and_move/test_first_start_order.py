@@ -4,8 +4,6 @@
 
 """On a new swarm, a restored service of a stack waits for its `depends_on`, and then starts on the node with its data."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules

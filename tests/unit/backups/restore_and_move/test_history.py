@@ -4,8 +4,6 @@
 
 """An undo reverts the last entry in the history of a service, or says why it cannot."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

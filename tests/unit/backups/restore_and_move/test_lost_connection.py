@@ -4,8 +4,6 @@
 
 """A node that SSH does not reach fails its step, and the run continues if it can do without that node."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 from ansible.errors import AnsibleConnectionFailure

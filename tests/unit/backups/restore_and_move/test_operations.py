@@ -4,8 +4,6 @@
 
 """Drills, restores, undos and moves, step by step."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import time

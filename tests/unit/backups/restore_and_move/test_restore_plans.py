@@ -4,8 +4,6 @@
 
 """How a snapshot is restored for each kind of service, and what its temporary task can reach."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

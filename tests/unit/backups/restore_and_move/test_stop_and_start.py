@@ -4,8 +4,6 @@
 
 """A service stops while its data is replaced, and starts on the node that has the data."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.location import locate, problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.model import LocationRequest

@@ -4,8 +4,6 @@
 
 """A copy is identical, and a switch can be reverted at each point, also inside of a mount point."""
 
-from __future__ import annotations
-
 import itertools
 import os
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """A service starts only with all its data: after the loss of all nodes, and after the restore of its swarm."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply_isolation
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import AWAITS_LABEL

@@ -4,8 +4,6 @@
 
 """The options and the timers of backups, the choice of a snapshot, and the state of a backup."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -4,8 +4,6 @@
 
 """Backups, restores and drills on one node, with each restic that this machine has."""
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

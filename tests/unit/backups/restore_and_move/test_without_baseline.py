@@ -4,8 +4,6 @@
 
 """Most restores begin with a service that fails its checks. One that ends in the same way has not succeeded."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import is_running
 from fakes.data_swarm import DataSwarm, contents

@@ -4,8 +4,6 @@
 
 """A cache returns what was stored or nothing, whatever has happened to its folder."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

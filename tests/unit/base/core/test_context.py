@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each family of modules has its own fields, and those of all families travel in one record."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import FirewallContext, ServicesContext, packed
 
 PRIVATE = {"_run": {"id": "r1"}, "_only_limits": True, "_noted": []}

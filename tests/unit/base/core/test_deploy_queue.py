@@ -4,8 +4,6 @@
 
 """Deploys run together unless they claim the same object, and exclude all other runs."""
 
-from __future__ import annotations
-
 import subprocess
 import time
 from collections.abc import Callable

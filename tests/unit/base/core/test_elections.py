@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The swarm loses its leader during a run: the managers elect another one, and the run is completed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

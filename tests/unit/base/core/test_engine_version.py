@@ -4,8 +4,6 @@
 
 """Each place reads the version of an Engine alike."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.engine_changes import EngineVersion, has_other_spi
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.series import series

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`exclusive` with an empty list: a missing or misspelled variable must not remove all objects."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

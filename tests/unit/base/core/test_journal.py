@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The output of a module and its lines in the journal have the names of environment variables, and not their values."""
 
-from __future__ import annotations
-
 import copy
 import importlib
 import json

@@ -4,8 +4,6 @@
 
 """An operation keeps the lock of the swarm between its modules, and a run that has lost it stops."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One run at a time: the locks of hosts and swarms, and modules that are interrupted."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

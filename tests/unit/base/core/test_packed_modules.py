@@ -4,8 +4,6 @@
 
 """Both caches with the real ansible-playbook and a local connection. Each run has a mount namespace with a /run of its own."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import json

@@ -4,8 +4,6 @@
 
 """A module applies its steps, and then fails for the faults of its plan."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs of modules with a fake Engine: check mode, retries, timeouts, errors, and the number of Engine calls."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Callable
 from typing import Any

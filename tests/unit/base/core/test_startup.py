@@ -4,8 +4,6 @@
 
 """Neither a host nor the controller compiles a file more often than it must."""
 
-from __future__ import annotations
-
 import ast
 import os
 import subprocess

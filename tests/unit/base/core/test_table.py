@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Properties of all options in all option tables."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

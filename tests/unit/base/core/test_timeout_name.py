@@ -4,8 +4,6 @@
 
 """A timeout names the option or the variable that sets it."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import timeout_name
 from fakes.engine import Delays

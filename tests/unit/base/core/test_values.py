@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Examples of values: their canonical form, and the errors for values that are not valid."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans show values as text for people, never as Python prints them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

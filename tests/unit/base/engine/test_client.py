@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The connection to an Engine, tested with a local HTTP server."""
 
-from __future__ import annotations
-
 import json
 import threading
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the Docker SDK and the Engine report in unusual ways."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 

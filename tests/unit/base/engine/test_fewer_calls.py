@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a run without a change spares: the import of the Docker SDK, and repeated requests for /info."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tasks of many services."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.tasks import list_tasks

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The host's addresses, routes, nameservers and MTUs. The example files are from a node of the lab."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

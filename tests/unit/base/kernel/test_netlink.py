@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Messages of the kernel over netlink."""
 
-from __future__ import annotations
-
 import socket
 import struct
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ports on which programs listen, with real sockets on this machine."""
 
-from __future__ import annotations
-
 import socket
 
 import pytest

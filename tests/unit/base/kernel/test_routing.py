@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Routes, rules and paths in a network namespace of the test, compared with what `ip` shows."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A routing rule keeps each of its selectors. Without one, it would match every packet."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.routing import _rule
 from pyroute2.netlink.rtnl.fibmsg import fibmsg

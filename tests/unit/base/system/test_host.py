@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Programs, files and folders of the host, in a temporary folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

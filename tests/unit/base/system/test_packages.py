@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installed packages from the output of dpkg and rpm, and installed Python libraries."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Archives of a state folder: created and restored."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import tarfile

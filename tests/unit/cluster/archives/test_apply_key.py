@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The key file of a manager with autolock: one from a swarm in the lab, and one that is created here."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import secrets

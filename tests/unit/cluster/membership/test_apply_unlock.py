@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An unlock after a restart ends only when the manager has its networks."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The conditions under which a host joins, leaves, or changes another node."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

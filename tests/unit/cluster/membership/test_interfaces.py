@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The name of an interface stands for its fixed address."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read_interfaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.address_checks import address_problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import Addresses

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Overlapping subnets are found without a comparison of each with all others."""
 
-from __future__ import annotations
-
 import ipaddress
 from itertools import combinations
 

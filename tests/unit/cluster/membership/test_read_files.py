@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The membership of a host whose Engine does not answer."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Docker automatically restarts the node of a swarm if it ends without an error."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Data stays with its service: holds, refused losses, notes of what ran, and operations that are not complete."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

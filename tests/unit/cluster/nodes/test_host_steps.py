@@ -4,8 +4,6 @@
 
 """The module _maintenance_host on a simulated Engine: what a host stores, and what it brings back."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The warnings about the managers describe the end of the run, also if its last task demotes the manager that made the changes."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import LAST_MANAGER
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
 from fakes.module import Runner

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Start before stop: the plan of a drain, the spec of a move, and the rebalance."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Messages call a node by its name in the inventory, and a fix has the hostname where Docker needs it."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.node_names import Identity, match_names
 from fakes.engine import FakeEngine

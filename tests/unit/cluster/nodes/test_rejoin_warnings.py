@@ -4,8 +4,6 @@
 
 """While readdress lets a host leave and join again, the module nodes does not warn of what returns with this host."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import DATA_LABELS

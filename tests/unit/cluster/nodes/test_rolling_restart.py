@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The order in which the Engines of a swarm are restarted."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The swarm lists nodes that are down, and whose hostname or address a live node has."""
 
-from __future__ import annotations
-
 import copy
 from types import SimpleNamespace
 

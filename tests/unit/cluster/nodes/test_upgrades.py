@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks reboot and upgrade: their batches, the work of each host, and the versions that they refuse."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

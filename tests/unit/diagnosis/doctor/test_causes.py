@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A cause needs evidence, a restart needs a cause that it repairs, and what was not read is said."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from dataclasses import asdict

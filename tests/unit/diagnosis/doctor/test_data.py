@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What Docker reports as running, but does not work as its user expects."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The doctor names the ports that Docker never opens, with the rules of the planner."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

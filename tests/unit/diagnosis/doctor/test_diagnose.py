@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The findings for one fault each, injected into the evidence of a healthy cluster that was recorded on the lab."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable

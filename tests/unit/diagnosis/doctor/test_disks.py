@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The file systems that the doctor and the preflight checks watch."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -7,8 +7,6 @@ Each folder in `recorded` is from a lab with inventories/lab: the result of the 
 `iptables-save; ipset save` there. The module judges the rules on the node, so the tests judge them again with today's code.
 """
 
-from __future__ import annotations
-
 from typing import cast
 
 import pytest

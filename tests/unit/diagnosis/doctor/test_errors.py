@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The distinct errors of a journal."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.credentials import without_credentials
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.errors import LENGTH, distinct_errors

@@ -4,8 +4,6 @@
 
 """The doctor compares the firewall with the inventory, and names cleartext."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

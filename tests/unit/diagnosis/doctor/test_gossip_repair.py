@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The repair that calls other nodes leaves daemon.json and the diagnostic server as they were."""
 
-from __future__ import annotations
-
 import json
 import socket
 import subprocess

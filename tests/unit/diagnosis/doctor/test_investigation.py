@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The errors and the differences that a finding shows."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

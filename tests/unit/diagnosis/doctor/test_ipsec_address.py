@@ -4,8 +4,6 @@
 
 """doctor and a node that uses another address for IPsec than it advertises."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_encryption import ipsec_hints
 from fakes.evidence import recorded

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A cause of lost packets needs counts from both ends."""
 
-from __future__ import annotations
-
 import socket
 import struct
 from typing import Any

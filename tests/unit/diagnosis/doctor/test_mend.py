@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which findings are repaired, and what happens with a repair that does not help."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What doctor says about services whose publishing modes were changed in a rolling update."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults of DNS: real queries to nameservers in a network namespace, and the commands of each finding."""
 
-from __future__ import annotations
-
 import json
 import socket
 import socketserver

@@ -4,8 +4,6 @@
 
 """The rules of Docker inside of its load balancers and containers."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_namespaces import _balancer_rules, _container_rules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.iptables import from_iptables

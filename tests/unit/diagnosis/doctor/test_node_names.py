@@ -4,8 +4,6 @@
 
 """The findings of doctor on hosts whose hostnames are not their names in the inventory."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from fakes.evidence import recorded
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One cause is one finding, and the cheapest fix comes first."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

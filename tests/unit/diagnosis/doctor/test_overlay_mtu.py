@@ -4,8 +4,6 @@
 
 """With an IPv6 data path, newer Engines give the interfaces of overlay networks 20 bytes less."""
 
-from __future__ import annotations
-
 import pytest
 from fakes.evidence import recorded
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks of the playbook preflight."""
 
-from __future__ import annotations
-
 import itertools
 import socket
 import struct

@@ -4,8 +4,6 @@
 
 """What the diagnosis concludes if an Engine renames or hides its private parts."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a host reads about its running tasks."""
 
-from __future__ import annotations
-
 import base64
 import socket
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the evidence shows of the rules of a host."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from typing import Any, cast

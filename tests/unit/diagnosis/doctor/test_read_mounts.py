@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Bind sources that a later mount covers."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

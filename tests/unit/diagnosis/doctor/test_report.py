@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The report of the doctor."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import link_up, parameter
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render

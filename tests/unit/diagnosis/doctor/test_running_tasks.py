@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults in which the task runs. The evidence is of two busy nodes with Engine 29.7.2."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connections to published ports, with real servers on the loopback interface."""
 
-from __future__ import annotations
-
 import socket
 import struct
 import threading

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A bridge of one host in the subnet of an overlay network."""
 
-from __future__ import annotations
-
 from fakes.evidence import recorded
 
 from .findings import diagnose

@@ -4,8 +4,6 @@
 
 """The doctor knows the errors of tasks in the words of old and new Engines."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.service_checks.checks_errors import _error
 

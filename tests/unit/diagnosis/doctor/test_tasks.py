@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Why tasks do not run. The evidence is from the lab, with many faulty services at the same time."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

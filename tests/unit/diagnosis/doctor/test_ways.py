@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults of routes in a real kernel. The commands of the finding must bring back the way to the other nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -7,8 +7,6 @@
 A second namespace has its containers, and a third one the router with all that is behind it. No packet leaves these three.
 """
 
-from __future__ import annotations
-
 import ctypes
 import json
 import os

@@ -4,8 +4,6 @@
 
 """A node whose Docker changes to its firewall backend nftables: the plan, the guard and the doctor, judged by real connections."""
 
-from __future__ import annotations
-
 import json
 import socket
 import time

@@ -4,8 +4,6 @@
 
 """Each fault breaks a real connection. The finding names it, and its commands heal it without opening the limited port."""
 
-from __future__ import annotations
-
 import math
 import os
 from contextlib import ExitStack

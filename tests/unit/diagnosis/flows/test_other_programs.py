@@ -4,8 +4,6 @@
 
 """Other programs on a node: the finding names them, and its fix keeps their rules and their clients. Also IPv6, and each address."""
 
-from __future__ import annotations
-
 import math
 import os
 import socket

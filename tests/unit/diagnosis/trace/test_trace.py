@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The path of a packet through the recorded evidence of a healthy cluster, and through the same cluster with a fault."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module on a host with firewalld."""
 
-from __future__ import annotations
-
 from typing import Any
 from xml.etree import ElementTree
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module on a host whose firewalld has its default backend. firewalld is simulated, and nftables is real."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_own_rules import read_own_rules

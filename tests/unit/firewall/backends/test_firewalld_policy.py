@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The policy in the output and in the files of firewalld."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module on a host with iptables."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rules in the output of iptables-save, and the position of the jump in INPUT."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -6,8 +6,6 @@
 tests/integration/firewall applies the transactions with a real nft.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rules as text, for all versions of nft, and the chains that can block packets."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

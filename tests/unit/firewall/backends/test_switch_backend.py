@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The change from one backend to another, with the rules of the swarm from the first moment and an automatic rollback."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Docker's rules for encrypted networks count by their effect: in the guard, in the module and in the doctor."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The guard keeps Docker's bridges closed after a flush. Real connections between network namespaces of the test judge."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

@@ -4,8 +4,6 @@
 
 """The rule against cleartext, with real VXLAN between network namespaces. tests/integration/test_guard.py has real ESP."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import socket

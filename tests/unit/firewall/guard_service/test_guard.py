@@ -4,8 +4,6 @@
 
 """The installation of the guard, and what it repairs. tests/integration/test_guard.py has the real events."""
 
-from __future__ import annotations
-
 import copy
 import fcntl
 import os

@@ -4,8 +4,6 @@
 
 """The repairs of the guard with the real programs, in a network namespace of the test."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import subprocess

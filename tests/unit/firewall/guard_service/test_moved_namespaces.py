@@ -4,8 +4,6 @@
 
 """The readers find Docker's namespaces in the kernel of this machine, whatever their paths are."""
 
-from __future__ import annotations
-
 import ctypes
 import functools
 import subprocess

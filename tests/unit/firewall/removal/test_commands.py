@@ -4,8 +4,6 @@
 
 """The commands for ufw and firewalld, and what Docker reports about the swarm of a host."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """`state: absent` beside the real rules of another firewall."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """When the rules of an earlier backend go, and when the list of the peers is complete."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@
 
 """A removed node loses its access, although it stays in the gossip. No member does."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

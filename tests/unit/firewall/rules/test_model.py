@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options of the module, and the errors that do not depend on the host."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

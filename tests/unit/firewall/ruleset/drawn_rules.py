@@ -4,8 +4,6 @@
 
 """Draws rulesets for iptables and nftables. Few values make it likely that a packet matches."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from random import Random

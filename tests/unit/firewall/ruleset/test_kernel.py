@@ -8,8 +8,6 @@ The namespace has two TUN interfaces, so no packet leaves it. The kernel handles
 within the call that sends it.
 """
 
-from __future__ import annotations
-
 import ctypes
 import fcntl
 import os

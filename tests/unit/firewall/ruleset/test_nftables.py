@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the rules of nftables do with a packet. The ruleset in the folder nftables is the output of nft 1.0.6."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Closed firewalls with their usual exceptions, as the real programs list them: a finding without our rules, and none with them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

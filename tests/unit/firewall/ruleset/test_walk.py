@@ -4,8 +4,6 @@
 
 """All users of the walk get one verdict, and its work grows with the number of rules."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from unittest import mock
 

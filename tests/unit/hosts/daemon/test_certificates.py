@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The CA certificates of private registries."""
 
-from __future__ import annotations
-
 import subprocess
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The output of systemctl and dockerd, and the configuration file on a host."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

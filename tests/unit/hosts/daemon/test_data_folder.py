@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No setting parts a node from its data folder or from its containers."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

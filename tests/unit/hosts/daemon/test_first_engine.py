@@ -4,8 +4,6 @@
 
 """A new host gets an Engine whose IPsec works with the nodes, or does not join."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

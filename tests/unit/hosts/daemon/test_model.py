@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The Engine's configuration file: merges, errors, and which changes need a reload or a restart."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

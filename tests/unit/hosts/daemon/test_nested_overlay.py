@@ -4,8 +4,6 @@
 
 """Data folders on overlayfs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Each way in which a node gets a newer Engine checks the same things first."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

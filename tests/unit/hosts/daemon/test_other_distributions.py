@@ -4,8 +4,6 @@
 
 """What differs on RHEL and on Raspberry Pi OS. Their files and programs are simulated."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 from pathlib import Path

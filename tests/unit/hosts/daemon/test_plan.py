@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan for the Engine's configuration file."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

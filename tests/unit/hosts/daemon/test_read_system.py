@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How the module finds the libraries of a host, and whether they work."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the images of providers lack for Docker: AppArmor's parser, and the modules of the next kernel."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

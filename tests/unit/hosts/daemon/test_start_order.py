@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The mounts and the interfaces that Docker waits for at boot."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Hosts on which an unattended upgrade has replaced the Engine, and those whose kernel stacks AppArmor labels."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -4,8 +4,6 @@
 
 """The role engine on a host whose administrator has added a repository of Docker for dnf."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

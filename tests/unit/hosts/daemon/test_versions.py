@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One way to write a version for each package manager and source, and what `site` and `upgrade` do with it."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import CommandFailed

@@ -4,8 +4,6 @@
 
 """Nothing stops a Docker whose bridges are in another zone of firewalld."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 from types import SimpleNamespace
 

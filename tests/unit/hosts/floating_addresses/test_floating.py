@@ -4,8 +4,6 @@
 
 """From the inventory to the plan of a host, and the findings about the holders."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

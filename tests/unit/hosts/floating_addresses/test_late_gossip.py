@@ -4,8 +4,6 @@
 
 """After its restart, the only manager has its peers up to 30 s before their endpoints."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The checks of the program that runs keepalived."""
 
-from __future__ import annotations
-
 import importlib.util
 import json
 import socket

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The answers of the routes in the reports of verify and doctor."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The certificates of the role edge: those of certbot are found, and a renewal changes their digest."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The backends follow the swarm, and never lead to another service."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

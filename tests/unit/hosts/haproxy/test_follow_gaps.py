@@ -4,8 +4,6 @@
 
 """The backends that a run writes lead only to their service, and speak its protocol."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.haproxy.model import parse, servers_in
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings

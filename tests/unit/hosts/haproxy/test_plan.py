@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan of the reverse proxy: routes from labels, nodes and ports, and the problems of invalid or conflicting labels."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A real HAProxy with the configuration of version 1.7.0, in front of tasks on loopback addresses."""
 
-from __future__ import annotations
-
 import http.client
 import http.server
 import re

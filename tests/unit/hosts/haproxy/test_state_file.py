@@ -4,8 +4,6 @@
 
 """HAProxy must be able to read its state file with SELinux."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.haproxy.model import with_backends
 
 

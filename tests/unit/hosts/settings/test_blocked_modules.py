@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kernel modules that a file of modprobe.d blocks."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.blocked_modules import find_blocks
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import FEATURES, OPTIONS, FeatureError, parse_host

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The timer that prunes images, its script with a simulated docker CLI, and the warning about logs without a size limit."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from dataclasses import replace

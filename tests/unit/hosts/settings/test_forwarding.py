@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A sysctl file that turns forwarding off is overridden while Docker runs, or named."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.files import FORWARDING_DROP_IN, FORWARDING_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.forwarding import (

@@ -4,8 +4,6 @@
 
 """The module host in Docker-in-Docker, and on the 32-bit Raspberry Pi OS."""
 
-from __future__ import annotations
-
 import socket
 from dataclasses import replace
 from types import SimpleNamespace

@@ -4,8 +4,6 @@
 
 """The module host on a host that is a container."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests of kernel features, on this machine: they need root, and run in their own network namespace."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Iterable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files with kernel parameters, and which of them takes effect. The examples are from sysctl.d(5)."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.sysctl import (
     Setting,

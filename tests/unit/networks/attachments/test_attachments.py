@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module attachments on a simulated Engine: fixed and automatic addresses, the order of the steps, and repeated attempts."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

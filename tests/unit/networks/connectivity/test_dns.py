@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """DNS queries and responses as bytes."""
 
-from __future__ import annotations
-
 import struct
 
 import pytest

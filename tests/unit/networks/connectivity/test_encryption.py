@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The encryption test: captured packets of encrypted and of other networks."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.encryption import (
     CapturedPackets,

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ingress sandbox of a node: its problems and their fixes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

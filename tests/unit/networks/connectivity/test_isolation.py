@@ -4,8 +4,6 @@
 
 """The tests of isolation: what the hosts send, and what the report makes of their answers."""
 
-from __future__ import annotations
-
 import copy
 import socket
 import struct

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ESP and VXLAN packets as bytes, and the capture filter for the kernel."""
 
-from __future__ import annotations
-
 import ipaddress
 import struct
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which probes each node sends, from the state of the cluster."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The report on the results of all hosts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.model import (

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """TCP connections on the loopback interface, and ICMP packets as bytes."""
 
-from __future__ import annotations
-
 import socket
 import threading
 import time

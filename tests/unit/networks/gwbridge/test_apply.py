@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The routes that docker_gwbridge must not overlap, and the state of the node after a restart of Docker."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan of docker_gwbridge: before a host joins, on a member of a swarm, and when a replacement is refused."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The bypass of the ingress network: its stages on a simulated manager, and its plan and rules on a node."""
 
-from __future__ import annotations
-
 import copy
 import time
 from dataclasses import replace

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ingress network is replaced while services publish ports, on a simulated Engine: with interruptions, failures and other clients."""
 
-from __future__ import annotations
-
 import copy
 import json
 from typing import Any

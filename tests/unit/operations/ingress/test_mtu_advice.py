@@ -4,8 +4,6 @@
 
 """The advice about the MTU of an ingress network that gets or loses its encryption leads to a network that fits."""
 
-from __future__ import annotations
-
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import HostPlans, explained

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An ingress network that a user recreated under another name."""
 
-from __future__ import annotations
-
 from fakes.engine import FakeEngine
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The variables of roles for the ingress network and docker_gwbridge accept what those of the inventory accept."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

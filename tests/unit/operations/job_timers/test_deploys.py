@@ -4,8 +4,6 @@
 
 """What a deploy does to a job with a schedule and to its timers, and what doctor reports."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 from types import SimpleNamespace
 

@@ -4,8 +4,6 @@
 
 """The program of the timers, on several managers of one simulated swarm."""
 
-from __future__ import annotations
-
 import copy
 import json
 import subprocess

@@ -7,8 +7,6 @@ Each file in states/ is a case. `hosts` has changes to three healthy hosts, of w
 the nodes that the swarm lists. `problems`, `warnings` and `unlock` are the expected results. `--write-plans` updates them.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A recovery that ends between its two steps leaves the only copy of a swarm on a host that is in no swarm."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

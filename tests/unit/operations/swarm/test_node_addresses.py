@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan that restarts a node with other addresses in the files of its Engine."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a manager reports about services with local data, and a host about its volumes and folders."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import read_bound_services, read_machine

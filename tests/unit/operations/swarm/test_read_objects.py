@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which services a restart of a node waits for."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rotation of the root CA: what the module waits for, and that it never shows the key."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The part of the swarm that a run can read. The tests of the playbooks are in tests/unit/playbooks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

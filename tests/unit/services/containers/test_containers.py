@@ -4,8 +4,6 @@
 
 """The module containers on a simulated Engine, and the move of containers while their network is recreated."""
 
-from __future__ import annotations
-
 import shlex
 import socket
 import subprocess

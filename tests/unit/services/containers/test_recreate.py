@@ -4,8 +4,6 @@
 
 """What a recreated container keeps, and what runs after a recreation that has failed or was interrupted."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

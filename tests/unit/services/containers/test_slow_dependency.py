@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A container has containers_wait_timeout for its ports before the next one starts, which can need them."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes
 from fakes import containers

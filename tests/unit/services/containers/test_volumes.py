@@ -4,8 +4,6 @@
 
 """Volumes and folders: the module on a simulated Engine and real folders, and the mounts that the plan of the site gives to it."""
 
-from __future__ import annotations
-
 import json
 import os
 from dataclasses import replace

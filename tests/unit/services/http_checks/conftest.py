@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Real servers on the loopback interface."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from contextlib import suppress

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which answers count against a run. They arrive as JSON, as from a module."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The comparison of a deploy, with its action plugin, the modules on a simulated Engine, and a real server."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The days that a checked certificate has left."""
 
-from __future__ import annotations
-
 import ssl
 import subprocess
 

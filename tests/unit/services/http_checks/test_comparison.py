@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Where the requests go, and which answers fail a run."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

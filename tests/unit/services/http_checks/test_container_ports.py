@@ -4,8 +4,6 @@
 
 """A new standalone container must serve its ports, in each run until it does."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import apply_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes

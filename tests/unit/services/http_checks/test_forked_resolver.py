@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """On macOS, a forked worker of Ansible must not call the resolver."""
 
-from __future__ import annotations
-
 import socket
 import sys
 from pathlib import Path

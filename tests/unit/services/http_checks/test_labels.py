@@ -4,8 +4,6 @@
 
 """The ports that no test connects to, and the warnings about labels."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

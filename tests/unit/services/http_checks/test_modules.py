@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The modules `_answers` and `services` on a simulated Engine, whose service is a real server."""
 
-from __future__ import annotations
-
 import itertools
 import json
 

@@ -4,8 +4,6 @@
 
 """After a change of the endpoint mode, the comparison asks the nodes for the name of the service."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 
 import pytest

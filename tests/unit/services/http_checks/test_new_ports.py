@@ -4,8 +4,6 @@
 
 """The ports that a release adds, with the action plugin of the comparison and the modules on a simulated Engine."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

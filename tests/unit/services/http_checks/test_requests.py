@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options of a check, and its request against real servers."""
 
-from __future__ import annotations
-
 import ssl
 import subprocess
 

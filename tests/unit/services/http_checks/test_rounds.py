@@ -4,8 +4,6 @@
 
 """A check that passes once between failures has not passed, also if the controller splits a wait into parts."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The test of ports does no harm to slow or unusual programs, and its advice does none either."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

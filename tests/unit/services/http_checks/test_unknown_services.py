@@ -4,8 +4,6 @@
 
 """A check for a service that does not exist is refused."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Images without a registry: archives without the layers that a host has."""
 
-from __future__ import annotations
-
 import io
 import json
 import tarfile

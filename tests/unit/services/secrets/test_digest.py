@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Digests of secrets: they show whether a content is the same, without the content."""
 
-from __future__ import annotations
-
 import hashlib
 
 import pytest

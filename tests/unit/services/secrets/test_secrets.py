@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs of the modules secrets and configs: failures, interruptions, credentials, and contents that must never be shown."""
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Mapping

@@ -4,8 +4,6 @@
 
 """The module `_deploy` does several jobs in one run, on a simulated Engine with a real HTTP server."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 
 import pytest

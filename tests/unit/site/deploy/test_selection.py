@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the playbooks stack and service see of the inventory, and which hosts they need."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Facts, the variables of other roles, and the scope of a run."""
 
-from __future__ import annotations
-
 import os
 import re
 import select

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The decisions of roles call a node by its name in the inventory, which differs from its hostname."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

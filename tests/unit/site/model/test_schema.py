@@ -6,8 +6,6 @@
 `pytest tests/unit/site --write-plans` writes it from the option tables, the documentation of the modules, and the argument specs.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

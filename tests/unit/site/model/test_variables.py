@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The variables of one host, and those that must be the same on all hosts."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader

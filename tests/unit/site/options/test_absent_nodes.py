@@ -4,8 +4,6 @@
 
 """No run publishes a limited port while a node can lack its limit. Other changes go on, and name what is left to do."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

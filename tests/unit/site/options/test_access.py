@@ -4,8 +4,6 @@
 
 """Who may use a network."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.access_rules import labeled_user, network_rules, refused
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME

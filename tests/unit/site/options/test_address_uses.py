@@ -4,8 +4,6 @@
 
 """What the role knows of the other hosts reaches the modules."""
 
-from __future__ import annotations
-
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import rule_options
 from fakes.site import report, run_of
 

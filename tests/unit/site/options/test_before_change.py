@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """When a run tests ESP, and what it concludes from the test of a parallel network."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which nodes the role engine restarts, from the results of daemon_config on all hosts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

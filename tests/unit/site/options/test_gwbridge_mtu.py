@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """docker_gwbridge on a host whose default route has an MTU below 1500."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import planned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import on_each_host as host_plans

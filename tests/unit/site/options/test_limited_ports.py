@@ -4,8 +4,6 @@
 
 """A limited port opens only on purpose."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Each way to publish a port keeps its limit. tests/integration/test_guard.py has a client outside of the swarm."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

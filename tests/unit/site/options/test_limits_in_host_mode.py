@@ -4,8 +4,6 @@
 
 """A port in host mode opens only where a task runs."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import parse_published
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.limits import down_problems

@@ -4,8 +4,6 @@
 
 """Which macvlan networks a run refuses."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options that the modules get from the inventory and from the reports of the hosts."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Which ports a run tests before a join or a promotion, and which closed ones stop it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A host whose node was removed by force has one problem, which the role cluster reports."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import judge_member_states

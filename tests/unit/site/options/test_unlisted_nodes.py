@@ -4,8 +4,6 @@
 
 """Which nodes a run calls unlisted, and which of their ports open. It never advises to remove the node of a host."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only what the inventory gives may remove something unasked: a setting, a service of a stack, a label or a key of daemon.json."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

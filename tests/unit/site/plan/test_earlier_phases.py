@@ -4,8 +4,6 @@
 
 """Services are planned on the nodes and networks that the earlier phases of the run will leave."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.node_names import Identity
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.read_inventory import HOSTS

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The first plan knows the swarm that the run will create: it refuses what the second plan refuses, and nothing else."""
 
-from __future__ import annotations
-
 import importlib
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path

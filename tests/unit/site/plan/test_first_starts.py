@@ -4,8 +4,6 @@
 
 """What only the plans of all hosts together show about the first start of a service."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_stacks

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan names objects and the variables that the user has set, and not the options of modules."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import at, entry_at
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call

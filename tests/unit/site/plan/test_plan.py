@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One plan from the plans of all hosts: merged changes, problems and warnings, and the roles that have something to do."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -7,8 +7,6 @@ The tests use a tenth of the size. `pytest tests/unit/site/plan/test_scale.py --
 services.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

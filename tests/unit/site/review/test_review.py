@@ -4,8 +4,6 @@
 
 """The contract with CI, from the plans of the real modules on a simulated Engine."""
 
-from __future__ import annotations
-
 import copy
 import hashlib
 import importlib

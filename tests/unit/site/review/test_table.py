@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan of the site as text."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import WIDTH, render, summary

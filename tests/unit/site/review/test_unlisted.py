@@ -4,8 +4,6 @@
 
 """An object of ours without an entry is drift, unless its team deploys from another play."""
 
-from __future__ import annotations
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
