@@ -177,8 +177,9 @@ class Swarm:
         """Start the hosts, on one network. They can read the `visible` folders of this machine."""
         names = [name for name in self.engines if (self.folder / name).exists()]
         boot = ["unshare", "--mount", "--net", "--uts", str(PROGRAMS / "boot")]
-        paths = (*visible, sys.prefix, sys.base_prefix)
-        folders = [path for path in dict.fromkeys(map(os.path.realpath, paths)) if path != "/usr"]
+        paths = [*map(str, visible), sys.prefix, sys.base_prefix]
+        # Python imports from the path by which it was started, which can be a link
+        folders = [path for path in dict.fromkeys([*map(os.path.realpath, paths), *paths]) if path != "/usr"]
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
         processes = {name: subprocess.Popen([*boot, str(self.folder / name), name, *folders], **pipes) for name in names}
         hosts = {name: Host(self.folder / name, self.engines[name], process.pid, Ports(process.pid)) for name, process in processes.items()}

@@ -104,11 +104,10 @@ class Row:
 
     changelog: str
     lines: list[str]
-    plays: Sequence[str] = ()
+    plays: list[str]
 
     def explains(self, difference: Difference) -> bool:
-        is_meant = not self.plays or difference.play in self.plays
-        return is_meant and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
+        return difference.play in self.plays and any(re.fullmatch(pattern, str(difference)) for pattern in self.lines)
 
 
 ROWS = [Row(**row) for row in load(HERE / "differences.yml")]

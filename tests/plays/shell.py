@@ -31,6 +31,7 @@ OUR_MODULE = re.compile(r"python3 \S+/AnsiballZ_(\w+)\.py ([^\s;']+/args)")
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin", "HOME": "/root", "LC_ALL": "C.UTF-8"}
 SPEED = 20
 LIBC = ctypes.CDLL(None, use_errno=True)
+"""The builds of Python that uv installs lack os.memfd_create and os.pidfd_open."""
 
 
 def shorten_waits() -> None:
@@ -90,14 +91,14 @@ def become_command(command: str) -> None:
 def answer(client: socket.socket) -> None:
     request = json.loads(client.makefile().readline())
     enter(request["process"])
-    outputs = [os.memfd_create(name) for name in ("stdout", "stderr")]
+    outputs = [LIBC.memfd_create(name, 0) for name in (b"stdout", b"stderr")]
     child = os.fork()
     if not child:
         client.close()
         os.dup2(outputs[0], 1)
         os.dup2(outputs[1], 2)
         become_command(request["command"])
-    if client in select.select([client, os.pidfd_open(child)], [], [])[0]:
+    if client in select.select([client, LIBC.pidfd_open(child, 0)], [], [])[0]:
         # Ansible no longer waits
         os.kill(child, signal.SIGHUP)
     status = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import 
 
 from plays import workload
 from plays.catalog import OPTIONS, PLAYS, PROJECT, SOURCES, STATES, WORKLOAD, Play
-from plays.judge import ROWS, Row, differences, recorded, unlisted
+from plays.judge import ROWS, differences, recorded, unlisted
 from plays.observe import record_of
 from plays.runner import CHECKOUT, UNSHARE, Runner, runner_of
 
@@ -79,13 +79,12 @@ def test_a_release_has_a_record_of_each_play() -> None:
     assert list(recorded()) == list(PLAYS)
 
 
-@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.changelog[:40])
-def test_the_changelog_has_each_listed_difference(row: Row) -> None:
+def test_the_changelog_has_each_listed_difference() -> None:
     files = [CHECKOUT / "changelogs" / "changelog.yaml", *(CHECKOUT / "changelogs" / "fragments").glob("*.yml")]
     lines = yaml.dump([yaml.load(file.read_text(), yaml.CSafeLoader) for file in files], default_style='"', width=10**6)
 
-    assert row.changelog in lines
-    assert set(row.plays) <= set(PLAYS)
+    assert [row.changelog for row in ROWS if row.changelog not in lines] == []
+    assert {play for row in ROWS for play in row.plays} <= set(PLAYS)
 
 
 def way_of(play: Play) -> str:

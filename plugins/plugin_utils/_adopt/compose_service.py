@@ -17,7 +17,7 @@ from .model import filled
 from .services import short_file, short_mount, short_port
 from .yaml_text import Octal
 
-Define = Callable[[str, str, "Json | None"], str]
+type Define = Callable[[str, str, Json | None], str]
 """Adds a network, volume, secret or config to the file, by its section, its name in the swarm and its options. Returns its key there."""
 PORT = {"target_port": "target", "published_port": "published"}
 
@@ -133,7 +133,7 @@ def _file(section: str, entry: Json, define: Define) -> Any:
 
 def _mount(entry: Json, define: Define) -> Any:
     volume, bind, tmpfs = (entry.get(f"{kind}_options", {}) for kind in ("volume", "bind", "tmpfs"))
-    found = {option: entry[option] for option in ("type", "source", "target", "read_only") if option in entry}
+    found: Json = {option: entry[option] for option in ("type", "source", "target", "read_only") if option in entry}
     if found["type"] in ("volume", "cluster") and not found.get("source", "group:").startswith("group:"):
         labels = volume.get("labels", {})
         own = filled({"driver": volume.get("driver"), "driver_opts": volume.get("driver_opts"), "labels": own_labels(labels)})

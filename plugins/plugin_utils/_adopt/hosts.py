@@ -19,7 +19,7 @@ from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
 from .._model.groups import MANAGERS, SWARM, WORKERS
 from .model import Host, filled
 
-Node = Mapping[str, Any]
+type Node = Mapping[str, Any]
 """A node as `cluster_info` returns it."""
 CONNECTION = (
     *("ansible_user", "ansible_port", "ansible_private_key_file", "ansible_ssh_private_key_file", "ansible_ssh_common_args"),

@@ -25,7 +25,7 @@ from .private import Private, add_variable, free_name, marked, with_texts
 from .services import exact_differences
 from .yaml_text import dump
 
-Objects = Mapping[str, tuple[Item, Json]]
+type Objects = Mapping[str, tuple[Item, Json]]
 """Objects of one kind with their options in the long form, by name."""
 _FILE_NAME = re.compile(r"\w[\w.-]*", re.ASCII)
 

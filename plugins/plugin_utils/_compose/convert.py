@@ -28,7 +28,7 @@ from .unsupported import find_unsupported
 
 CONDITIONS = ("service_healthy", "service_completed_successfully")
 """The conditions of `depends_on` for which a service must wait. Docker starts all other services at the same time."""
-ReadContent = Callable[[Mapping[str, Any]], Content]
+type ReadContent = Callable[[Mapping[str, Any]], Content]
 
 
 @dataclass(frozen=True)

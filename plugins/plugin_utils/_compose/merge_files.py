@@ -19,7 +19,7 @@ from .lost_values import check_env_file
 from .model import Doubt, Json, OverLimit, Place, Tally
 from .schema import COMPOSE, OBJECTS, SERVICE
 
-Extended = dict[tuple[str, str, str], tuple[Json, int]]
+type Extended = dict[tuple[str, str, str], tuple[Json, int]]
 """Services after `extends` with their number of levels, by folder, file and name."""
 
 

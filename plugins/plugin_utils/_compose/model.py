@@ -24,9 +24,9 @@ SUFFIX = ".j2"
 """Compose files and env files with this ending are Jinja templates."""
 TEMPLATE, DECRYPT = "x-template", "x-decrypt"
 """Our options for the file of a secret or config. Docker ignores them."""
-Json = dict[str, Any]
-OptionPath = tuple["str | int", ...]
-Section = Mapping[str, Mapping[str, Any]]
+type Json = dict[str, Any]
+type OptionPath = tuple[str | int, ...]
+type Section = Mapping[str, Mapping[str, Any]]
 """The services, networks, volumes, configs or secrets of a project, by name."""
 
 

@@ -21,7 +21,7 @@ from .interpolate import bare_names
 from .model import DECRYPT, SUFFIX, TEMPLATE, Content, InvalidFile, Message, Tally
 from .read_files import read_bytes, read_text, with_linux_line_ends
 
-Template = Callable[[Any], Any]
+type Template = Callable[[Any], Any]
 """The method `template` of Ansible's Templar."""
 _OF_DOCKER = re.compile(r"""\{\{-?\s*(?:[.$]|(?:index|join|json|env|secret|config)\s+[."($])""")
 _KEPT = re.compile(r"""\{%[-+]?\s*raw\b.*?\bendraw\s*[-+]?%\}|\{#.*?#\}|\{\{\s*(['"]).*?\1\s*\}\}""", re.DOTALL)

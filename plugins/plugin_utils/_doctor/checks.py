@@ -43,7 +43,7 @@ from .service_checks.checks_applications import check_answers, check_certificate
 from .service_checks.task_reach import observe_reach
 from .service_checks.task_waits import observe_waits
 
-Check = Callable[[Cluster], Iterator[Case]]
+type Check = Callable[[Cluster], Iterator[Case]]
 CAUSES: tuple[Check, ...] = (
     checks_engines.check_quorum,
     checks_engines.check_engines,

@@ -13,8 +13,8 @@ from .._results.diagnosis import MEND_PROBE, MEND_REPAIRED
 from .findings.repairs import REMOVE, RESTART_FIX
 from .findings.restarts import RUN_MEND
 
-Finding = Mapping[str, Any]
-Result = Mapping[str, Any]
+type Finding = Mapping[str, Any]
+type Result = Mapping[str, Any]
 RECREATED = frozenset(["F21", "F47", "F49", "F54", "F61", "F71", "F72", "F73", "F105", "F106", "F107", "F114"])
 """Findings about state that dockerd creates when it starts. If the commands do not help, a restart of Docker does.
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...module_utils._hosts.haproxy.model import RUN, endpoint, section
 
-Shown = Mapping[str, Any]
+type Shown = Mapping[str, Any]
 SEND_PROXY = {"": "", "v1": " send-proxy check-send-proxy", "v2": " send-proxy-v2 check-send-proxy"}
 RETRIES_PER_SERVER = 3
 UNLESS_HTTPS = "unless { req.hdr(X-Forwarded-Proto) -m str https }"

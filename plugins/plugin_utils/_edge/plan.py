@@ -16,7 +16,7 @@ from ...module_utils._hosts.haproxy.model import endpoint
 from ...module_utils._services.spec.edge_labels import HTTP, PREFIX, TCP, Route, read_routes
 from .swarm import Swarm
 
-Shown = Mapping[str, Any]
+type Shown = Mapping[str, Any]
 _NAME = re.compile(r"[A-Za-z0-9._-]+")
 """Names and IDs become part of the configuration of HAProxy, and nodes report their own hostnames."""
 

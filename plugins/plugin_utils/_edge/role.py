@@ -19,7 +19,7 @@ from .swarm import Swarm
 
 _LISTENER_LINE = re.compile(r'LISTEN\s+\d+\s+\d+\s+(?P<address>\S+):(?P<port>\d+)\s+\S+(?:\s+users:\(\("(?P<program>[^"]+)")?')
 _EVERYWHERE = ("0.0.0.0", "::")
-Shown = Mapping[str, Any]
+type Shown = Mapping[str, Any]
 _TYPES: Mapping[str, Any] = {
     "int": check_type_int,
     "bool": check_type_bool,

@@ -12,7 +12,7 @@ from typing import Any
 from ...module_utils._services.spec.ports import merge_ports, parse_ports, show_ports
 from .._members.placement import service_may_run
 
-Shown = Mapping[str, Any]
+type Shown = Mapping[str, Any]
 
 
 @dataclass(frozen=True)

@@ -25,7 +25,7 @@ from .names import OTHER_CHOICES, meant_option
 from .source import WORDS, Sources, located, where
 from .templates import UNKNOWN, Templates, explain, is_template
 
-Spec = Mapping[str, Any]
+type Spec = Mapping[str, Any]
 """One option, as in the argument spec of a module."""
 MAX_DEPTH = 50
 MAX_VALUES = 1_000_000

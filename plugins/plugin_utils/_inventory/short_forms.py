@@ -16,7 +16,7 @@ from .._compose.model import Place
 from .._compose.mounts import VOLUMES
 from .._compose.ports import PORTS
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 LAST_PORT = 65535
 SUBNET = ("subnet", "gateway", "ip_range")
 """The options of a network's only subnet, which can be options of the network."""

@@ -16,7 +16,7 @@ from ...module_utils._cluster.membership.addresses import is_address, resolved
 
 NOT_FOR_NODES = ("lo", "docker", "br-", "veth", "virbr", NEW_VXLAN)
 """Interfaces that lead to no other host begin with these letters."""
-Interfaces = Mapping[str, Sequence[str]]
+type Interfaces = Mapping[str, Sequence[str]]
 
 
 def is_loopback(configured: str) -> bool:

@@ -16,7 +16,7 @@ from ...module_utils._base.core.plan import Problem
 from ...module_utils._cluster.membership.model import majority
 from ...module_utils._cluster.membership.quorum import arithmetic, tolerance
 
-Node = Mapping[str, Any]
+type Node = Mapping[str, Any]
 DRAINED = "drained"
 
 

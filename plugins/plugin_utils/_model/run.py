@@ -13,7 +13,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._members.addresses import choose_addresses, only_for_ssh
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW, SITE_PHASE, Report, View
-from .._results.result import Fields_co, Result
+from .._results.result import Result
 from .site import Site
 from .variables import Variables
 
@@ -214,7 +214,7 @@ class Run:
         configured = {name: self.configured_address(name) for name in self.names}
         return choose_addresses(configured, self.reports, self.site.groups.managers, self.translated)
 
-    def result(self, result: Result[Fields_co]) -> Fields_co:
+    def result[Fields: Mapping[str, Any]](self, result: Result[Fields]) -> Fields:
         """Return what an earlier task registered, {} if nothing."""
         return self.site[self.caller or self.host].result(result)
 

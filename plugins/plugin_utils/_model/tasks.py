@@ -4,22 +4,19 @@
 
 """How a function becomes a task. YAML names it in `_phase`, in `what` of `_decide`, or in `outcome` of `_show`."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from ...module_utils._base.core.table import Json
-from .._results.result import Fields_co
 from .run import Run
-
-Options_co = TypeVar("Options_co", bound="Json | None", covariant=True)
 
 
 @dataclass(frozen=True)
-class ModuleTask[Options_co: "Json | None"]:
+class ModuleTask[Options: Json | None]:
     """A task whose `function` returns the options of its module, or None if there is nothing to do."""
 
-    function: Callable[[Run], Options_co]
+    function: Callable[[Run], Options]
     problems: Callable[[Run], Sequence[str]] = lambda _run: ()
     """Returns why the module must not run."""
     after: Callable[[Run, Json], Json] = lambda _run, result: result
@@ -31,22 +28,22 @@ class ModuleTask[Options_co: "Json | None"]:
     only_reads: bool = False
     """True if it continues with the valid variables. The plan reports the others later, all at once."""
 
-    def __call__(self, run: Run) -> Options_co:
+    def __call__(self, run: Run) -> Options:
         """Return the options of the module."""
         return self.function(run)
 
 
 @dataclass(frozen=True)
-class Decision(Generic[Fields_co]):
+class Decision[Fields: Mapping[str, Any]]:
     """A task that runs on the controller alone. It fails if the result of its `function` has `problems`."""
 
-    function: Callable[[Run], Fields_co]
+    function: Callable[[Run], Fields]
     in_any_play: bool = False
     """True if it reads only the variables and results of its role. It works with `serial`, any strategy and any inventory then."""
     before_plan: bool = False
     """True if it continues with the valid variables. The plan reports the others later, or the task that needs them."""
 
-    def __call__(self, run: Run) -> Fields_co:
+    def __call__(self, run: Run) -> Fields:
         """Return the result."""
         return self.function(run)
 
@@ -72,12 +69,12 @@ class LastLines:
         return self.function(run)
 
 
-def module_task(**fields: Any) -> Callable[[Callable[[Run], Options_co]], ModuleTask[Options_co]]:
+def module_task[Options: Json | None](**fields: Any) -> Callable[[Callable[[Run], Options]], ModuleTask[Options]]:
     """Declare a `ModuleTask`."""
     return lambda function: ModuleTask(function, **fields)
 
 
-def decision(**fields: Any) -> Callable[[Callable[[Run], Fields_co]], Decision[Fields_co]]:
+def decision[Fields: Mapping[str, Any]](**fields: Any) -> Callable[[Callable[[Run], Fields]], Decision[Fields]]:
     """Declare a `Decision`."""
     return lambda function: Decision(function, **fields)
 

@@ -22,7 +22,7 @@ from .._inventory.templates import explain
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
 from .._inventory.whole import with_empty_options
 from .._results.common import LIVE_MANAGER_INFO
-from .._results.result import Fields_co, Result
+from .._results.result import Result
 from .._runtime.ansible_internals import extra_variables
 from .._stacks.request import load_stacks
 
@@ -232,7 +232,7 @@ class Variables:
         """Return the value of any variable as text, "" if it is not set."""
         return str(self.template(self.raw[name]) or "") if name in self.raw else ""
 
-    def result(self, result: Result[Fields_co]) -> Fields_co:
+    def result[Fields: Mapping[str, Any]](self, result: Result[Fields]) -> Fields:
         """Return what a task registered for this host, {} if nothing."""
         return result.of(self.raw)
 

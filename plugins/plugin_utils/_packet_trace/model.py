@@ -6,7 +6,7 @@
 
 from collections.abc import Generator, Iterable
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._diagnosis.evidence.cluster import HostState
@@ -16,7 +16,6 @@ from .._doctor.findings.model import Finding, Note
 from .._doctor.findings.repairs import RESTART_FIX
 from .._doctor.network_checks.checks_overlay import HIDDEN, HIDDEN_FIX
 
-Value = TypeVar("Value")
 DEFAULT_FIX, CONNECTION = "Run the playbook doctor", "connection"
 
 
@@ -39,7 +38,7 @@ class Hop:
         return {"host": self.host, "lookup": self.lookup, "found": self.found, "ok": self.symptom is None}
 
 
-Steps = Generator[Hop, None, Value]
+type Steps[Value] = Generator[Hop, None, Value]
 """Hops, and what they lead to. Nothing runs after a hop where the packet ends, since `follow` stops there."""
 
 

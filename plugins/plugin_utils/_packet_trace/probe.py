@@ -10,9 +10,9 @@ from typing import Any
 
 from .model import Hop, Path
 
-Counters = Mapping[str, Mapping[str, int]]
+type Counters = Mapping[str, Mapping[str, int]]
 """The counters of each host by their names."""
-Answers = Sequence[Mapping[str, Any]]
+type Answers = Sequence[Mapping[str, Any]]
 """The requests with their results: the number of `answered` connections, and the number of each of their `errors`."""
 
 

@@ -42,7 +42,7 @@ from .host_results import host_results
 from .phases import PHASES, selected
 from .warnings import site_warnings, unknown_problems
 
-Plans = dict[str, dict[str, Json]]
+type Plans = dict[str, dict[str, Json]]
 """The plans of each host, by their names."""
 
 

@@ -196,7 +196,8 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
     """Yield the changes of one plan: its steps, what the role restarts for it, and what it waits for."""
     place = (SWARM,) if phase.manager else (host,)
     results = plan["results"]
-    for step, values in zip(plan["steps"], chain(plan.get("_digests", ()), repeat({})), strict=False):
+    digests: Iterator[Json] = chain(plan.get("_digests", ()), repeat({}))
+    for step, values in zip(plan["steps"], digests, strict=False):
         # a swarm begins on one host, which can need its docker_gwbridge first
         begins = step["action"] == "init" or (phase.name, step["action"]) == ("cluster", "create")
         where = (host,) if begins else place

@@ -39,7 +39,7 @@ HELP: Mapping[str, str] = {
     "backup_drill_failed": "Whether the last drill of a backup failed.",
     "backup_repository_damaged": "Whether the last check of the repository of a backup found errors.",
 }
-Sample = tuple[str, Mapping[str, str], float]
+type Sample = tuple[str, Mapping[str, str], float]
 """The name of a gauge without its prefix, the labels and the value."""
 
 

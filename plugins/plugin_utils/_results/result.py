@@ -6,9 +6,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, TypedDict, TypeVar, cast
-
-Fields_co = TypeVar("Fields_co", bound=Mapping[str, Any], covariant=True)
+from typing import Any, TypedDict, cast
 
 
 class Registered(TypedDict, total=False):
@@ -26,13 +24,13 @@ class Registered(TypedDict, total=False):
 
 
 @dataclass(frozen=True)
-class Result[Fields_co: Mapping[str, Any]]:
+class Result[Fields: Mapping[str, Any]]:
     """The `name` under which YAML registers a result, and the type of its `fields`."""
 
     name: str
-    fields: type[Fields_co]
+    fields: type[Fields]
 
-    def of(self, variables: Mapping[str, Any]) -> Fields_co:
+    def of(self, variables: Mapping[str, Any]) -> Fields:
         """Return the result in the variables of a host, {} if they have none."""
         found = variables.get(self.name)
-        return cast(Fields_co, found if isinstance(found, Mapping) else {})
+        return cast(Fields, found if isinstance(found, Mapping) else {})

@@ -12,7 +12,7 @@ from .._results.common import SITE_HOST_PLAN
 from .._roles.entries import names, present
 from .._roles.firewall_role.unlisted_nodes import unlisted_nodes
 
-Key = tuple[str, str, str]
+type Key = tuple[str, str, str]
 """The kind and the name of an object, and the host of a container."""
 
 

@@ -51,7 +51,7 @@ UNREAD_HEALTH = "health"
 SILENT_PORTS = "_silent_ports"
 """The lines about published ports that do not answer. The result of a task has them under this name, too."""
 DEFAULT_CALLBACK = ("default", "ansible.builtin.default")
-ActionRun = Callable[..., Json]
+type ActionRun = Callable[..., Json]
 BUILD_LISTS = ("stacks", "_host_plan", "_site_plan")
 """These build the lists of other modules, so their user does not have the positions either."""
 

@@ -7,7 +7,7 @@
 import textwrap
 from collections.abc import Sequence
 
-Line = tuple[str, str]
+type Line = tuple[str, str]
 """A line and its color ("" for none)."""
 
 

@@ -19,7 +19,7 @@ from ...module_utils._services.rollout.release import Release
 from .._compose.options import DEPLOY_OPTIONS
 from .._runtime.results import merge_results
 
-RunServices = Callable[[Json], Mapping[str, Any]]
+type RunServices = Callable[[Json], Mapping[str, Any]]
 """Runs the module `services` with these options, and returns its result."""
 
 

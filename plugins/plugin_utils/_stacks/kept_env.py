@@ -35,7 +35,7 @@ OF_EACH_SHELL = (
     "USER",
 )
 """No user sets these for a deploy."""
-Load = Callable[[Mapping[str, str]], Stack]
+type Load = Callable[[Mapping[str, str]], Stack]
 """Loads the files of a stack with these variables."""
 
 

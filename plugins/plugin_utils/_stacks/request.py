@@ -49,9 +49,9 @@ FOR_SERVICES = (
     "allow_interruption",
 )
 """Options that the playbooks have for the module `services`."""
-ModuleRun = tuple[str, Json]
+type ModuleRun = tuple[str, Json]
 """The name of a module, and its options."""
-RunAll = Callable[[Sequence[ModuleRun]], Iterable[Json]]
+type RunAll = Callable[[Sequence[ModuleRun]], Iterable[Json]]
 """Runs modules in their order, and returns their results up to the first failure."""
 
 

@@ -29,8 +29,8 @@ from ...module_utils._networks.connectivity.model import (
 )
 from .._runtime.text_table import text_table
 
-Result = Mapping[str, Any]
-Row = dict[str, Any]
+type Result = Mapping[str, Any]
+type Row = dict[str, Any]
 # These tests have one row for the whole cluster. The others have one row for each subject.
 ONE_ROW = (NODES, TASKS, DNS)
 ROUTES = "routes"

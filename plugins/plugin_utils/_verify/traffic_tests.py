@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from ...module_utils._networks.connectivity.attempts import Attempt, Outcome
 from ...module_utils._networks.connectivity.model import Result
 
-Outcomes = Mapping[str, Mapping[str, Mapping[str, Any]]]
+type Outcomes = Mapping[str, Mapping[str, Mapping[str, Any]]]
 """What each host has returned, by the key of the attempt."""
 
 

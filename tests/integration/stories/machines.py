@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 LAB = CHECKOUT / "tests" / "lab" / "lab"
@@ -21,7 +21,6 @@ PACKAGED_ENGINE = ("--engine", "")
 """The option of `lab up` for a story that installs or upgrades Docker's packages. LAB_ENGINE would replace their programs."""
 # The services of inventories/lab, with the running and the requested tasks, as in `docker service ls`.
 SERVICES = ["agent 2/2", "api 2/2", "web 2/2"]
-Value = TypeVar("Value")
 
 
 def run(argv: Iterable[str], *, stdin: str | None = None, check: bool = True, timeout: float = 180) -> subprocess.CompletedProcess[str]:

@@ -19,6 +19,7 @@ from typing import IO, Any
 
 from ..._base.core.node_names import describe_hostname
 from ..._base.core.read_inventory import HOSTS
+from ..._base.system.memory_files import memory_file
 from .apply_files import private_file, save
 from .apply_programs import Container, Ended, Programs, Result
 from .model import FORMAT_VERSION, Busy, Failed, Settings, Status, TimedOut, ssh_destination
@@ -212,7 +213,7 @@ def sftp_options(settings: Settings) -> Iterator[list[str]]:
 
 def _in_memory(stack: ExitStack, text: str) -> str:
     """Return the path of a private file that ends with this process. ssh refuses a key without its last newline."""
-    file = stack.enter_context(os.fdopen(os.memfd_create("ssh"), "w", encoding="utf-8"))
+    file = stack.enter_context(memory_file("ssh"))
     os.fchmod(file.fileno(), 0o600)
     file.write("\n".join(text.strip().splitlines()) + "\n")
     file.flush()

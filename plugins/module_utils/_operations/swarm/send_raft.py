@@ -11,7 +11,6 @@ the hosts have no library.
 
 from __future__ import annotations
 
-import os
 import socket
 import ssl
 import struct
@@ -20,6 +19,7 @@ from pathlib import Path
 from ..._base.core.docker_names import ROOT_CERTIFICATE
 from ..._base.core.errors import SwarmError
 from ..._base.core.values import host_part
+from ..._base.system.memory_files import memory_file
 from ..._cluster.archives.apply_key import KEY_FILE, key_bytes
 from ..._cluster.membership.certificate import FILE
 
@@ -55,7 +55,7 @@ def _context(folder: Path, unlock_key: str) -> ssl.SSLContext:
     context.set_alpn_protocols(["h2"])
     context.load_verify_locations(folder / ROOT_CERTIFICATE)
     lines = (folder / KEY_FILE).read_text(encoding="ascii").splitlines(keepends=True)
-    with open(os.memfd_create("key"), "w", encoding="ascii") as key:
+    with memory_file("key") as key:
         key.writelines(line for line in lines if line.strip() and ": " not in line)
         key.flush()
         context.load_cert_chain(folder.parent / FILE, f"/proc/self/fd/{key.fileno()}", lambda: key_bytes(unlock_key))

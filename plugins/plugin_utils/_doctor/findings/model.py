@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import Any
 
-Arguments = tuple[str, ...]
+type Arguments = tuple[str, ...]
 """A program and its arguments, without a shell."""
 UNKNOWN = "not known"
 """The beginning of a cause for which there is no evidence."""

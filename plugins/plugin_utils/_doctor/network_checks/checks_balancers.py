@@ -32,9 +32,9 @@ PARAMETERS: Mapping[str, tuple[str, str, str]] = {
 STARTING_SECONDS = 120.0
 """For about a minute after its start, an Engine can know services that it has not added (seen with Engine 26.1)."""
 UNHEALTHY_SECONDS = 600.0
-Deviation = tuple[str, tuple[Arguments, ...]]
+type Deviation = tuple[str, tuple[Arguments, ...]]
 """What is wrong, and the commands that correct it."""
-Running = Mapping[tuple[str, str], bool]
+type Running = Mapping[tuple[str, str], bool]
 """The service and the address of each running task. False during an update: the task can have stopped since the manager was read."""
 
 

@@ -15,7 +15,7 @@ from ..findings.cases import BALANCER, CHECK, NETWORK, PORT, RULES, TASKS, Case
 from ..findings.model import Finding, listed
 from ..findings.repairs import RESTART, RESTART_FIX
 
-Names = dict[str, set[str]]
+type Names = dict[str, set[str]]
 """Names that are wrong, with the hosts on which they are."""
 
 

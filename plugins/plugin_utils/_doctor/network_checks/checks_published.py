@@ -24,7 +24,7 @@ from ..findings.model import NOT_CHECKED, UNKNOWN, Command, Finding, Note, liste
 from ..findings.repairs import deletion, in_namespace
 from ..host_checks.checks_flows import Hit, case_of, hits_of
 
-Answers = Mapping[tuple[str, int], Mapping[str, Document]]
+type Answers = Mapping[tuple[str, int], Mapping[str, Document]]
 """The results of the connections to a port of a host, by their sender."""
 
 

@@ -21,7 +21,7 @@ from ..._results.hosts import FLOATING_STATE
 EDGE = "edge"
 SECONDS = 15
 """How long a host gets to pass its check after a change."""
-Reports = Mapping[str, Mapping[str, Mapping[str, Any]]]
+type Reports = Mapping[str, Mapping[str, Mapping[str, Any]]]
 """By host and address, what `read_floating` returns."""
 
 

@@ -16,7 +16,7 @@ from ..._model.tasks import decision
 from ..._results.common import MAINTENANCE_MESH
 from ..._results.operations import MAINTENANCE_INFO
 
-Node = Mapping[str, Any]
+type Node = Mapping[str, Any]
 NODES = "__maintenance_nodes"
 
 

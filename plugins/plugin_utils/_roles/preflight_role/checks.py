@@ -25,7 +25,7 @@ from .reachability import own_addresses, port_reachable
 CLOCK_WARNING, CLOCK_ERROR = 60.0, 3600.0
 FREE_PERCENT = 10.0
 MAX_MANAGERS = 7
-Version = tuple[int, ...]
+type Version = tuple[int, ...]
 
 
 def path_mtu(preflight: Preflight) -> Iterator[PreflightProblem]:
@@ -229,7 +229,7 @@ def disk_space(preflight: Preflight) -> Iterator[PreflightProblem]:
                 yield PreflightProblem(f"{name}: only {free} % of {disk['path']} is free", "Free space for images and logs", warning=True)
 
 
-Check = Callable[[Preflight], Iterator[PreflightProblem]]
+type Check = Callable[[Preflight], Iterator[PreflightProblem]]
 CHECKS: Mapping[str, tuple[Check, str]] = {
     "AddressAssigned": (own_addresses, "each host has its address"),
     "PortReachable": (port_reachable, "the hosts reach each other on all ports"),

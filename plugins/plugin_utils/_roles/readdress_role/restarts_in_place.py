@@ -22,7 +22,7 @@ from ....module_utils._cluster.membership.address_checks import (
 from ....module_utils._cluster.membership.addresses import Addresses, Interfaces, with_port
 from ....module_utils._cluster.membership.model import Membership
 
-Node = Mapping[str, Any]
+type Node = Mapping[str, Any]
 INTERRUPTION = "Docker restarts there, and its containers with it"
 
 

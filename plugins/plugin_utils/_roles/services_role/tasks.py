@@ -73,7 +73,7 @@ def await_stacks(run: Run) -> Json | None:
     entries = [
         service for stack in load_stacks(options, run.own.template).stacks for service in stack.services if service["name"] in awaited
     ]
-    checks = {name: options[name] for name in ("_checks", "_skip_checks", "_noted", "_timeout_name") if name in options}
+    checks: Json = {name: options[name] for name in ("_checks", "_skip_checks", "_noted", "_timeout_name") if name in options}
     if not entries:
         return None
     return {"services": entries, **checks, **run.own.options("stacks", "registries", "wait_timeout")}

@@ -125,7 +125,7 @@ def deploy_needs(run: Run, manager: str) -> Needs:
     if not run.selection:
         # site judges its networks and mounts by the plan
         return Needs(ports=ports, nodes=nodes)
-    services = []
+    services: list[dict[str, Any]] = []
     for service in present([*own.services_list, *own.stack_services]):
         services.append({key: service[key] for key in ("name", "mounts", "placement", "pinned") if key in service})
     return Needs(names([*own.networks_list, *stack_networks(own)]), services, ports, nodes)

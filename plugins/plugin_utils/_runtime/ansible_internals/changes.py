@@ -6,11 +6,10 @@
 
 import functools
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from ansible import release
 
-Function = TypeVar("Function", bound=Callable[..., Any])
 TESTED_CORE = "2.22"
 CHANGED_INTERFACE = (ImportError, AttributeError, TypeError)
 """A later ansible-core can lack a module, a name or an argument. A convenience suppresses these errors."""
@@ -20,7 +19,7 @@ class UnsupportedAnsible(Exception):
     """A safeguard cannot work. This is no AnsibleError or SwarmError, since some handlers of those let the run continue."""
 
 
-def needed_to(purpose: str) -> Callable[[Function], Function]:
+def needed_to[Function: Callable[..., Any]](purpose: str) -> Callable[[Function], Function]:
     """Return the decorator for the functions of a safeguard. They raise UnsupportedAnsible if their interface has changed."""
 
     def decorate(function: Function) -> Function:
