@@ -46,7 +46,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     silent_lines,
     with_rollback,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.release import Release
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.node_names import hosts_of_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.verification import resumed_note, unverified_services

@@ -37,7 +37,7 @@ check_results:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.send_checks import options, run_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting.send_checks import options, run_checks
 
 
 def main() -> None:

@@ -79,10 +79,10 @@ AREAS = {
     ),
     "rollback": Area(
         (
-            "module_utils/_services/rollout/on_failure.py",
-            "module_utils/_services/rollout/unverified.py",
-            "module_utils/_services/rollout/apply_verification.py",
-            "module_utils/_services/rollout/stuck.py",
+            "module_utils/_services/releases/on_failure.py",
+            "module_utils/_services/releases/unverified.py",
+            "module_utils/_services/releases/apply_verification.py",
+            "module_utils/_services/progress/stuck.py",
         ),
         (
             "services/test_second_run.py",

@@ -16,7 +16,7 @@ from ansible.module_utils.testing import patch_module_args
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import read_controller, reconcile, waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import packed
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as rollout
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import read_listeners
 
 MODULES = "ansible_collections.meshwork.swarm.plugins.modules."

@@ -25,7 +25,7 @@ HOUSE = {
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
         *("commands", "secrets", "http_checks", "spec", "registries", "local_data", "jobs"),
-        *("endpoints", "rollout", "images", "volumes", "containers", "secret_rotation"),
+        *("endpoints", "planner", "progress", "releases", "waiting", "rollout", "images", "volumes", "containers", "secret_rotation"),
     ),
     "_operations": ("network_replacement", "ingress", "swarm", "maintenance", "job_timers"),
     "_backups": ("restic", "schedules", "restore_and_move"),
@@ -316,7 +316,7 @@ FORBIDDEN = [
     (pure_imports_only, "def late():\n    import pyroute2\n"),
     (pure_imports_only, "from ..._base.engine import client\n"),
     (pure_imports_only, "from .read import list_networks\n"),
-    (imports_go_down, "from ..._services.rollout.plan import Services\n"),
+    (imports_go_down, "from ..._services.planner.plan import Services\n"),
     (imports_go_down, "from .. import gwbridge\n"),
     (imports_go_down, "from ....plugin_utils._plan import plan\n"),
     (no_module_exit, "module.fail_json(msg='x')\n"),

@@ -48,7 +48,7 @@ def run_modules(modules: Sequence[ModuleCall], run: Document | None, unlocks: bo
 
 def run_checks(options: Document) -> Json:
     """Return the result of the module `_answers`."""
-    from .._services.rollout import send_checks
+    from .._services.waiting import send_checks
 
     def start() -> None:
         # the checks have headers

@@ -162,7 +162,7 @@ def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any
 
 def _after_calls(engine: Any, calls: Collection[str]) -> PlannedEngine:
     """Return the Engine after updates overwrote previous specs, and old secrets and configs were removed."""
-    from .._services.rollout.old_objects import after_calls
+    from .._services.planner.old_objects import after_calls
 
     return PlannedEngine(engine, {path: partial(after_calls, path, calls) for path in ("/services", "/secrets", "/configs")})
 

@@ -13,8 +13,8 @@ from .._base.core.item import STACK_LABEL
 from .._base.core.table import Document, Json, dig
 from .._base.engine.client import Engine
 from .._base.engine.releases import is_record
-from .._services.rollout.old_objects import needed_for_rollback
-from .._services.rollout.whole import BY_PROFILE
+from .._services.planner.old_objects import needed_for_rollback
+from .._services.planner.whole import BY_PROFILE
 from .._services.secrets.model import NAME_LABEL
 from .._services.spec.local_data import mounts_of
 

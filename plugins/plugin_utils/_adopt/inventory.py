@@ -13,7 +13,7 @@ from ...module_utils._base.core.table import Json, dig
 from ...module_utils._base.engine.client import Engine
 from ...module_utils._operations.swarm.model import SWARM, check_swarm, read_swarm
 from ...module_utils._operations.swarm.read import READERS
-from ...module_utils._services.rollout.read import ServiceList
+from ...module_utils._services.progress.read import ServiceList
 from ...module_utils._services.secrets.model import CONFIG, SECRET
 from ...module_utils._services.spec.references import config_names
 from .compose_service import own_labels

@@ -15,8 +15,8 @@ from ...module_utils._base.core.item import Item
 from ...module_utils._base.core.stack import IMAGE_LABEL
 from ...module_utils._base.core.table import Json, differences, parse, write
 from ...module_utils._base.engine.lock import NAME as LOCK
-from ...module_utils._services.rollout.model import Services
-from ...module_utils._services.rollout.problems import missing_objects
+from ...module_utils._services.planner.model import Services
+from ...module_utils._services.planner.problems import missing_objects
 from ...module_utils._services.secrets.model import Family, config_data, generations, read_content
 from ...module_utils._services.spec.check import check_service
 from ...module_utils._services.spec.model import SERVICE

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._base.core.errors import InvalidOption
-from ...module_utils._services.rollout.on_failure import POLICIES
+from ...module_utils._services.releases.on_failure import POLICIES
 
 DEPLOY_OPTIONS = ("failure_timeout", "check_image")
 """The options of a stack or a service that decide how each run tests it. Docker does not store them."""

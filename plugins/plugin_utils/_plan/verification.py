@@ -7,7 +7,7 @@
 from dataclasses import replace
 
 from ...module_utils._services.http_checks.check_results import CheckResults
-from ...module_utils._services.rollout.unverified import Unverified, before_releases
+from ...module_utils._services.releases.unverified import Unverified, before_releases
 from .._model.run import Run
 from .._roles.checks_role.answers import is_role_release
 from .._roles.checks_role.failed_checks import release_of, release_of_role

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.rollout.release import Release
+from ...module_utils._services.releases.release import Release
 from .._compose.convert import Stack
 from .._runtime.results import merge_results
 from .failed_release import end_failed_release, read_release

@@ -14,8 +14,8 @@ from typing import Any
 
 from ...module_utils._base.core.errors import sentence
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
-from ...module_utils._services.rollout.release import Release
+from ...module_utils._services.releases.on_failure import ROLLBACK_ALL
+from ...module_utils._services.releases.release import Release
 from .._compose.options import DEPLOY_OPTIONS
 from .._runtime.results import merge_results
 

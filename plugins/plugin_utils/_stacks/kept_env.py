@@ -11,8 +11,8 @@ from dataclasses import asdict, replace
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json
-from ...module_utils._services.rollout.fingerprints import differing, places
-from ...module_utils._services.rollout.history import Deploy
+from ...module_utils._services.planner.fingerprints import differing, places
+from ...module_utils._services.releases.history import Deploy
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 

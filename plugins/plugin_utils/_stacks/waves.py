@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
+from ...module_utils._services.releases.on_failure import ROLLBACK_ALL
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 

@@ -12,7 +12,7 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.nodes.model import read_node
 from ...module_utils._networks.definitions.capacity import NetworkSpace
 from ...module_utils._networks.definitions.subnets import Pool
-from ...module_utils._services.rollout.model import Services
+from ...module_utils._services.planner.model import Services
 from .._inventory.source import located
 from .._inventory.templates import UNKNOWN
 from .._model.run import Run

@@ -10,8 +10,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import OutOfSequence
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.read import read_ingress
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import read_cluster
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.fingerprints import NO_RELEASE
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.read import ServiceList
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.fingerprints import NO_RELEASE
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from fakes.module import Runner
 from fakes.written import nested

@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL, Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.stack import IMAGE_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import parse, show
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.read import ServiceList
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.spec import predicted_service
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.services import service_options, short_service

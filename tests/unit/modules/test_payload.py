@@ -70,6 +70,8 @@ def test_the_plan_of_a_deploy_has_no_planner_of_a_host() -> None:
 
 
 def test_the_read_of_each_host_has_no_planner_of_services() -> None:
-    of_rollout = {file.stem for file in payload("cluster_info") if file.parent.name == "rollout"}
+    of_rollout = {
+        file.stem for file in payload("cluster_info") if file.parent.name in ("planner", "progress", "releases", "waiting", "rollout")
+    }
     assert "read_history" in of_rollout
     assert not of_rollout & {"plan", "model", "convergence"}

@@ -36,8 +36,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.model import SWARM, check_swarm, read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.plan import Cluster, RequestedCluster, plan_cluster
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.model import RequestedServices, Services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import (
     Contents,
     RequestedContents,

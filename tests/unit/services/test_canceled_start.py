@@ -6,10 +6,10 @@
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import LockLost
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.apply_canceled import continue_update
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.convergence import progress
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.failures import failure_report
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.convergence import progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.failures import failure_report
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import created
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting.apply_canceled import continue_update
 from fakes.week import OPTIONS, App
 
 from .test_failures import EXIT_3, NODES, service, task

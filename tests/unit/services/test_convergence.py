@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import NotReady
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import instant
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.convergence import progress
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.failures import failure_report
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.service_progress import Progress, unfinished, with_attempts
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.convergence import progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.failures import failure_report
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.service_progress import Progress, unfinished, with_attempts
 
 NODES = {"n1": "node1", "n2": "node2"}
 STARTED, NOW = "2026-11-28T19:01:33.789448635Z", instant("2026-11-28T19:01:36.844174267Z")

@@ -12,8 +12,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints import apply as endpoints
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.plan import DOWNTIME
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read_listeners import with_containers
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting import apply_ports
 from fakes.endpoints import EndpointEngine
 from fakes.engine import Delays, FakeEngine
 from fakes.published import Killed

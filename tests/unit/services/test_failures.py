@@ -8,15 +8,15 @@ import json
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.health import Health
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.convergence import progress
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.failures import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.convergence import progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.failures import (
     DELETED,
     failure_report,
     restart_warnings,
     with_repeats,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.service_progress import Progress
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.stuck import is_stuck
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.service_progress import Progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.stuck import is_stuck
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.completion import completed_tasks
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import created
 from fakes.engine import FakeEngine

@@ -5,7 +5,7 @@
 """The module `services` does not end for progress in the last seconds of its wait."""
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 
 from .test_services import WEB, running
 
@@ -23,7 +23,7 @@ def test_the_monitor_time_takes_no_further_run(run_module, monkeypatch, pause, i
         return {**get(path, query), **now} if path == "/info" else get(path, query)
 
     monkeypatch.setattr(engine, "get", read)
-    monkeypatch.setattr(apply, "monotonic", run_module.clock)
+    monkeypatch.setattr(rollout, "monotonic", run_module.clock)
     result = run_module("services", engine, {"services": [WEB], "_progress": {"pause": pause}})
     assert not result["failed"]
     assert ("until" not in result["progress"]) == is_finished

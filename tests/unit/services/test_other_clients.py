@@ -7,7 +7,7 @@ import copy
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as rollout
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import end_failed_release
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine

@@ -8,8 +8,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import read_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.data_steps import DataFacts
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.model import RequestedServices, Services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE, read_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.traefik import traefik_gap
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import with_stack_options

@@ -8,8 +8,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import send_tcp
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.port_answers import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress import read
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.port_answers import (
     OPEN,
     REFUSED,
     SILENT,

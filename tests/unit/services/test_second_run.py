@@ -9,7 +9,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import mark_verified, note_broken
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import read_documents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED, Answer
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.unverified import Unverified, before_releases
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.unverified import Unverified, before_releases
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
 from fakes import documents
 from fakes.releases import CheckedStack, http_server

@@ -10,7 +10,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import r
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from fakes import documents
 from fakes.engine import Delays, FakeEngine
@@ -510,7 +510,7 @@ def test_only_tasks_are_read_during_the_monitor_time(run_module: Runner, monkeyp
         return {**get(path, query), **now} if path == "/info" else get(path, query)
 
     monkeypatch.setattr(engine, "get", read)
-    monkeypatch.setattr(apply, "monotonic", run_module.clock)
+    monkeypatch.setattr(rollout, "monotonic", run_module.clock)
     assert not run_module("services", engine, {"services": [WEB]})["failed"]
     assert run_module.clock.now - began == 5
     assert paths.count("/services") <= 4 < paths.count("/tasks")

@@ -10,8 +10,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import joining_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.taken_ports import with_taken_ports
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.model import RequestedServices, Services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import read_listeners
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.listeners import Listeners
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE

@@ -21,7 +21,7 @@ from ..._cluster.nodes.model import describe_tasks, node_name, ready, takes_task
 from ..._cluster.nodes.read import list_nodes
 from ..._operations.maintenance.move import replicas
 from ..._operations.maintenance.workload import Service, read_services
-from ..._services.rollout.convergence import progress
+from ..._services.progress.convergence import progress
 from ..._services.spec.tasks import error_of, has_failed, last_created
 from ..restic.records import read_record
 from .model import MOVE, Switch

@@ -5,7 +5,7 @@
 """Where the swarm records its deploys: in one config for each stack or lone service.
 
 A label of a service cannot do this. `docker stack deploy` removes it, and each change of it is an
-update, which overwrites the previous spec. `_services/rollout/history.py` defines the content.
+update, which overwrites the previous spec. `_services/releases/history.py` defines the content.
 """
 
 from __future__ import annotations

@@ -25,11 +25,11 @@ from ..._networks.definitions.model import NETWORK, Networks, is_allocated
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._services.endpoints.port_change import for_all_tasks
-from ..._services.rollout.apply_canceled import SentUpdates
-from ..._services.rollout.service_progress import Progress, unfinished
+from ..._services.progress.service_progress import Progress, unfinished
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
 from ..._services.volumes.read_pins import with_database_pins
+from ..._services.waiting.apply_canceled import SentUpdates
 from . import bypass
 from .model import INGRESS, Ingress, RequestedIngress
 from .plan import SET_UP_LABEL, NodeRefresh, PortUpdate, describe_wait, is_settled, plan_ingress, seconds_suspended

@@ -13,7 +13,7 @@ from ..._cluster.nodes.model import Nodes
 from ..._networks.definitions.model import NETWORK, Networks
 from ..._networks.definitions.pools import DefaultPools
 from ..._networks.definitions.subnets import SWARM_POOLS
-from ..._services.rollout.service_progress import Progress
+from ..._services.progress.service_progress import Progress
 
 INGRESS = tuple(
     replace(row, kind=SWARM_POOLS) if row.option == "subnets" else row

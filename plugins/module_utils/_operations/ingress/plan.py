@@ -30,8 +30,8 @@ from ..._networks.definitions.steps import create_step, network_body, predicted_
 from ..._networks.definitions.subnets import Pool
 from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import DataReport, judge
-from ..._services.rollout.descriptions import tasks_text
-from ..._services.rollout.service_progress import Progress
+from ..._services.planner.descriptions import tasks_text
+from ..._services.progress.service_progress import Progress
 from ..._services.spec.model import is_job, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH, Port, port_text
 from ..._services.spec.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports

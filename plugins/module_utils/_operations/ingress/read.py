@@ -18,7 +18,7 @@ from ..._networks.definitions.model import Networks, read_network
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_overlays import ATTACHMENTS, read_endpoints
 from ..._networks.definitions.traits import networks_of
-from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
+from ..._services.progress.convergence import progress, tasks_on_paused_nodes
 from ..._services.spec.model import is_job
 from ..._services.spec.tasks import ingress_networks, tasks_by_service
 from .model import Bypass, Ingress

@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, Json
 from ..._cluster.nodes.model import describe_tasks, hostname, node_name, ready, takes_tasks
 from ..._networks.connectivity.untested_ports import tested_ports
-from ..._services.rollout.convergence import progress
+from ..._services.progress.convergence import progress
 from .data import REMOVAL, Away, is_waiting, needed_hold
 from .drain import effects
 from .move import replicas

@@ -19,7 +19,7 @@ from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import judge, with_order
 from ..._services.local_data.lost_data import anonymous_volume
 from ..._services.local_data.risks import report
-from ..._services.rollout.convergence import progress
+from ..._services.progress.convergence import progress
 from ..._services.spec.auto_pin import has_auto_pin, released
 from ..._services.spec.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
 from ..._services.spec.writes import write_service

@@ -21,7 +21,7 @@ from ..._cluster.nodes.model import node_name, reachable, ready
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._services.jobs.read_running import read_running_jobs, wait_for_jobs
 from ..._services.jobs.running import Outage
-from ..._services.rollout.convergence import progress
+from ..._services.progress.convergence import progress
 from ..._services.spec.read_listeners import read_published
 from .baseline import (
     missing_services,

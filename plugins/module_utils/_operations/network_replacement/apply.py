@@ -31,10 +31,10 @@ from ..._networks.definitions.read import list_local_networks, list_networks, ma
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
-from ..._services.rollout.apply_canceled import SentUpdates
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.writes import write_service
 from ..._services.volumes.read_pins import with_database_pins
+from ..._services.waiting.apply_canceled import SentUpdates
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
 from .model import Removals, UsedNetworks, without_removed_jobs

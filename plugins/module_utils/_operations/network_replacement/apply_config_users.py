@@ -21,8 +21,8 @@ from ..._networks.definitions.read_overlays import attachments
 from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.apply import forget_stop
 from ..._services.local_data.data_change import suitable_nodes
-from ..._services.rollout.convergence import progress
-from ..._services.rollout.service_progress import Progress
+from ..._services.progress.convergence import progress
+from ..._services.progress.service_progress import Progress
 from ..._services.volumes.read_pins import with_database_pins
 from .config_users import Config, ConfigUsers, name_of, plan_start, plan_stop
 from .model import Removals

@@ -17,7 +17,7 @@ from ..._base.core.wording import list_names
 from ..._networks.definitions.capacity import Demand, NetworkSpace, count_addresses
 from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.plan import CONSENT
-from ..._services.rollout.service_progress import Progress
+from ..._services.progress.service_progress import Progress
 from ..._services.spec.model import read_service
 from ..._services.spec.scheduling import Candidates
 from ..._services.spec.suspended_ports import mesh_ports

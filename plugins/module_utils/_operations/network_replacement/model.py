@@ -16,7 +16,7 @@ from ..._base.core.plan import Call, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document
 from ..._networks.definitions.model import Networks, changes_of
-from ..._services.rollout.service_progress import Progress
+from ..._services.progress.service_progress import Progress
 from ..._services.spec.model import is_job
 from .service import stops_first
 

@@ -23,7 +23,7 @@ from ..._networks.definitions.capacity import has_address
 from ..._networks.definitions.model import Networks, RequestedNetworks
 from ..._networks.definitions.read_containers import show_attachments
 from ..._networks.definitions.traits import networks_of
-from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
+from ..._services.progress.convergence import progress, tasks_on_paused_nodes
 from ..._services.spec.schedule import between_runs, schedule_of
 from .capacity import lacks_addresses
 from .model import NetworkService, Replacement, UsedNetworks, with_services

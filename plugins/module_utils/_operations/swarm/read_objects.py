@@ -20,8 +20,8 @@ from ..._networks.definitions.model import NETWORK, read_network
 from ..._networks.definitions.read_containers import show_attachments
 from ..._networks.definitions.read_overlays import attachments, network_names
 from ..._services.local_data.database_mounts import Files
-from ..._services.rollout.read_documents import ServiceDocuments
-from ..._services.rollout.read_history import Records
+from ..._services.progress.read_documents import ServiceDocuments
+from ..._services.releases.read_history import Records
 from ..._services.secrets.model import CONFIG, SECRET, Family, generations, newest_objects, read_content, show_content
 from ..._services.spec.completion import can_complete, completed_tasks, is_periodic
 from ..._services.spec.model import SERVICE, has_completed, is_job, named_networks, read_service

@@ -22,8 +22,8 @@ from ..._networks.attachments.apply import named_error
 from ..._networks.attachments.plan import Attachments
 from ..._networks.attachments.read import NetworkReader
 from ..http_checks.silent_ports import ANSWER_SECONDS, silent_lines
+from ..progress.failures import FAILURE_TIMEOUT
 from ..registries.registry import credentials
-from ..rollout.failures import FAILURE_TIMEOUT
 from ..spec.mounts import without_defaults
 from .apply_answers import is_unverified, note_release, owed_ports
 from .apply_change import Changes

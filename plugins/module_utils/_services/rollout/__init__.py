@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The rollout of services: the plan, the wait for their tasks and checks, and the rollback."""
+"""One run of the module `services`, which connects the plan, the record and the wait."""

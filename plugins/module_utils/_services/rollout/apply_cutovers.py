@@ -22,15 +22,15 @@ from ..endpoints.plan import as_cutover, failure_action, with_cutovers
 from ..endpoints.port_order import PortRelease
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.model import check_labels, collect_checks
+from ..planner.fingerprints import patch_to, private_fields
+from ..planner.model import Services
+from ..progress.read import ServiceList
+from ..progress.service_progress import Progress
+from ..releases.on_failure import RUNS
+from ..releases.unverified import was_rolled_back
 from ..spec.model import is_job
 from ..spec.writes import write_service
-from .apply_ports import has_only_dead_ports
-from .fingerprints import patch_to, private_fields
-from .model import Services
-from .on_failure import RUNS
-from .read import ServiceList
-from .service_progress import Progress
-from .unverified import was_rolled_back
+from ..waiting.apply_ports import has_only_dead_ports
 
 
 class Cutovers:

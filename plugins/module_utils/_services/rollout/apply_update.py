@@ -15,6 +15,7 @@ from ..._cluster.membership.apply_manager import apply_call
 from ..endpoints.apply import ServiceUpdates
 from ..endpoints.plan import Cutover
 from ..endpoints.port_change import PortChange
+from ..progress.read import ServiceList
 from ..registries.logins import Logins, NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.image_names import image_of, registry_of
@@ -22,7 +23,6 @@ from ..spec.model import is_job, read_service
 from ..spec.spec import has_placement, with_placement
 from ..spec.tasks import is_running, moved_tasks, of_template
 from ..spec.writes import ServiceWrite, write_service
-from .read import ServiceList
 
 
 def with_safe_previous(engine: Engine, step: Step, listed: ServiceList, logins: Logins, is_broken: bool) -> Step:

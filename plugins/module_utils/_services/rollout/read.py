@@ -2,239 +2,55 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the services with their tasks, networks, secrets and configs from a manager, with one call for each kind of object."""
+"""What a run reads before each plan: the services, their records and their data."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+import secrets
 from dataclasses import replace
-from functools import cached_property
 
-from ..._base.core.item import Item
-from ..._base.core.table import Document, dig, read
-from ..._base.engine.client import Engine
-from ..._base.engine.tasks import list_tasks
-from ..._cluster.nodes.model import Nodes, node_name, paused, ready
-from ..._cluster.nodes.read import list_nodes, show_node
-from ..._networks.definitions.capacity import NetworkSpace
-from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
-from ..._networks.definitions.parallel import temporary_networks
-from ..._networks.definitions.read_overlays import attachments, read_endpoints
-from ..._networks.definitions.traits import traits_of
-from ..endpoints.conflicts import blocking_tasks
-from ..endpoints.port_change import has_old_ports, skipped_tasks
-from ..secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
-from ..secrets.use import lost_objects, users
-from ..spec.model import PREDEFINED, SERVICE, named_networks, read_service
-from ..spec.references import config_names, secret_names, with_names
-from ..spec.schedule import has_running_run
-from ..spec.scheduling import Candidates
-from ..spec.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
-from .convergence import progress
-from .model import RequestedServices, Services, lists_needed, updating
-from .read_documents import ServiceDocuments
-from .service_progress import Progress
-from .stuck import is_overdue, is_stuck
-
-SLOW_STATES = ("pending", "preparing", "starting")
-"""A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
-PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
-GOSSIP_READS = 50
-"""For each service, the Engine shows the ports of one task, which it chooses at random and lists first (moby libnetwork: Services)."""
+from ..._networks.definitions.capacity import with_planned_subnets
+from ..planner.model import Services
+from ..planner.plan import find_removed
+from ..progress.read import ServiceList
+from ..releases.read_history import Records
+from ..secrets.digest import SALT_BYTES
+from ..spec.model import forced_updates
+from .work import Rollout
 
 
-class ServiceList(ServiceDocuments):
-    """The services as the planner and the waits need them, with their nodes, secrets and configs if needed."""
-
-    def __init__(self, engine: Engine, has_swarm: bool = True) -> None:
-        super().__init__(engine, has_swarm)
-        self.by_id = {str(document["ID"]): document for document in self.documents}
-        self.by_name = {str(document["Spec"]["Name"]): document for document in self.documents}
-        self.mesh = next((str(network["Id"]) for network in self._usable if network.get("Ingress")), None)
-        self._parallel = temporary_networks(Networks(tuple(map(read_network, self._usable))))
-        # The Engine refuses services that name the ingress network.
-        self._attachable = PREDEFINED | {str(network["Name"]) for network in self._usable if not network.get("Ingress")}
-
-    def services(self, requested: RequestedServices | None = None) -> Services:
-        """Return the input of the planner. Reads other lists only if the requested services depend on them."""
-        raw = [self._item(document, {}) for document in self.documents]
-        entries = requested.items if requested else ()
-        relevant = [*raw, *entries]
-        newest = requested.newest if requested else {}
-        always = bool(requested and requested.needs_contents)
-        secrets = self._contents(SECRET, newest) if always or any(secret_names(item.values) for item in relevant) else []
-        configs = self._contents(CONFIG, newest) if always or any(config_names(item.values) for item in relevant) else []
-        names = {**names_by_id(secrets), **names_by_id(configs)}
-        broken = set()
-        if requested:
-            for noun in (SECRET.noun, CONFIG.noun):
-                for identity, name in lost_objects(self.documents, noun, names).items():
-                    names[identity] = f"{name} (removed)"
-                    broken.update(users(self.documents, noun, identity))
-        items = tuple(self._item(document, names) for document in self.documents) if names else tuple(raw)
-        desired = {str(document["ID"]): int((document.get("ServiceStatus") or {}).get("DesiredTasks") or 0) for document in self.documents}
-        pinned = {item.name for item in entries if item.values.get("pinned")}
-        needed = lists_needed(requested, items) if requested else frozenset()
-        pinned_ids = [item.id for item in items if item.name in pinned or item.values["pinned"]]
-        encrypted = frozenset(str(network["Name"]) for network in self._usable if ENCRYPTED_OPTION in (network.get("Options") or {}))
-        return Services(
-            items,
-            self._attachable,
-            desired,
-            nodes=self._nodes if "nodes" in needed else (),
-            spaces=self._spaces() if "spaces" in needed else {},
-            secrets=newest_objects(secrets),
-            configs=newest_objects(configs),
-            contents={SECRET.noun: secrets, CONFIG.noun: configs},
-            broken=frozenset(broken),
-            parallel=self._parallel,
-            encrypted=encrypted,
-            ingress=self.network_names.get(self.mesh or "", "ingress"),
-            tasks=self.tasks(pinned_ids) if requested else {},
-            traits={str(network["Name"]): traits_of(network) for network in (*self._configs, *self._usable)},
-        )
-
-    def stale(self, names: Collection[str], announced: dict[str, Sequence[str] | None]) -> dict[str, int]:
-        """Return how many tasks of these services have old published ports, by service ID. 0 if a change of the ports was interrupted.
-
-        `announced` collects the ports that tasks have in the gossip, by task ID.
-        """
-        named = {identity: service for identity, service in self.by_id.items() if service["Spec"]["Name"] in names}
-        skipped = {identity: skipped_tasks(named[identity], tasks) for identity, tasks in self.tasks(named).items()}
-        with_ports = [identity for identity, service in named.items() if mesh_ports(service.get("Endpoint"))]
-        unknown = {task["ID"] for identity in with_ports for task in skipped[identity]} - set(announced)
-        announced.update({**dict.fromkeys(unknown), **self._announced(unknown)})
-        counts = {}
-        for identity, service in named.items():
-            count = sum(has_old_ports(service, task, announced.get(task["ID"])) for task in skipped[identity])
-            count = count or len(blocking_tasks(service, self._read[identity]))
-            if count or holds_tasks(service["Spec"]):
-                counts[identity] = count
-        return counts
-
-    def stuck(self, services: Sequence[Item], clock: float | None) -> frozenset[str]:
-        """Return the names of those services whose update makes no progress."""
-        in_progress = [service for service in services if updating(service) and not has_running_run(service.document)]
-        tasks = self.tasks([service.id for service in in_progress])
-        return frozenset(service.name for service in in_progress if is_stuck(self.by_id[service.id], tasks[service.id], clock))
-
-    def overdue(self, names: Collection[str], clock: float | None, wait_timeout: float) -> list[str]:
-        """Return those of the named services whose tasks have waited too long for their health check."""
-        named = {service["Spec"]["Name"]: service for service in self.documents if service["Spec"]["Name"] in names}
-        tasks = self.tasks([service["ID"] for service in named.values()])
-        return [name for name, service in named.items() if is_overdue(service, tasks[service["ID"]], clock, wait_timeout)]
-
-    def _announced(self, tasks: set[str]) -> dict[str, Sequence[str]]:
-        found: dict[str, Sequence[str]] = {}
-        for _read in range(GOSSIP_READS if tasks and self.mesh else 0):
-            services = (read_endpoints(self._engine, self.mesh or "").get("Services") or {}).values()
-            listed = []
-            for service in services:
-                if service.get("Ports"):
-                    task_ids = [task["Name"].rpartition(".")[2] for task in service["Tasks"]]
-                    listed.append((service["Ports"], task_ids))
-            found.update({members[0]: ports for ports, members in listed})
-            if all(member in found for _ports, members in listed for member in tasks.intersection(members)):
-                break
-        return found
-
-    def addresses(self) -> dict[str, str]:
-        """Return the address of each ready node, by its name."""
-        return {node_name(node): show_node(node)["address"] for node in self._nodes if ready(node)}
-
-    def nodes_of(self, name: str) -> list[str]:
-        """Return the names of the nodes on which a task of a service runs."""
-        (tasks,) = self.tasks([str(self.by_name[name]["ID"])]).values()
-        ids = {task.get("NodeID") for task in tasks if task["DesiredState"] == task["Status"]["State"] == "running"}
-        return [node_name(node) for node in self._nodes if node.id in ids]
-
-    @cached_property
-    def _nodes(self) -> Nodes:
-        return list_nodes(self._engine)
-
-    @cached_property
-    def candidates(self) -> Candidates:
-        """The nodes, with what a placement can ask of them."""
-        return Candidates(self._nodes)
-
-    def _spaces(self) -> dict[str, NetworkSpace]:
-        """Return the networks by name, with the number of addresses that containers outside of services use."""
-        held = attachments(self._engine)
-        others = Counter(str(attachment["Network"]["ID"]) for task in held for attachment in task.get("NetworksAttachments") or ())
-        items = [read_network(network) for network in self._usable]
-        members = len(self._nodes)
-        spaces = {}
-        for item in items:
-            spaces[item.name] = NetworkSpace(item.values["subnets"], others[item.id], members if item.document.get("Ingress") else 0)
-        return spaces
-
-    def _contents(self, family: Family, newest: Mapping[str, Mapping[str, str]]) -> list[Item]:
-        """Return the current objects and, in check mode, those that an earlier task would have created."""
-        current = [read_content(family, document) for document in self._engine.get(family.path) or ()]
-        names = {content.name for content in current}
-        planned = newest.get(family.plural, {})
-        return current + [planned_object(family, name, object_name) for name, object_name in planned.items() if object_name not in names]
-
-    def _item(self, document: Document, names: Mapping[str, str]) -> Item:
-        """Return a service with the names of its secrets and configs.
-
-        Ports that are off during a change of the ingress network are included.
-        """
-        shown = named_networks(document, self.network_names)
-        shown = {**shown, "Spec": restore_ports(shown["Spec"])} if holds_tasks(shown["Spec"]) else shown
-        restored = {**shown, "Spec": restore_ports(shown["Spec"])} if has_suspended_ports(shown["Spec"]) else shown
-        return replace(read_service(with_names(restored, names)), document=shown)
-
-    def progress(
-        self, names: Collection[str], clock: float | None = None, only_possible: bool = False, again: bool = False
-    ) -> list[Progress]:
-        """Return the progress of the named services, with one call for all tasks. `clock` is the time of the Engine in seconds since 1970.
-
-        With `only_possible`, tasks that no active node can run now are not requested. With `again`, the tasks are read again.
-        """
-        names = set(names)
-        requested = [document for document in self.documents if document["Spec"]["Name"] in names]
-        if not requested:
-            return []
-        if again:
-            self._read.clear()
-        by_service = self.tasks([str(document["ID"]) for document in requested])
-        node_names = {node.id: node_name(node) for node in self._nodes}
-        paused_nodes = frozenset(node.id for node in self._nodes if paused(node))
-        found = []
-        for document in requested:
-            nodes = self.eligible_nodes(document)
-            service = progress(document, by_service[document["ID"]], node_names, self.mesh, clock, nodes, paused_nodes)
-            found.append(self._possible(service, document) if only_possible else service)
-        return found
-
-    def still_starting(self, names: Collection[str], monitored: bool) -> bool:
-        """Return whether a task of these services was starting or `monitored` at the last `progress`, and none has changed since."""
-        ids = {str(document["ID"]) for document in self.documents if document["Spec"]["Name"] in names}
-        before = {task["ID"]: task for identity in ids for task in self._read.get(identity, ())}
-        starting = any(task["DesiredState"] == "running" and task["Status"]["State"] in SLOW_STATES for task in before.values())
-        return (starting or monitored) and before == {task["ID"]: task for task in list_tasks(self._engine, "service", sorted(ids))}
-
-    def _possible(self, found: Progress, document: Document) -> Progress:
-        """Return the progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""
-        values = read_service(document).values
-        nodes = len(self.candidates.active(values))
-        in_host_mode = any(port.mode == "host" and port.published for port in values["publish"] or ())
-        limit = 1 if in_host_mode else int(values["placement.replicas_max_per_node"] or 0)
-        room = nodes * limit if limit or not nodes else found.requested
-        return replace(found, requested=max(found.running, min(found.requested, room)))
-
-    def with_dead_nodes(self, found: Progress) -> Progress:
-        """Return the progress, `ended` if the placement of a service allows only nodes that are down."""
-        values = {} if found.done or found.overruled else read(PLACEMENT, self.by_name[found.name])
-        nodes = self.candidates.suitable(values) if values.get("placement.constraints") else ()
-        if not nodes or any(dig(node.document, ("Status", "State")) != "down" for node in nodes):
-            return found
-        names = ", ".join(map(node_name, nodes))
-        cause = f"it is pinned to {names}, which is down" if len(nodes) == 1 else f"it can run only on {names}, which are down"
-        return replace(found, ended=True, on_dead_nodes=True, failure=cause)
-
-    def eligible_nodes(self, document: Document) -> int:
-        """Return how many nodes can run a task of the service."""
-        return len(self.candidates.active(read(PLACEMENT, document)))
+def read_swarm(run: Rollout) -> Services:
+    """Read the swarm, and complete the request with what only the swarm knows."""
+    if not run.on_manager():
+        return Services()
+    run.read_at = run.now()
+    run.listed = ServiceList(run.engine)
+    run.records = Records(run.engine, run.listed, run.clock)
+    run.requested, services = run.history.read(run.listed, run.records, run.requested)
+    run.broken = services.broken
+    services = replace(services, spaces=with_planned_subnets(services.spaces, run.context.subnets))
+    former = {item.name: item for item in services.items if item.name in run.requested.recreate}
+    present = [item for item in run.requested.items if item.state == "present"]
+    logins = run.requested.logins.with_labels(present, {item.name: item for item in services.items}, secrets.token_bytes(SALT_BYTES))
+    run.requested = replace(run.requested, former={**run.requested.former, **former}, logins=logins)
+    # an entry that only scales a service, or waits for it, replaces no task
+    defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(run.state.updated, run.state.created)
+    if run.to_force is not None:
+        run.overdue = run.listed.overdue(defined, run.clock, run.requested.wait_timeout or 0) if run.waits else []
+        forced, run.to_force = {*run.to_force, *run.overdue}, None
+        run.state.forced.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in forced})
+    removed, _unlisted = find_removed(run.requested, services)
+    settles = bool(run.state.updated or run.state.created or run.state.removed)
+    services = replace(services, data=run.data.read(run.listed.documents, run.listed.tasks, [*present, *removed], settles))
+    run.requested = run.images.with_releases(run.requested, services)
+    run.verification.read(run.records)
+    run.must_stay = run.verification.needs_memory()
+    stuck = run.listed.stuck(run.of_entries(services), run.clock)
+    services = replace(services, stuck=stuck, unverified=run.verification.recorded)
+    if not (run.watch and run.watch.applied):
+        services = replace(services, stale=run.listed.stale(defined, run.announced))
+    run.requested = run.history.with_reruns(run.requested, services)
+    # a run without steps plans again during its wait
+    if run.others.has_looked:
+        run.look_for_others(services)
+    return services

@@ -15,11 +15,11 @@ from ..._base.core.context import ServicesContext
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document
+from ..planner.model import RequestedServices, Services
 from ..registries.builds import Build, Decision, decide, find_groups, judge_newest, tag_of, with_image
 from ..registries.read_pulls import PullTests
 from ..spec.image_names import image_of
 from ..spec.tasks import same_template
-from .model import RequestedServices, Services
 
 WRITES = ("create", "update")
 

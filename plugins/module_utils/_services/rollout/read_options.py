@@ -14,14 +14,14 @@ from ..._base.core.errors import InvalidOption, at
 from ..._base.core.item import Item, parse_items
 from ..._base.core.table import argument_spec
 from ..._base.engine import client
+from ..planner.exclusive import Reach
+from ..planner.model import RequestedServices
 from ..registries.logins import Logins
 from ..registries.registry import credentials, registry_options
+from ..releases.on_failure import POLICIES, with_on_failure
 from ..spec.check import check_service
 from ..spec.image_names import host
 from ..spec.model import SERVICE
-from .exclusive import Reach
-from .model import RequestedServices
-from .on_failure import POLICIES, with_on_failure
 
 
 def failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]) -> dict[str, int | None]:

@@ -21,10 +21,9 @@ from ..._base.engine.client import Engine
 from ..._base.engine.plain import Question
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._cluster.nodes.read import list_nodes
-from ..rollout.apply_canceled import SentUpdates
-from ..rollout.old_objects import ContentRemoval
-from ..rollout.read import ServiceList
-from ..rollout.service_progress import Progress, unfinished
+from ..planner.old_objects import ContentRemoval
+from ..progress.read import ServiceList
+from ..progress.service_progress import Progress, unfinished
 from ..secrets.digest import SALT_BYTES
 from ..secrets.model import (
     DIGEST_LABEL,
@@ -45,6 +44,7 @@ from ..spec.model import is_job
 from ..spec.schedule import has_running_run
 from ..spec.writes import write_service
 from ..volumes.read_pins import with_database_pins
+from ..waiting.apply_canceled import SentUpdates
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
 

@@ -13,7 +13,7 @@ from typing import Any
 from ..._base.core.item import Item, grouped
 from ..._base.core.plan import Problem, Step, Wait
 from ..._base.core.table import dig
-from ..rollout.old_objects import removal
+from ..planner.old_objects import removal
 from ..secrets.model import (
     logical_name,
 )

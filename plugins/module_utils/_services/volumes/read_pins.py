@@ -20,7 +20,7 @@ from ..local_data.lost_data import other_nodes
 from ..local_data.pinning import Pins
 from ..local_data.read_data import DataReader
 from ..local_data.risks import report
-from ..rollout.read import ServiceList
+from ..progress.read import ServiceList
 from ..spec.auto_pin import pin_of, with_auto_pin
 from ..spec.local_data import is_pinned, state_of
 from ..spec.model import SERVICE, forced_updates, read_service

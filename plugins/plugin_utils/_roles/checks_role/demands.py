@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ....module_utils._services.http_checks.answers import FAILED, PASSED
 from ....module_utils._services.http_checks.check_results import CheckResults, with_owners
-from ....module_utils._services.rollout.release import Release
+from ....module_utils._services.releases.release import Release
 from ..._model.run import Run
 from .answers import defined_services, defined_stacks, switch_options, url_checks
 

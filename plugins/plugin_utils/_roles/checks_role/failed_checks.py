@@ -9,8 +9,8 @@ from dataclasses import asdict
 
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._services.http_checks.check_results import CheckResults
-from ....module_utils._services.rollout.on_failure import ROLLBACK_ALL
-from ....module_utils._services.rollout.release import Release
+from ....module_utils._services.releases.on_failure import ROLLBACK_ALL
+from ....module_utils._services.releases.release import Release
 from ..._model.run import Run
 from ..._results.common import SITE_PHASE, SITE_PLAN
 from ..._results.objects import SERVICES_RESULT, STACKS_RESULT

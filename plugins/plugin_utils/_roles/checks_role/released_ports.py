@@ -12,7 +12,7 @@ from ....module_utils._base.core.wording import list_names
 from ....module_utils._services.http_checks.answers import FAILED, UNSENT
 from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults
 from ....module_utils._services.http_checks.silent_ports import ANSWER_SECONDS, SilentPort, silent_lines
-from ....module_utils._services.rollout.failures import seconds_to_fail
+from ....module_utils._services.progress.failures import seconds_to_fail
 from ..._model.run import Run
 from .answers import defined_services, requires_answer, settings, worse_answers
 

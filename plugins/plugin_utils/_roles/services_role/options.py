@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._services.http_checks.answers import read_answers, show_answers
-from ....module_utils._services.rollout.unverified import summarize
+from ....module_utils._services.releases.unverified import summarize
 from ....module_utils._services.spec.local_data import Storage, is_local_volume
 from ..._compose.plan import planned_networks
 from ..._model.partial_entries import partial_entries

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Difference
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.wording import as_yaml, describe_change, value_text
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.descriptions import describe_changes
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.descriptions import describe_changes
 
 CASES = Path(__file__).parents[2] / "plans" / "cases"
 PYTHON = re.compile(r"[{\[(]'|\[\{|\b(from|to|is|not) (\[|\{|\(\)|True\b|False\b|None\b)|: (True|False|None)\b")

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.action import _answers
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import send_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting import send_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import answers as rules
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of

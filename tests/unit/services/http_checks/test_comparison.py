@@ -31,7 +31,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     check_targets,
     port_targets,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.release import Release
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import (
     warnings_after,

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_tcp import ask_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import send_traffic
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import LABEL
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from fakes.engine import FakeEngine
 
 
@@ -102,7 +102,7 @@ def test_a_service_outside_of_the_comparison_gets_no_request(run_module, engine,
 
 
 def test_a_slow_start_names_its_time_and_option_and_shows_the_log(deploy, engine, server, run_module, monkeypatch):
-    monkeypatch.setattr(apply, "monotonic", run_module.clock)
+    monkeypatch.setattr(rollout, "monotonic", run_module.clock)
     monkeypatch.setattr(engine, "raw", lambda _call, _timeout: (7).to_bytes(8, "big") + image(engine).encode())
     server.status = lambda: 503 if image(engine) == "shop:2" else 200
     result = deploy("shop:2", wait_timeout=300, logs=True)

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
     list_services,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.targets import Swarm, TargetNode
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.send_checks import run_remote_check
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting.send_checks import run_remote_check
 
 NODES = {name: TargetNode(name, name, name) for name in ("m", "w", "idle")}
 VIP = "10.0.1.2"

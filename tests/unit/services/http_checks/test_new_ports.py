@@ -12,8 +12,8 @@ from ansible_collections.meshwork.swarm.plugins.action import _answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_tcp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.history import History
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.history import History
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import release_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
 from fakes.container_host import WEB, Host
@@ -47,7 +47,7 @@ class Swarm:
         monkeypatch.setattr(_answers, "warn_once", self.warnings.extend)
         monkeypatch.setattr(_answers, "refusal", lambda _action, problems: {"failed": True, "msg": problems[0]})
         monkeypatch.setattr(_answers, "execute_module", self._execute)
-        monkeypatch.setattr(apply, "monotonic", run_module.clock)
+        monkeypatch.setattr(rollout, "monotonic", run_module.clock)
         for module in (send, send_tcp):
             monkeypatch.setattr(module, "ask_ports", lambda targets, _seconds=0: [self._connect(*target) for target in targets])
         monkeypatch.setattr(read_causes, "read_program_ports", lambda _engine, _container: self._listening())

@@ -21,8 +21,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.pla
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import NETWORK, Networks, RequestedNetworks
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.traits import Traits
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.plan import plan_networks
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.model import RequestedServices, Services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render

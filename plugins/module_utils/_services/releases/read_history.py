@@ -14,12 +14,12 @@ from typing import Any
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._base.engine.releases import ReleaseConfigs, subject_of
+from ..planner.fingerprints import keyed_digest
+from ..progress.read_documents import ServiceDocuments
 from ..spec.model import named_networks
 from ..spec.suspended_ports import restore_ports
-from .fingerprints import keyed_digest
 from .history import History, parse_record
 from .old_records import old_unverified, record_of_labels
-from .read_documents import ServiceDocuments
 
 
 class Records:

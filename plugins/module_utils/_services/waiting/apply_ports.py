@@ -17,10 +17,10 @@ from ..http_checks.answers import FAILED, PASSED
 from ..http_checks.health import health_check
 from ..http_checks.read import read_swarm
 from ..http_checks.targets import port_targets
+from ..progress.port_answers import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
+from ..progress.service_progress import Progress
 from ..spec.ports import ranges
 from .apply_checks import with_deadline
-from .port_answers import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
-from .service_progress import Progress
 
 MOST_NODES = 20
 MOST_PORTS = 10

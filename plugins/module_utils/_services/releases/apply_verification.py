@@ -19,16 +19,16 @@ from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.answers import FAILED, Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
 from ..local_data.data_steps import correction_of_rollback
+from ..planner.fingerprints import Earlier, patch_to, private_fields
+from ..progress.port_answers import new_ports
+from ..progress.read import ServiceList
+from ..progress.service_progress import Progress
 from ..registries.logins import NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.model import is_job
 from ..spec.tasks import is_global
-from .fingerprints import Earlier, patch_to, private_fields
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
-from .port_answers import new_ports
-from .read import ServiceList
 from .read_history import Records
-from .service_progress import Progress
 from .unverified import (
     CHECK,
     Unverified,

@@ -12,8 +12,8 @@ from typing import Any
 
 from ..._base.core.plan import Step
 from ..._base.core.table import Document
-from .fingerprints import changed_options
-from .service_progress import Progress
+from ..planner.fingerprints import changed_options
+from ..progress.service_progress import Progress
 from .unverified import was_rolled_back
 
 SCALED = "scaled it"

@@ -17,7 +17,7 @@ from itertools import chain
 from typing import Any
 
 from ..._base.core.table import Document
-from .fingerprints import Earlier, changed_options, patch_to, patched, places, release_options
+from ..planner.fingerprints import Earlier, changed_options, patch_to, patched, places, release_options
 from .unverified import Unverified, is_older, is_unfinished
 
 

@@ -13,8 +13,8 @@ from typing import Any
 
 from ..._base.core.table import dig
 from ..http_checks.health import Health
+from ..planner.descriptions import tasks_text
 from ..spec.tasks import stays_ended
-from .descriptions import tasks_text
 from .service_progress import STOPPED_UPDATES, Progress
 
 FAILURE_TIMEOUT = 40

@@ -15,9 +15,9 @@ from ..._base.core.formats import read_json
 from ..._base.core.item import OUR_LABELS
 from ..._base.core.stack import IMAGE_LABEL
 from ..._base.core.table import Document, Json, dig, read, write
+from ..planner.fingerprints import Earlier, changed_options, differing, patch_to, places, release_options
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
-from .fingerprints import Earlier, changed_options, differing, patch_to, places, release_options
 from .history import DeployedService, History, Record, State
 from .unverified import Unverified, was_rolled_back
 

@@ -17,6 +17,10 @@ from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, differences, read
 from ..local_data.database_mounts import Files
+from ..planner.descriptions import SUPERSEDED
+from ..planner.fingerprints import changed_options, differing, places, private_fields, release_options
+from ..planner.model import Services, updating
+from ..planner.problems import ports_of_several_services
 from ..registries.builds import with_earlier_build
 from ..secrets.model import CONFIG, SECRET, Named, logical_name, names_by_id
 from ..secrets.use import references
@@ -25,11 +29,7 @@ from ..spec.completion import is_periodic
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from ..spec.schedule import schedule_of
-from .descriptions import SUPERSEDED
-from .fingerprints import changed_options, differing, places, private_fields, release_options
 from .history import History
-from .model import Services, updating
-from .problems import ports_of_several_services
 
 DEPLOY_AGAIN = "deploy the earlier release with the playbook stack or service, and set its variables of keep_env"
 

@@ -10,11 +10,11 @@ from dataclasses import dataclass, field, fields
 from typing import TypedDict
 
 from ..._base.core.plan import Step
+from ..planner.old_objects import ContentRemoval
 from ..registries.logins import NewCredentials
 from ..spec.local_data import written_data
 from ..spec.model import is_job
 from ..spec.schedule import schedule_of
-from .old_objects import ContentRemoval
 
 
 class ReleaseBaseline(TypedDict):

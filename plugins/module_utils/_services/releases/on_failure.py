@@ -16,13 +16,13 @@ from ..._base.core.plan import Step, Wait
 from ..._base.core.table import Document, dig
 from ..endpoints.port_change import PortChange, as_port_change
 from ..local_data.data_steps import correction_of_rollback
+from ..progress.service_progress import Progress
 from ..registries.builds import with_earlier_build
 from ..spec.auto_pin import has_auto_pin, with_pin_of
 from ..spec.image_names import image_of
 from ..spec.model import JOBS, forced_updates, with_forced
 from ..spec.spec import has_placement, with_placement
 from ..spec.writes import write_service
-from .service_progress import Progress
 from .unverified import was_rolled_back
 
 ROLLED_BACK = "rolled-back:"

@@ -10,7 +10,7 @@ from dataclasses import asdict, dataclass, field
 
 from ..._base.core.progress import Watch
 from ..._base.core.table import Json
-from .release import Release
+from ..releases.release import Release
 
 
 @dataclass(frozen=True)

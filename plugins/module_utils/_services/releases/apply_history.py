@@ -15,15 +15,15 @@ from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.stack import IMAGE_LABEL, stack_of
 from ..._base.core.table import Document, parse
 from ..._base.engine.releases import subject_of
+from ..planner.fingerprints import changed_options, differing, places, release_options
+from ..planner.model import RequestedServices, Services
+from ..planner.plan import plan_services
+from ..progress.read import ServiceList
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE
 from .earlier_release import Rollback, with_old_contents
-from .fingerprints import changed_options, differing, places, release_options
 from .history import Deploy, History, Record, parse_record
-from .model import RequestedServices, Services
 from .old_records import LABEL
-from .plan import plan_services
-from .read import ServiceList
 from .read_history import Records
 from .unverified import CHECK, Unverified, was_rolled_back
 

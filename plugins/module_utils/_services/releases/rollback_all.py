@@ -15,11 +15,11 @@ from collections.abc import Callable, Iterator, Mapping
 from ..._base.core.plan import Plan, Problem
 from ..._base.core.table import Document
 from ..._base.core.wording import list_names
+from ..planner.fingerprints import changed_options
+from ..planner.model import Services
 from ..spec.local_data import written_data
 from ..spec.model import is_job
 from ..spec.writes import ServiceWrite
-from .fingerprints import changed_options
-from .model import Services
 from .on_failure import ROLLBACK_ALL
 
 Comparable = Callable[[Document], Document]

@@ -25,7 +25,7 @@ from ..http_checks.send import Sender, await_answers, await_ports
 from ..http_checks.send_names import SenderWithNames, name_targets
 from ..http_checks.silent_ports import SilentPort, read_silent_ports
 from ..http_checks.targets import Swarm, Target, TargetNode, check_targets, failing_task, port_targets
-from .read_silent_ports import find_silent_ports
+from ..progress.read_silent_ports import find_silent_ports
 
 MOST_LOGS = 5
 REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."

@@ -16,8 +16,8 @@ from ..._base.engine.logs import read_log
 from ..http_checks.answers import Answer, Baseline, describe, has_passed, read_answers, show_answers, still_failing
 from ..http_checks.model import Check, check_labels, collect_checks, secrets_of
 from ..http_checks.targets import Swarm, check_targets, failing_task
-from .service_progress import Progress
-from .unverified import Unverified, before_releases
+from ..progress.service_progress import Progress
+from ..releases.unverified import Unverified, before_releases
 
 
 class CheckTests:

@@ -17,9 +17,9 @@ from ..._base.core.plan import Step, Wait
 from ..._base.core.table import Document, dig, read
 from ..._cluster.membership.model import instant
 from ..http_checks.answers import FAILED, PASSED, STOPPED, Answer, Baseline, port_subject
+from ..planner.fingerprints import Earlier, changed_options
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE
-from .fingerprints import Earlier, changed_options
 
 CHECK = "check"
 """The action of the step with which a run takes over the unverified release of an earlier run."""

@@ -13,9 +13,9 @@ from ..._base.core.errors import OutOfSequence
 from ..._base.core.table import Document
 from ..._cluster.membership.apply_manager import ManagerWork
 from ..endpoints.stopped import WAS_STOPPED
+from ..planner.fingerprints import changed_options
+from ..progress.service_progress import STOPPED_UPDATES, Progress
 from ..spec.writes import write_service
-from .fingerprints import changed_options
-from .service_progress import STOPPED_UPDATES, Progress
 
 REPEATS = 3
 """How often a run sends an update again that Docker has rolled back."""

@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Adds to the result of the planner what depends on this run, such as its rollbacks and its checks."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ..._base.core.plan import Plan, Step, Wait
+from ..._base.core.table import dig
+from ..endpoints.taken_ports import with_taken_ports
+from ..planner.model import Services
+from ..planner.old_objects import ContentRemoval
+from ..planner.plan import plan_services
+from ..progress.stuck import with_overdue
+from ..registries.logins import NewCredentials
+from ..releases.on_failure import ROLLBACKS, found_paused, requested_rollbacks
+from ..releases.rollback_all import mixed_releases
+from .work import Rollout
+
+
+def plan_run(run: Rollout, found: Services) -> Plan[Services]:
+    """Return the plan of the services, followed by the rollbacks and the checks of this run."""
+    plan = run.with_assumption(plan_services(run.requested, found, run.assumed))
+    if not run.assumed:
+        mixed = mixed_releases(plan, run.on_failure, run.requested.stacks, run.records.comparable)
+        plan = run.cutovers.planned(replace(plan, problems=(*plan.problems, *mixed)), run.listed)
+    plan = run.history.explained(plan, found, has_begun=bool(run.state.updated))
+    # the plan of the whole stack has the faults, which a later wave can mend
+    faults = (*(plan.faults if run.context.continued is None else ()), *run.failing_checks.values())
+    plan = replace(plan, warnings=() if run.context.warned else plan.warnings, faults=faults)
+    plan = with_taken_ports(plan, run.requested.items, run.listeners)
+    steps = [run.verification.with_way_back(with_overdue(step, run.overdue, run.requested.wait_timeout)) for step in plan.steps]
+    steps += _planned_rollbacks(run, found, {step.name for step in steps})
+    released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
+    checks = run.verification.steps([*released, *run.state.rolled_back])
+    return replace(plan, steps=run.others.without_changed([*steps, *checks]))
+
+
+def _planned_rollbacks(run: Rollout, found: Services, changing: set[str]) -> list[Step]:
+    """Return the rollbacks that the controller has requested, and those of the updates that Docker paused before this run."""
+    paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
+    paused -= changing | run.state.changed
+    names = [name for name in run.awaited if name in paused and run.on_failure[name] in ROLLBACKS]
+    requested = [name for name in run.context.roll_back if name not in run.state.rolled_back]
+    ways_back = run.verification.ways_back([*names, *requested])
+    rollbacks = found_paused(found.items, run.progress(names), ways_back)
+    rollbacks += requested_rollbacks(found.items, run.progress(requested), requested, ways_back)
+    return run.cutovers.rollbacks(rollbacks, run.listed)
+
+
+def examine(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
+    """Return the plan that the run applies, with what only its steps make worth asking."""
+    if not run.assumed:
+        plan = run.images.tested(run.requested, plan)
+        run.cutovers.note_old_tasks(plan.steps, run.listed)
+    if run.checking and not plan.problems:
+        for step in plan.steps:
+            run.state.release.note(step)
+    run.unrecorded = plan.steps
+    return plan
