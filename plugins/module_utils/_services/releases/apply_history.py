@@ -20,12 +20,13 @@ from ..planner.model import RequestedServices, Services
 from ..planner.plan import plan_services
 from ..progress.read import ServiceList
 from ..spec.image_names import image_of
-from ..spec.model import SERVICE
+from ..spec.model import SERVICE, is_job
 from .earlier_release import Rollback, with_old_contents
 from .history import Deploy, History, Record, parse_record
+from .last_working import last_working
 from .old_records import LABEL
 from .read_history import Records
-from .unverified import CHECK, Unverified, was_rolled_back
+from .unverified import CHECK, Unverified, is_unfinished, was_rolled_back
 
 
 class Recording:
@@ -50,14 +51,24 @@ class Recording:
         if (requested.defined_by or requested.unasked) and found.items:
             found = replace(found, taken_over=records.configs.taken_over)
         if not self._returning:
-            return requested, found
+            return requested, replace(found, worked=self._worked(requested))
         self._rollback = Rollback(found)
         for subject, services in records.groups.items():
             names = [name for name in self._returning if name in services]
             if names:
                 self._rollback.add(subject, records.history(subject), names)
         requested = replace(requested, items=tuple(map(self._rollback.entry, requested.items)))
-        return requested, with_old_contents(listed.services(requested))
+        return requested, replace(with_old_contents(listed.services(requested)), worked=self._worked(requested))
+
+    def _worked(self, requested: RequestedServices) -> dict[str, Document | None]:
+        """Return the last release that worked, of each requested service whose current one has not."""
+        services = self._records.services
+        named = [item.name for item in requested.items if item.name in services and not is_job(services[item.name])]
+        names = [name for name in named if is_unfinished(services[name]) or name in self._records.of_service(name).record.unverified]
+        # one call reads the tasks of all
+        self._listed.tasks([services[name]["ID"] for name in names])
+        specs = {name: last_working(self._records.of_service(name), name, self._is_running) for name in names}
+        return {name: spec for name, spec in specs.items() if spec is None or changed_options(spec, services[name]["Spec"])}
 
     def with_reruns(self, requested: RequestedServices, found: Services) -> RequestedServices:
         """Return the request in which a job that runs again has the release of the services."""
@@ -149,6 +160,16 @@ class Recording:
             releases = {name: unverified[name] for name in own if name in unverified}
             record = replace(record, stack=stack, unverified={**record.unverified, **releases})
             if record != parse_record(self._records.configs.content(subject)):
+                self._records.histories.clear()
+                self._records.configs.store(subject, asdict(record))
+
+    def write_failed(self, releases: Mapping[str, Unverified]) -> None:
+        """Add these releases to the records of their services."""
+        for subject, services in self._records.groups.items():
+            own = {name: release for name, release in releases.items() if name in services}
+            if own:
+                record = self._records.history(subject).record
+                record = replace(record, stack=stack_of(services[min(own)]), unverified={**record.unverified, **own})
                 self._records.histories.clear()
                 self._records.configs.store(subject, asdict(record))
 

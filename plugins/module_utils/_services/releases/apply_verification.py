@@ -19,7 +19,7 @@ from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.answers import FAILED, Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
 from ..local_data.data_steps import correction_of_rollback
-from ..planner.fingerprints import Earlier, patch_to, private_fields
+from ..planner.fingerprints import Earlier, changed_options, patch_to, private_fields
 from ..progress.port_answers import new_ports
 from ..progress.read import ServiceList
 from ..progress.service_progress import Progress
@@ -273,6 +273,22 @@ class Verification:
         """End the state for the `running` services that Docker has rolled back, or that stay although another one has failed."""
         stays = not self._is_deferred and ROLLBACK_ALL not in self._policies.values()
         self.forget([name for name in running if name in self.taken and (stays or was_rolled_back(self._services.get(name)))])
+
+    def failed_releases(self, names: Collection[str]) -> dict[str, Unverified]:
+        """Return the records for those of these failed releases that have none. Docker calls an update complete if its task fails late."""
+        releases = {}
+        for name in self.judged.intersection(names, self._services).difference(self.recorded):
+            service = self._services[name]
+            spec, previous = service["Spec"], service.get("PreviousSpec")
+            fingerprint = self._swarm.of_service(name).fingerprint
+            is_marked = is_unfinished(service) or was_rolled_back(service)
+            if is_job(service) or is_marked or (previous and not changed_options(previous, spec)):
+                continue
+            earlier = Earlier(fingerprint(previous), patch_to(previous, spec, spec)) if previous else None
+            # a retry must not demand the ports of earlier releases
+            before = {subject.name: False for subject in port_subjects(previous or {"Name": name})}
+            releases[name] = Unverified(service["ID"], earlier, before, [fingerprint(spec)])
+        return releases
 
     def _remove_orphans(self) -> None:
         """Remove the records of services that another client has removed."""

@@ -176,8 +176,12 @@ class History:
         release = self.record.unverified[name]
         if is_older(release.time, self.clock):
             return "it is older than a day"
-        known = release.fingerprints or self.member(name).after.fingerprints
-        return "the service has changed since" if known and not self.runs(name, State(known)) else ""
+        return "" if self.is_about_current_spec(name) else "the service has changed since"
+
+    def is_about_current_spec(self, name: str) -> bool:
+        """Return whether the record of an unverified release names the spec that its service has now."""
+        known = self.record.unverified[name].fingerprints or self.member(name).after.fingerprints
+        return not known or self.runs(name, State(known))
 
     def is_unfinished(self, changing: Collection[str], is_running: Callable[[str], bool]) -> bool:
         """Return whether the deploy failed or was canceled. The next one then continues its record.

@@ -24,11 +24,12 @@ from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.model import check_labels, collect_checks
 from ..planner.fingerprints import patch_to, private_fields
 from ..planner.model import Services
+from ..planner.returns import is_return
 from ..progress.read import ServiceList
 from ..progress.service_progress import Progress
 from ..releases.on_failure import RUNS
 from ..releases.unverified import was_rolled_back
-from ..spec.model import is_job
+from ..spec.model import is_job, named_networks
 from ..spec.writes import write_service
 from ..waiting.apply_ports import has_only_dead_ports
 
@@ -50,11 +51,17 @@ class Cutovers:
             return plan
         checks = collect_checks(self._checks, check_labels(item.document for item in plan.after.items))
         updates = _updates(plan.steps, "update", listed)
-        # the correction of a failed release that answers on no port interrupts no client
-        failed = [] if self._allowed else sorted(plan.before.unverified.intersection(updates))
-        dead = {name: updates.pop(name) for name in failed if has_only_dead_ports(self._engine, listed.by_name[name])}
-        plan = with_cutovers(with_cutovers(plan, dead, allowed=True), updates, self._allowed)
+        asking = [] if self._allowed else sorted(updates)
+        urgent = {name: updates.pop(name) for name in asking if self._needs_no_consent(updates[name], plan.before, listed)}
+        plan = with_cutovers(with_cutovers(plan, urgent, allowed=True), updates, self._allowed)
         return with_mesh_impacts(plan, checks.by_name.values())
+
+    def _needs_no_consent(self, update: Update, found: Services, listed: ServiceList) -> bool:
+        """Return whether an update returns to the last release that worked, or corrects one that answers on no port."""
+        name = update.service["Spec"]["Name"]
+        if is_return(found, name, named_networks({"Spec": update.spec}, listed.network_names)["Spec"]):
+            return True
+        return name in found.unverified and has_only_dead_ports(self._engine, update.service)
 
     def rollbacks(self, steps: Sequence[Step], listed: ServiceList, updated: Sequence[str] = ()) -> list[Step]:
         """Return the rollbacks with their cutovers, and complete those that Docker has begun for `updated` services."""

@@ -36,6 +36,10 @@ def plan_way_back(run: Rollout, found: Services) -> tuple[Sequence[Step], Sequen
     # a record that stays costs the next run only a check
     with suppress(SwarmError):
         run.verification.after_failure({service.name for service in run.waiting.found if service.done} - returning)
+    failed = {service.name for service in own if not service.done}.intersection([*updated, *run.state.created])
+    # without this record, a return to the last working release can need consent
+    with suppress(SwarmError):
+        run.history.write_failed(run.verification.failed_releases(failed - returning))
     rolled_back = [f"Service {name} is rolled back to its previous version" for name in run.waiting.paused]
     return steps, [*additions, *rolled_back]
 

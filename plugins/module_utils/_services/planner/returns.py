@@ -1,0 +1,27 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Recognizes the return to the last release that worked. No guard asks for consent to it."""
+
+from __future__ import annotations
+
+from ..._base.core.table import Document, Json
+from ..spec.image_names import familiar
+from .fingerprints import release_options
+from .model import Services
+
+
+def is_return(found: Services, name: str, spec: Document) -> bool:
+    """Return whether a planned spec is the last release that worked, of a service whose current release has not."""
+    worked = found.worked.get(name)
+    return worked is not None and _as_written(worked) == _as_written(spec)
+
+
+def _as_written(spec: Document) -> Json:
+    """Return a release without what a run chooses: the build of its tag, and the objects of its secrets and configs."""
+    options = release_options(spec)
+    options["image"] = familiar(options.get("image", "").partition("@")[0])
+    for kind in ("secrets", "configs"):
+        options[kind] = [file["target"] for file in options.get(kind, ())]
+    return options

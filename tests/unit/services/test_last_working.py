@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The planner gets the last release that worked, for each service whose current one has not."""
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.read import ServiceList
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.last_working import last_working
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.read_history import Records
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.image_names import image_of
+from fakes.releases import CheckedStack, http_server
+
+
+@pytest.fixture
+def shop(run_module, tmp_path):
+    with http_server() as server:
+        yield CheckedStack(run_module, server, tmp_path, on_failure="fail")
+
+
+def worked(shop):
+    listed = ServiceList(shop.engine)
+    records = Records(shop.engine, listed, shop.engine.now.timestamp())
+    spec = last_working(records.of_service("shop_web"), "shop_web", lambda name: listed.progress([name])[0].done)
+    return spec and image_of(spec)
+
+
+@pytest.mark.parametrize(
+    ("tags", "image"),
+    [
+        ("1 2", "web:2"),
+        ("1 crash", "web:1"),
+        ("1 bad", "web:1"),
+        ("1 bad crash", "web:1"),
+        ("1 crash 2", "web:2"),
+        ("crash", None),
+        ("crash bad", None),
+    ],
+)
+def test_the_last_release_that_worked(shop, tags, image):
+    for tag in tags.split():
+        assert shop.deploy(tag)["failed"] != tag.isdigit()
+    assert worked(shop) == image
+
+
+def test_a_release_without_a_port_or_a_check_has_one_too(shop):
+    shop.services["web"] = {"image": "web:${TAG}"}
+    assert not shop.deploy("1")["failed"]
+    assert shop.deploy("crash")["failed"]
+    assert worked(shop) == "web:1"
+
+
+@pytest.mark.parametrize(("tag", "image"), [("crash", "web:1"), ("2", "web:2")])
+def test_after_a_day_an_unverified_release_has_worked_if_it_runs(shop, tag, image):
+    shop.deploy("1")
+    if tag == "crash":
+        shop.deploy(tag)
+    else:
+        shop.cancel(tag)
+    shop.settle()
+    shop.wait(days=3)
+    assert worked(shop) == image
