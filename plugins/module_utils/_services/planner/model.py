@@ -54,6 +54,8 @@ class Services:
     traits: Mapping[str, Traits] = field(default_factory=dict)
     taken_over: Mapping[str, Sequence[str]] | None = None
     """Who defines each service that has no label for it, by its ID. None if the run has not read the records."""
+    worked: Mapping[str, Document | None] = field(default_factory=dict)
+    """For each requested service whose current release has not worked, the spec of the last one that has. None if there is none."""
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:
