@@ -5,13 +5,12 @@
 """The comparison of a deploy, with its action plugin, the modules on a simulated Engine, and a real server."""
 
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.action import _answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting import send_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import answers as rules
+from fakes.comparing import CheckTasks
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of
 
@@ -28,14 +27,11 @@ class Teams:
         self.has_database = True
         self.variables = {"swarm_compare_timeout": 2}
         self.proved = []
-        self.shown = []
         self.file = folder / "compose.yml"
         self.file.write_text(yaml.safe_dump({"services": {"web": {"image": "web:1"}}}))
         server.status = lambda: 500 if self.tags().get("blog_web", "bad") == "bad" or not self.has_database else 200
-        display = SimpleNamespace(warning=self.shown.append, display=self.shown.append, verbosity=0)
-        monkeypatch.setattr(_answers, "Display", lambda: display)
-        monkeypatch.setattr(_answers, "refusal", lambda _action, problems: {"failed": True, "msg": problems[0]})
-        monkeypatch.setattr(_answers, "execute_module", lambda _action, _name, options, _vars: run_module("_answers", self.engine, options))
+        self.tasks = CheckTasks(monkeypatch, lambda name, options: run_module(name, self.engine, options))
+        self.shown = self.tasks.lines
         monkeypatch.setattr(send_checks, "mark_verified", lambda _engine, names: self.proved.extend(names))
         for stack in ("shop", "blog"):
             self.change(stack, "1")
@@ -64,16 +60,11 @@ class Teams:
 
     def deploy(self, stack, tag, check, on_failure="rollback", meanwhile=lambda: None):
         """Return the message of the failure, or ""."""
-        action = object.__new__(_answers.ActionModule)
-        action._task = SimpleNamespace(args={}, no_log=False)
-        action._play_context = SimpleNamespace(no_log=False)
-        action._run_services = lambda options: self.run_module("services", self.engine, options)
-        vars(action).update(_variables={}, _notes={}, _scope="run", _judges_release=True, _step="note", _run=self.run(stack, check))
-        action._run_step()
+        notes = self.tasks.step(self.run(stack, check), "note")
         release = {**self.change(stack, tag).get("_release", {}), "unverified": [f"{stack}_web"]}
         meanwhile()
-        vars(action).update(_step="compare", _run=self.run(stack, check, on_failure, __stacks_result={"_release": release}))
-        return action._run_step().get("msg", "")
+        run = self.run(stack, check, on_failure, __stacks_result={"_release": release}, __checks_notes=notes)
+        return self.tasks.step(run, "compare").get("msg", "")
 
 
 @pytest.fixture

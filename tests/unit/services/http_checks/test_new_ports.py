@@ -5,10 +5,8 @@
 """The ports that a release adds, with the action plugin of the comparison and the modules on a simulated Engine."""
 
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.action import _answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_tcp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
@@ -16,6 +14,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import release_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.answers.comparison import Mode
+from fakes.comparing import CheckTasks
 from fakes.container_host import WEB, Host
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of
@@ -39,22 +39,18 @@ class Swarm:
         self.sockets, self.listens_at = ON_8080, 0.0
         self.blocked = set()
         self.module_runs = 0
-        self.judges_release = True
+        self.mode = Mode.SITE_RELEASE
         self.is_site = False
-        self.warnings = []
-        display = SimpleNamespace(warning=self.warnings.append, display=lambda _line: None, verbosity=0)
-        monkeypatch.setattr(_answers, "Display", lambda: display)
-        monkeypatch.setattr(_answers, "warn_once", self.warnings.extend)
-        monkeypatch.setattr(_answers, "refusal", lambda _action, problems: {"failed": True, "msg": problems[0]})
-        monkeypatch.setattr(_answers, "execute_module", self._execute)
+        self.tasks = CheckTasks(monkeypatch, self._execute)
+        self.warnings = self.tasks.warnings
         monkeypatch.setattr(rollout, "monotonic", run_module.clock)
         for module in (send, send_tcp):
             monkeypatch.setattr(module, "ask_ports", lambda targets, _seconds=0: [self._connect(*target) for target in targets])
         monkeypatch.setattr(read_causes, "read_program_ports", lambda _engine, _container: self._listening())
 
-    def _execute(self, _action, _name, options, _variables):
-        self.module_runs += 1
-        return self.run_module("_answers", self.engine, options)
+    def _execute(self, name, options):
+        self.module_runs += name == "_answers"
+        return self.run_module(name, self.engine, options)
 
     def _listening(self):
         return self.sockets if self.run_module.clock.now >= self.listens_at else {}
@@ -79,22 +75,14 @@ class Swarm:
         entries = [{"name": "web", "image": "web:1", "check_image": False, **entry} for entry in entries]
         known = {"live_manager_info": report(1, "manager"), "swarm_services": entries, **variables}
         known.update(site_phase={"role": "checks"}, site_plan={"_includes": [{"role": "services", "tasks": "update"}]})
-        action = object.__new__(_answers.ActionModule)
-        action._task = SimpleNamespace(args={}, no_log=False)
-        action._play_context = SimpleNamespace(no_log=False)
-        action._run_services = lambda options: self.run_module("services", self.engine, options)
-        vars(action).update(_variables={}, _notes={}, _scope="run", _judges_release=self.judges_release)
 
         def step(name, **arguments):
             hosts = {"m1": known, "w1": {"live_manager_info": report(2, "worker"), "swarm_address": "10.0.0.12"}}
-            action._task.args = arguments
             selection = {} if self.is_site else {"service": [entry["name"] for entry in entries]}
-            vars(action).update(_step=name, _run=replace(run_of(hosts), selection=selection))
-            return action._run_step()
+            return self.tasks.step(replace(run_of(hosts), selection=selection), name, self.mode, **arguments)
 
         known["__stacks_hosts"] = {"all": False}
-        step("note")
-        known["__checks_notes"] = {"notes": action._notes}
+        known["__checks_notes"] = step("note")
         options = release_options(run_of({"m1": known}))
         plan = self.run_module("services", self.engine, {"services": entries}, check=True)
         known["__services_result"] = deployed = self.run_module("services", self.engine, {"services": entries, **options})
@@ -111,7 +99,7 @@ class Swarm:
             sent = [{**step("compare", errand=errand), "__checks_errand": errand} for errand in result["errands"]]
             known["__checks_sent"] = {"results": sent}
             result = step("compare", collect=True)
-        return result, self.run_module.clock.now - started
+        return {key: value for key, value in result.items() if key not in ("errands", "notes")}, self.run_module.clock.now - started
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ import itertools
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckResults
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.check_waits import await_aloud
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.answers.waiting import await_aloud
 
 
 @pytest.mark.parametrize(

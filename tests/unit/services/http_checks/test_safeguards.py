@@ -12,6 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectiv
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks import read_causes, send
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import SILENT_PORTS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.answers.comparison import Mode
 
 from .test_new_ports import ON_8080, OPTIONAL, Swarm, port
 
@@ -176,7 +177,7 @@ def test_a_run_that_kills_the_last_good_task_still_fails(swarm, monkeypatch):
 @pytest.mark.parametrize(("before", "is_named"), [(0, True), (2, False)])
 def test_scale_from_zero_names_a_dead_port(swarm, before, is_named):
     swarm.deploy({"publish": [port(8092, 80)], "replicas": before}, **OPTIONAL)
-    swarm.judges_release = False
+    swarm.mode = Mode.OPERATION
     result, _seconds = swarm.deploy({"publish": [port(8092, 80)], "replicas": 1})
     assert not result.get("failed")
     assert ["listens on 8080/tcp, not on 80/tcp" in line for line in result[SILENT_PORTS]] == [True] * is_named

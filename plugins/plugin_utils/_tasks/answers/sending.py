@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Sends one round of requests: to the services through a module, and to the URLs from the controller."""
+
+from contextlib import suppress
+from dataclasses import asdict, dataclass, replace
+from functools import partial
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ....module_utils._base.core.errors import SwarmError
+from ....module_utils._base.core.table import Json
+from ....module_utils._services.http_checks.answers import Answer, Baseline
+from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, url_targets, with_owners
+from ....module_utils._services.http_checks.model import secrets_of
+from ....module_utils._services.http_checks.send import Sender, await_answers
+from ..._model.run import Run
+from ..._roles.checks_role import answers as rules
+from ..._roles.checks_role.failed_checks import unchecked_services
+from ..._runtime.ansible_internals import without_log
+from ..._runtime.interpreter import execute_module
+from ..._runtime.this_run import describe_run, this_run
+from ..module_runs import DEPLOY, outcomes_of, together
+from .comparison import Comparison
+
+CHECKS = "_answers"
+CONNECTION_OPTIONS = ("docker_host", "timeout")
+"""`module_defaults` can set them."""
+
+
+@dataclass(frozen=True)
+class Requests:
+    """The requests of one task."""
+
+    action: ActionBase
+    variables: dict[str, Any]
+    comparison: Comparison
+
+    @property
+    def run(self) -> Run:
+        """What the task knows."""
+        return self.comparison.run
+
+    def ask_services(self, request: CheckRequest, is_last: bool = False) -> CheckResults:
+        """Run the module. If the request `is_last` in a deploy and finds nothing worse, the same run releases the locks."""
+        options = {**connection_options(self.action), "request": asdict(request)}
+        described = describe_run(self.variables)
+        # the checks have headers
+        with without_log(self.action):
+            if "deploy" in described and self.run.host == self.run.live_manager:
+                # Ansible has packed this module already
+                unlocks = is_last and self.comparison.is_release and not unchecked_services(self.run)
+                outer = execute_module(self.action, DEPLOY, {**together([(CHECKS, options)], unlocks), "_run": described}, self.variables)
+                (result,) = outcomes_of(outer, self.run.host)
+            else:
+                result = execute_module(self.action, "meshwork.swarm._answers", options, self.variables)
+        if result.get("failed"):
+            raise SwarmError(f"{self.run.host}: the ports and checks cannot be tested: {result.get('msg')}")
+        return CheckResults.read(result["check_results"])
+
+    def ask_urls(self, request: CheckRequest, now: CheckResults, seconds: float) -> list[Answer]:
+        """Send the checks that have a URL, for up to `seconds`."""
+        checks = rules.url_checks(self.run)
+        if unchecked_services(self.run):
+            # the service that has failed can be behind any other URL
+            checks = {name: check for name, check in checks.items() if check.owner}
+        before = Baseline(request.before.answers if request.before else ())
+        sender = Sender(checks, is_repeated=partial(request.is_repeated, before))
+        return await_answers(sender, lambda: url_targets(checks, request, now), before, seconds)
+
+    def shows_logs(self) -> bool:
+        """Return whether the user wants to see the logs behind a failed check."""
+        requested = rules.settings(self.run).value("swarm_task_logs")
+        return not self.action._task.no_log and bool(Display().verbosity if requested is None else requested)
+
+    def look_again(self, request: CheckRequest, failed: list[Answer], earlier: CheckResults) -> CheckResults:
+        """Return the services as they are now, on request with the logs behind the failed checks; `earlier` if no manager answers."""
+        again = CheckRequest(request.checks, ports=False, only_services=[])
+        if self.shows_logs():
+            urls = rules.url_checks(self.run)
+            stacks = dict(earlier.stacks or {})
+            if self.comparison.is_release:
+                stacks.update(rules.defined_stacks(self.run))
+            again = replace(again, logs_for=with_owners(failed, urls, stacks), secrets=secrets_of(urls))
+        with suppress(SwarmError):
+            return self.ask_services(again)
+        return earlier
+
+    def run_services(self, options: Json) -> Json:
+        """Run the module `services`, for a rollback."""
+        arguments = {**options, **connection_options(self.action), **this_run(self.action, self.variables)}
+        result: Json = self.action._execute_module("meshwork.swarm.services", arguments, task_vars=self.variables)
+        return result
+
+
+def connection_options(action: ActionBase) -> Json:
+    """Return how the task reaches the Engine."""
+    return {name: action._task.args[name] for name in CONNECTION_OPTIONS if name in action._task.args}
