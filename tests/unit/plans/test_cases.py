@@ -30,7 +30,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call, Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read as read_membership
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as apply_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import read as apply_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation import apply as apply_secrets
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import Move
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.readdress_role.moves import plan_readdress, read_members, show_moves

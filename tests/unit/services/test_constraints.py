@@ -7,6 +7,7 @@
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_and_move.service import user_constraints
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.constraint import Constraint, canonical, named_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Verdict
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import read_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import AUTO, pin_of, with_auto_pin, without_auto_pin
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import PINNED_LABEL
@@ -36,7 +37,7 @@ def spec(*texts, pinned=""):
 @pytest.mark.parametrize("kind", ["true", AUTO])
 def test_an_update_keeps_a_pin_in_any_spelling(text, kind):
     current = spec("node.role==worker", text, pinned=kind)
-    written = write_service({"ID": "s", "Version": {"Index": 1}, "Spec": current}, spec("node.role==worker")).body
+    written = write_service({"ID": "s", "Version": {"Index": 1}, "Spec": current}, spec("node.role==worker"), Verdict.UNKNOWN).body
     assert (pin_of(current), pin_of(written)) == (PIN, PIN)
     assert user_constraints(current) == ["node.role==worker"]
 

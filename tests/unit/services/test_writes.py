@@ -5,7 +5,8 @@
 """No write of a service loses its pin, and a failed one returns a database to its node."""
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError, SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Verdict
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import has_auto_pin, pin_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.writes import write_service
@@ -87,6 +88,15 @@ def test_a_spec_without_the_pin_removes_it_only_on_request(swarm, change):
     del loose["TaskTemplate"]["Placement"]
     swarm.create(DB | change)
     pinned = service(swarm)
-    kept = write_service(pinned, loose).body
+    kept = write_service(pinned, loose, Verdict.JUDGED).body
     assert (pin_of(kept), kept["Labels"]) == ("node.hostname == node2", pinned["Spec"]["Labels"])
-    assert write_service(pinned, loose, may_unpin=True).body["TaskTemplate"]["Placement"] == {}
+    assert write_service(pinned, loose, Verdict.JUDGED, may_unpin=True).body["TaskTemplate"]["Placement"] == {}
+
+
+def test_a_write_without_a_verdict_starts_no_task_on_data(swarm):
+    current = service(swarm)
+    spec = current["Spec"]
+    assert write_service(current, spec | {"Labels": {"team": "shop"}}, Verdict.UNKNOWN).body["Labels"] == {"team": "shop"}
+    for change in ({"Mode": {"Replicated": {"Replicas": 2}}}, {"TaskTemplate": spec["TaskTemplate"] | {"ForceUpdate": 7}}):
+        with pytest.raises(SwarmError, match="without a check of their data"):
+            write_service(current, spec | change, Verdict.UNKNOWN)

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError, NotReady, SwarmError
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.plan import Call, Plan, Step, Verdict
 from ..._base.core.table import Document, Json, dig
 from ..._base.core.waiting import look_until
 from ..._cluster.membership.apply_manager import ManagerWork
@@ -77,7 +77,7 @@ class TemporaryWork(ManagerWork[Temporary]):
             steps.append(self._step("create", "network", Call("POST", "/networks/create", body=isolated_network(self._name))))
         spec = self._spec(found)
         auth = self._credentials.get(registry_of(spec["TaskTemplate"]["ContainerSpec"]["Image"]), "")
-        steps.append(self._step("start", "service", replace(write_service(None, spec), auth=auth)))
+        steps.append(self._step("start", "service", replace(write_service(None, spec, Verdict.PLACES_DATA), auth=auth)))
         return Plan(found, found, tuple(steps))
 
     def _spec(self, found: Temporary) -> Json:

@@ -18,7 +18,7 @@ from ..._base.core.constraint import named_node
 from ..._base.core.errors import SwarmError
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.item import Item
-from ..._base.core.plan import Step
+from ..._base.core.plan import Step, Verdict
 from ..._base.core.table import Document, Json
 from ..._cluster.nodes.model import node_name
 from ..._operations.maintenance.move import constraints, replicas, with_placement
@@ -97,7 +97,7 @@ def placed_spec(service: Service, nodes: Sequence[Item], node: Item | None, coun
 
 def update_step(service: Document, spec: Document, description: str) -> Step:
     """Build the step that gives a service a new spec."""
-    call = write_service(service, spec)
+    call = write_service(service, spec, Verdict.PLACES_DATA)
     return Step("update", f"service {spec['Name']}", description, call)
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
+from enum import Enum
 from typing import Any, Generic, TypedDict, TypeVar
 
 from .errors import about, sentence
@@ -41,6 +42,19 @@ class Wait:
         return f"wait until {self.until}"
 
 
+class Verdict(Enum):
+    """What the rule for data says about a write of a service."""
+
+    UNKNOWN = "unknown"
+    """The rule has not seen it, so it must start no task on data."""
+    JUDGED = "judged"
+    """The rule has seen it with all facts, and the plan has the problems. Only the rule gives this verdict."""
+    KNOWN_SPEC = "known spec"
+    """It returns to a spec that the service has had, or completes an update that the swarm has accepted."""
+    PLACES_DATA = "places data"
+    """It belongs to a restore, a move or a drain, whose plan has chosen the node and the copy of the data."""
+
+
 @dataclass(frozen=True)
 class Step:
     """One change. `description` says what it does, `impact` what the users of the cluster notice.
@@ -51,6 +65,7 @@ class Step:
     Consecutive steps with the same `stage` (not 0) do not depend on each other and run in parallel.
     `name` is the name of the object without its kind ("web" for the item "service web"), if the module needs it.
     `restore` creates the object again that an earlier step has removed, if Docker refuses the new one.
+    `verdict` is for the write of a service, if the module builds that only when it applies the step.
     """
 
     action: str
@@ -65,6 +80,7 @@ class Step:
     name: str = ""
     restore: Call | None = None
     replaces_tasks: bool = False
+    verdict: Verdict = field(default=Verdict.UNKNOWN, compare=False)
 
     def shown(self) -> dict[str, str]:
         """Return the step for a module's result."""

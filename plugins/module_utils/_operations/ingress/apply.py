@@ -28,7 +28,7 @@ from ..._services.endpoints.port_change import for_all_tasks
 from ..._services.progress.service_progress import Progress, unfinished
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
-from ..._services.volumes.read_pins import with_database_pins
+from ..._services.volumes.read_pins import with_verdicts
 from ..._services.waiting.apply_canceled import SentUpdates
 from . import bypass
 from .model import INGRESS, Ingress, RequestedIngress
@@ -92,8 +92,8 @@ class IngressWork(ManagerWork[Ingress]):
         if self._bypass:
             plan = bypass.with_bypass(self._bypass, plan, self._host_addresses)
         ids = {step.call.service for step in plan.steps if isinstance(step.call, (PortUpdate, bypass.NetworkUpdate))}
-        updated = {service.id: service.document for service in found.all_services if service.id in ids}
-        return self.with_assumption(with_database_pins(self.engine, plan, updated.values()))
+        updated = [(service.document, service.document["Spec"]) for service in found.all_services if service.id in ids]
+        return self.with_assumption(with_verdicts(self.engine, plan, updated))
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, NodeRefresh):
@@ -109,7 +109,7 @@ class IngressWork(ManagerWork[Ingress]):
         if self._suspended_at is None and step.call.change == "suspend":
             self._suspended_at = time.monotonic()
         moved = [progress.name for progress in self._found.progress if progress.moved]
-        call = for_all_tasks(step.call.call(service.document), service.document, moved)
+        call = for_all_tasks(step.call.call(service.document, step.verdict), service.document, moved)
         super().apply(replace(step, call=call))
         self._sent.note(service.document, call.body)
         self._updated[service.id] = step.call.change

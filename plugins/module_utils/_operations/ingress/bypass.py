@@ -18,7 +18,7 @@ from dataclasses import asdict, dataclass, replace
 from typing import Any
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Step, Wait
+from ..._base.core.plan import Call, Plan, Step, Verdict, Wait
 from ..._base.core.table import Json
 from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, ready, takes_tasks
@@ -31,7 +31,7 @@ from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.model import SECOND, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH
 from ..._services.spec.suspended_ports import mesh_ports
-from ..._services.spec.writes import write_service
+from ..._services.spec.writes import ServiceWrite, write_service
 from .model import Ingress
 from .names import LABEL, NAME
 from .node import Route
@@ -72,7 +72,7 @@ class NetworkUpdate:
     def __str__(self) -> str:
         return f"POST /services/{self.service}/update"
 
-    def call(self, document: Mapping[str, Any]) -> Call:
+    def call(self, document: Mapping[str, Any], verdict: Verdict) -> ServiceWrite:
         """Return the call that updates the service from its current document."""
         spec = {key: value for key, value in document["Spec"].items() if key != "Networks"}
         networks = [network for network in networks_of(document["Spec"]) if network["Target"] != self.network]
@@ -80,7 +80,7 @@ class NetworkUpdate:
             networks.append({"Target": self.network})
         template = {key: value for key, value in spec["TaskTemplate"].items() if key != "Networks"}
         spec["TaskTemplate"] = {**template, "Networks": networks} if networks else template
-        return write_service(document, spec)
+        return write_service(document, spec, verdict)
 
 
 def with_bypass(request: BypassRequest, plan: Plan[Ingress], hosts: HostAddresses) -> Plan[Ingress]:

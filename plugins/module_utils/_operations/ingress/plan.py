@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Callable
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Problem, Step, Wait
+from ..._base.core.plan import Plan, Problem, Step, Verdict, Wait
 from ..._base.core.table import Json, differences
 from ..._base.core.values import overlap
 from ..._base.core.wording import value_text
@@ -28,15 +28,13 @@ from ..._networks.definitions.model import DEFAULT_MTU, NETWORK, container_mtu, 
 from ..._networks.definitions.problems import name_problems
 from ..._networks.definitions.steps import create_step, network_body, predicted_network, remove_step, with_costs
 from ..._networks.definitions.subnets import Pool
-from ..._services.local_data.data_change import Change
-from ..._services.local_data.data_rule import DataReport, judge
 from ..._services.planner.descriptions import tasks_text
 from ..._services.progress.service_progress import Progress
 from ..._services.spec.model import is_job, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH, Port, port_text
 from ..._services.spec.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports
 from ..._services.spec.traefik import traefik_gap
-from ..._services.spec.writes import write_service
+from ..._services.spec.writes import ServiceWrite, write_service
 from .model import Ingress, RequestedIngress
 
 REMOVED, UNUSED, CREATED = "gone:", "unused", "created"
@@ -60,10 +58,10 @@ class PortUpdate:
     def __str__(self) -> str:
         return f"POST /services/{self.service}/update"
 
-    def call(self, document: Mapping[str, Any]) -> Call:
+    def call(self, document: Mapping[str, Any], verdict: Verdict) -> ServiceWrite:
         """Return the call that updates the service from its current document."""
         spec = PORT_CHANGES[self.change](document["Spec"])
-        return write_service(document, spec)
+        return write_service(document, spec, verdict)
 
 
 @dataclass(frozen=True)
@@ -101,19 +99,18 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
     services = tuple(_with_restored_ports(service) for service in current.services)
     after = replace(current, services=services, users=(), stuck=(), progress=(), old_ids=(), broken_nodes=())
     restores = [_restore_step(service) for service in current.services if service.values["suspended"]]
-    unsafe_restores = _data_verdict(current.suspended, current).problems
     if existing is not None and not changes:
         steps = (repairs + restores) if is_allocated(existing) else []
         found = _check_addresses(requested.network, None, current, hosts)
         faults = () if requested.resume_only else found.faults
         notes = (*_old_network_warnings(current), *found.warnings)
-        return Plan(current, after if steps else current, tuple(steps), unsafe_restores, notes, faults)
+        return Plan(current, after if steps else current, tuple(steps), (), notes, faults)
 
     asked = requested.network
     chosen = with_ingress_subnet(with_chosen_mtu(asked, hosts), current.others.items, current.others.default_pools, hosts)
     requested = replace(requested, network=chosen)
     after = replace(after, network=predicted_network(requested.network))
-    problems = [*_creation_problems(requested.network, current), *unsafe_restores]
+    problems = [*_creation_problems(requested.network, current)]
     warnings = []
     create = create_step(requested.network, network_body(requested.network, Ingress=True), awaits=CREATED)
     creation = [create]
@@ -121,7 +118,6 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
     steps = creation + restores
     if existing is not None:
         problems += _replacement_problems(requested, current, changes)
-        problems += _data_verdict(current.publishing, current).problems
         warnings = [*_warnings(current), *_old_network_warnings(current)]
         creation = with_costs(creation, [*_lost_options(requested.network, existing), *_costs(current)])
         steps = _replacement_steps(existing, creation, current)
@@ -346,12 +342,6 @@ def _lost_options(requested: Item, existing: Item) -> list[str]:
     if not lost:
         return []
     return [f"the new network loses these options, unless you set them: {', '.join(lost)}"]
-
-
-def _data_verdict(services: Sequence[Item], current: Ingress) -> DataReport:
-    """Judge the risk for local data. Docker replaces the tasks of a service when its ports are suspended, and when they are restored."""
-    specs = [service.document["Spec"] for service in services]
-    return judge(*(Change(spec, spec, current.nodes) for spec in specs))
 
 
 def _costs(current: Ingress) -> Iterator[str]:

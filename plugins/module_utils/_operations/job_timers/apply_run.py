@@ -21,6 +21,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from ..._base.core.errors import SwarmError
+from ..._base.core.plan import Verdict
 from ..._base.core.waiting import look_until
 from ..._base.timers.read_calendar import next_run_after
 from ..._base.timers.send_engine import EngineRefused, call_engine
@@ -213,7 +214,7 @@ def _get(path: str) -> Any:
 
 def _record(service: Service, run: JobRun) -> None:
     """Update the service, unless it has changed since it was read. Docker keeps its credentials for the registry."""
-    write = write_service(service, spec_with_run(service, run))
+    write = write_service(service, spec_with_run(service, run), Verdict.UNKNOWN)
     call_engine(write.method, f"{write.path}?{urlencode(write.query)}", write.body, ANSWER_SECONDS)
 
 

@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
 from ..._base.core.errors import NotReady, OutOfSequence
+from ..._base.core.plan import Verdict
 from ..._base.core.table import Document
 from ..._base.core.waiting import despite_elections, look_until
 from ..._base.engine.client import Engine
@@ -164,7 +165,7 @@ def update(engine: Engine, service_id: str, change: Callable[[Document], Documen
     def attempt() -> Document | OutOfSequence:
         service: Document = engine.get(f"/services/{service_id}")
         try:
-            engine.do(write_service(service, change(service["Spec"])))
+            engine.do(write_service(service, change(service["Spec"]), Verdict.PLACES_DATA))
         except OutOfSequence as error:
             return error
         return service

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from ..._base.core.constraint import ID, Constraint
 from ..._base.core.item import Item, of_users
-from ..._base.core.plan import Plan, Problem, Step
+from ..._base.core.plan import Plan, Problem, Step, Verdict
 from ..._base.core.table import write
 from ..._cluster.nodes.model import NODE, Nodes, node_name, ready
 from ..._services.local_data.data_change import Change
@@ -93,7 +93,7 @@ def unpin_steps(nodes: Sequence[Item], services: Sequence[Service], away: Away, 
     gone = {node.id for node in nodes if away.get(node.id) in (DRAIN, REMOVAL)}
     for service in services:
         if service.name in accepted and has_auto_pin(service.spec) and gone.intersection(service.suitable(nodes)):
-            call = write_service(service.document, released(service.spec), may_unpin=True)
+            call = write_service(service.document, released(service.spec), Verdict.PLACES_DATA, may_unpin=True)
             text = f"unpin service {service.name}"
             yield Step("update", f"service {service.name}", text, call, f"it starts without its {service.data_names}")
 
@@ -134,7 +134,7 @@ def data_problems(
                 yield from _cannot_wait(service, nodes, node, kind)
             if service.name not in accepted and node.id in service.placed and ready(node):
                 # also on the same node, the next task gets a new anonymous volume
-                risks = anonymous_volume(Change(service.spec, service.spec, nodes, service.tasks))
+                risks = anonymous_volume(Change(service.spec, service.spec, nodes, service.tasks, Storage()))
                 yield from report((service.name, risk) for risk in risks if risk.certain).problems
 
 
@@ -195,5 +195,5 @@ def with_evictions(plan: Plan[Nodes], services: Sequence[Service], away: Away, a
             # Docker stops such a task first, whatever the order is
             spec = with_order(service.spec, "stop-first")
             changes.append(Change(spec, spec, nodes, service.tasks, storage, replaces_all=False, changes_nodes=True))
-    verdict = judge(*changes)
+    verdict = judge(*changes, urgent=True)
     return replace(plan, problems=(*plan.problems, *verdict.problems))

@@ -26,6 +26,7 @@ from ..._networks.definitions.address_plan import parse_host_addresses
 from ..._networks.definitions.allocation import describe_missing_subnet
 from ..._networks.definitions.check import check_network
 from ..._networks.definitions.model import NETWORK, POLICY, Networks, OtherTasks, RequestedNetworks, is_allocated, requested_driver
+from ..._networks.definitions.parallel import parallel_networks
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
 from ..._networks.definitions.read_host_addresses import with_own_host
@@ -33,12 +34,13 @@ from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.writes import write_service
-from ..._services.volumes.read_pins import with_database_pins
+from ..._services.volumes.read_pins import with_verdicts
 from ..._services.waiting.apply_canceled import SentUpdates
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
 from .model import Removals, UsedNetworks, without_removed_jobs
 from .plan import find_replacements, plan_networks
+from .problems import with_its_order
 from .read import PluginCheck, read_network_service, read_used_networks
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
 from .waits import UPDATED, describe_wait, is_settled
@@ -122,8 +124,9 @@ class NetworksWork(ManagerWork[Networks]):
             found, removals = without_removed_jobs(found, self._removals)
         plan = self._plugins.added_to(plan_networks(self.requested, found, self._host_addresses))
         moved = {step.call.service for step in plan.steps if isinstance(step.call, ServiceMove) and step.impact}
-        updated = [self.used.services[name].document for name in sorted(moved)]
-        plan = with_database_pins(self.engine, replace(plan, steps=(*removals, *plan.steps)), updated)
+        has_begun = bool(parallel_networks(found))
+        updated = [with_its_order(self.used.services[name]) for name in sorted(moved)]
+        plan = with_verdicts(self.engine, replace(plan, steps=(*removals, *plan.steps)), updated, urgent=has_begun)
         # only a replacement with a parallel network leaves enough in the swarm for the next run to continue
         self.uninterruptible = not any(isinstance(step.call, (ServiceMove, ContainerMove)) for step in plan.steps)
         if not self._checking:
@@ -254,5 +257,5 @@ def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNet
         raise OutOfSequence(str(move), 409, f"the networks of service {move.service} have changed")
     hosts = service_addresses(documents, ids[move.known_on], move.known) if move.known else ()
     spec = moved_spec(document, move, ids, hosts)
-    apply_call(engine, replace(step, call=write_service(document, spec)))
+    apply_call(engine, replace(step, call=write_service(document, spec, step.verdict)))
     return spec

@@ -21,9 +21,10 @@ from ..._networks.definitions.read_overlays import attachments
 from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.apply import forget_stop
 from ..._services.local_data.data_change import suitable_nodes
+from ..._services.local_data.data_rule import with_order
 from ..._services.progress.convergence import progress
 from ..._services.progress.service_progress import Progress
-from ..._services.volumes.read_pins import with_database_pins
+from ..._services.volumes.read_pins import with_verdicts
 from .config_users import Config, ConfigUsers, name_of, plan_start, plan_stop
 from .model import Removals
 
@@ -58,7 +59,7 @@ class ConfigUsersWork(ManagerWork[ConfigUsers]):
         plan = plan_stop(self._configs, self._removals, found)
         names = {step.name for step in plan.steps}
         returning = [service for service in found.services if name_of(service) in names and not self._removals.includes(service)]
-        return with_database_pins(self.engine, plan, returning)
+        return with_verdicts(self.engine, plan, [(service, with_order(service["Spec"], "stop-first")) for service in returning])
 
     def apply(self, step: Step) -> None:
         super().apply(step)

@@ -14,15 +14,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.plan import Call, Plan, Problem, Step, Verdict
 from ..._base.core.table import Document
 from ..._cluster.nodes.model import held_by_paused, node_name, paused
 from ..._networks.definitions.model import SHORT_ID
 from ..._networks.definitions.traits import networks_of
 from ..._services.endpoints.stopped import IS_STOPPED, replicas_of, stopped, without_stops
 from ..._services.jobs.running import ACTIVE_STATES
-from ..._services.local_data.data_change import Change
-from ..._services.local_data.data_rule import judge, with_order
 from ..._services.spec.model import is_job
 from ..._services.spec.writes import write_service
 from .model import Removals
@@ -78,7 +76,6 @@ def plan_stop(configs: Sequence[Config], removals: Removals, current: ConfigUser
     """Stop the services that are in the way. Those that the run removes need no consent."""
     problems = [problem for config in configs for problem in _problems(config, removals, current)]
     steps: dict[str, Step] = {}
-    changes = {}
     for config in configs:
         for service in current.holders(config):
             name, spec = name_of(service), service["Spec"]
@@ -86,11 +83,9 @@ def plan_stop(configs: Sequence[Config], removals: Removals, current: ConfigUser
             if is_job(service):
                 steps[name] = Step("remove", item, f"remove job {name} {reason}", Call("DELETE", f"/services/{service['ID']}"), name=name)
             elif not _is_stopped(service) and replicas_of(spec) != 0:
-                steps[name] = Step("update", item, f"stop {item} {reason}", write_service(service, stopped(spec)), DOWNTIME, name=name)
-                if not removals.includes(service):
-                    changes[name] = Change(spec, with_order(spec, "stop-first"), current.nodes)
-    verdict = judge(*changes.values())
-    return Plan(current, current, () if problems else tuple(steps.values()), (*problems, *verdict.problems))
+                call = write_service(service, stopped(spec), Verdict.UNKNOWN)
+                steps[name] = Step("update", item, f"stop {item} {reason}", call, DOWNTIME, name=name)
+    return Plan(current, current, () if problems else tuple(steps.values()), tuple(problems))
 
 
 def _problems(config: Config, removals: Removals, current: ConfigUsers) -> list[Problem]:
@@ -127,6 +122,6 @@ def plan_start(configs: Sequence[Config], removals: Removals, current: ConfigUse
     for service in current.services:
         is_due = service in planned or (_is_stopped(service) and any(current.uses(service["Spec"], config) for config in rolling))
         if is_due and not removals.includes(service):
-            item, call = f"service {name_of(service)}", write_service(service, without_stops(service)["Spec"])
+            item, call = f"service {name_of(service)}", write_service(service, without_stops(service)["Spec"], Verdict.KNOWN_SPEC)
             steps.append(Step("update", item, f"start {item} again", call, name=name_of(service)))
     return Plan(current, current, tuple(steps))

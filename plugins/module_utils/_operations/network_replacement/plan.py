@@ -28,7 +28,7 @@ from .capacity import INTERRUPTION, capacity_problems, is_full
 from .connectivity_test import connectivity_test_steps, nodes_to_test
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
-from .problems import data_verdict, lost_requests, option_problems, replacement_problems, subnet_problems
+from .problems import lost_requests, option_problems, replacement_problems, subnet_problems
 from .service import ServiceMove, has_saved_settings, names_in_hosts, update_settings_for_move
 from .stages import (
     CONNECT,
@@ -124,9 +124,6 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
     stage = find_stage(replacement, current)
     problems = [*container_problems(replacement, stage, current, new_network), *replacement_problems(replacement, stage, current)]
     problems += subnet_problems(replacement, others, hosts) or option_problems(replacement, stage, current, new_network, others)
-    verdict = data_verdict(stage, current)
-    if not replacement.parallel:
-        problems += verdict.problems
     parallel = replacement.parallel
     if parallel is None and (stage.services or stage.on_network):
         parallel = _parallel_network(replacement, current, new_network, hosts)

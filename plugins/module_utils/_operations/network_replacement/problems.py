@@ -11,14 +11,14 @@ from collections.abc import Iterator, Sequence
 from ..._base.core.errors import at
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._base.core.table import differences
+from ..._base.core.table import Document, differences
 from ..._base.core.values import overlap
 from ..._cluster.nodes.model import held_by_paused
 from ..._networks.definitions.address_plan import DRAIN_FIRST, HostAddresses, overlap_problem
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
 from ..._networks.definitions.problems import USE_INGRESS_MODULE, replace_option, vni_problems, windows_problems
-from ..._services.local_data.data_change import Change, publishes_host_port
-from ..._services.local_data.data_rule import DataReport, judge, must_stop_first, with_order
+from ..._services.local_data.data_change import publishes_host_port
+from ..._services.local_data.data_rule import must_stop_first, with_order
 from ..._services.spec.model import is_job
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.traefik import traefik_gap
@@ -129,11 +129,6 @@ def lost_requests(stage: Stage, current: UsedNetworks) -> Iterator[str]:
             yield gap
 
 
-def data_verdict(stage: Stage, current: UsedNetworks) -> DataReport:
-    """Return what the updates of the services do to their data, with the order that they have during the move."""
-    changes = []
-    for service in stage.services:
-        spec = current.services[service.name].spec
-        order = "stop-first" if current.services[service.name].stops_first else "start-first"
-        changes.append(Change(spec, with_order(spec, order), current.all_nodes))
-    return judge(*changes)
+def with_its_order(service: NetworkService) -> tuple[Document, Document]:
+    """Return a service, and its spec with the order that it has during the move."""
+    return service.document, with_order(service.spec, "stop-first" if service.stops_first else "start-first")

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
 from ..._base.core.errors import NoLeader, NotReady, OutOfSequence, SwarmError, sentence
-from ..._base.core.plan import Step
+from ..._base.core.plan import Step, Verdict
 from ..._base.core.table import Document, dig
 from ..._base.core.waiting import look_until, pause_for
 from ..._base.engine.balancers import OVERLAYS
@@ -48,11 +48,11 @@ class ServiceUpdates:
             raise OutOfSequence(f"POST /services/{self._id}/update", 500, "update out of sequence")
         return found[0]
 
-    def send(self, change: Callable[[Document], Document], auth: str = "", may_unpin: bool = False) -> None:
+    def send(self, change: Callable[[Document], Document], verdict: Verdict, auth: str = "", may_unpin: bool = False) -> None:
         """Apply a change to the current spec. The managers change the version of the service, too."""
         for attempt in range(ATTEMPTS):
             service = self.read()
-            call = replace(write_service(service, change(service["Spec"]), may_unpin=may_unpin), auth=auth)
+            call = replace(write_service(service, change(service["Spec"]), verdict, may_unpin=may_unpin), auth=auth)
             try:
                 self._engine.do(call)
                 return
@@ -74,7 +74,7 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
     # Docker deletes the stopped tasks, and then only the pin names the node with the data
     old = step.call.fallback(old)
     if not is_stopped(service["Spec"]):
-        engine.do(write_service(service, stopped(old)))
+        engine.do(write_service(service, stopped(old), Verdict.KNOWN_SPEC))
 
     def new_spec(current: Document) -> Document:
         if not is_stopped(current):
@@ -94,7 +94,7 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
         if left:
             raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop: {left}")
         _await_nodes(engine, reused_ports(service, step.call.body), service)
-        updates.send(new_spec, step.call.auth, may_unpin=True)
+        updates.send(new_spec, step.call.verdict, step.call.auth, may_unpin=True)
     except (NoLeader, OutOfSequence):
         # the run plans again, and finds the stopped service
         raise
@@ -102,14 +102,14 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
         # a call without an answer can have been applied
         if not is_stopped(updates.read()["Spec"]):
             raise
-        updates.send(lambda _current: old)
+        updates.send(lambda _current: old, Verdict.KNOWN_SPEC)
         forget_stop(engine, service_id)
         raise SwarmError(f"{step.item}: {sentence(str(error), capital=False)} It starts again without the change.") from None
 
 
 def forget_stop(engine: Engine, service_id: str) -> None:
     """Make the current spec the previous one, too. Otherwise `docker service rollback` would stop the service."""
-    ServiceUpdates(engine, service_id).send(lambda spec: spec)
+    ServiceUpdates(engine, service_id).send(lambda spec: spec, Verdict.UNKNOWN)
 
 
 def renew_virtual_ip(engine: Engine, step: Step, service_id: str, mesh: str) -> Step:
@@ -127,9 +127,9 @@ def renew_virtual_ip(engine: Engine, step: Step, service_id: str, mesh: str) -> 
     old = address(updates.read(step.call.query["version"]))
     # a new leader begins with the first free address, which can be the old one
     for _attempt in range(2):
-        updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
+        updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec), Verdict.KNOWN_SPEC)
         without_ports = look_until(updates.read, lambda current: not address(current), ALLOCATION_SECONDS)
-        updates.send(restore_ports)
+        updates.send(restore_ports, Verdict.KNOWN_SPEC)
         service = look_until(updates.read, lambda current: bool(address(current)), ALLOCATION_SECONDS)
         if not address(without_ports) and address(service) not in ("", old):
             return replace(step, call=replace(step.call, query={"version": service["Version"]["Index"]}))

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Problem, Step
+from ..._base.core.plan import Plan, Problem, Step, Verdict
 from ..._base.core.table import Document, dig
 from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import node_name, paused, ready, takes_tasks
@@ -78,7 +78,7 @@ def as_cutover(rollback: Step, update: Update) -> Step:
         return rollback
     # the wait must not count the tasks that this spec has had before
     spec = with_forced({"Spec": with_placement(update.spec)}, forced_updates(service) + 1)["Spec"]
-    call = write_service(service, spec).as_kind(Cutover)
+    call = write_service(service, spec, Verdict.KNOWN_SPEC).as_kind(Cutover)
     return replace(rollback, call=call, impact="; ".join(filter(None, [rollback.impact, DOWNTIME])))
 
 
@@ -91,7 +91,7 @@ def _cutover(step: Step, update: Update, impact: str) -> Step:
     action = failure_action(update.spec)
     # a paused update would have left old tasks
     rolls_back = action == "rollback" or (action == "pause" and _keeps_serving(update))
-    write = write_service(update.service, with_placement(step.call.body), may_unpin=True, home=step.call.home)
+    write = write_service(update.service, with_placement(step.call.body), step.call.verdict, may_unpin=True, home=step.call.home)
     call = write.as_kind(Cutover, rolls_back=rolls_back)
     return replace(step, call=call, impact=impact)
 

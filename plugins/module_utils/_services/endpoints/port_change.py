@@ -15,7 +15,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from ..._base.core.plan import Call
 from ..._base.core.table import Document, Json, dig
 from ..spec.model import forced_updates, is_job, with_forced
 from ..spec.ports import read_ports
@@ -43,11 +42,11 @@ def forced(spec: Document) -> Json:
     return dict(with_forced(document, forced_updates(document) + 1)["Spec"])
 
 
-def for_all_tasks(call: Call, service: Document, moved: Collection[str]) -> Call:
+def for_all_tasks(call: ServiceWrite, service: Document, moved: Collection[str]) -> ServiceWrite:
     """Return an update of the ports of a service, forced if its tasks have `moved`. Docker skips these, also to suspend the ports."""
     skips = service["Spec"]["Name"] in moved
     matters = has_suspended_ports(service["Spec"]) or _ports(call.body) != _ports(service["Spec"])
-    return write_service(service, forced(call.body)) if skips and matters else call
+    return write_service(service, forced(call.body), call.verdict) if skips and matters else call
 
 
 def skipped_tasks(service: Document, tasks: Sequence[Document]) -> list[Document]:

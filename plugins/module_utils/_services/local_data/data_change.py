@@ -25,16 +25,16 @@ _PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement.")
 
 @dataclass(frozen=True)
 class Change:
-    """One step for a service. What a caller does not know stays empty, and causes no refusal."""
+    """One step for a service, with all facts that the rule needs."""
 
     before: Document | None
     """The current spec, None for a new service."""
     after: Document
-    nodes: Sequence[Item] = ()
-    """All nodes, as they will be."""
-    tasks: Sequence[Document] = ()
-    """The current and the ended tasks of the service."""
-    storage: Storage = field(default_factory=Storage)
+    nodes: Sequence[Item]
+    """All nodes, as they will be. A swarm that does not exist yet has none."""
+    tasks: Sequence[Document] | None
+    """The current and the ended tasks of the service. If they are unknown, a task counts as running."""
+    storage: Storage
     replaces_all: bool = True
     """False if Docker keeps the tasks on nodes that still meet the constraints."""
     dumped: bool = False
@@ -86,7 +86,7 @@ class Change:
     @cached_property
     def homes(self) -> list[Item]:
         """The nodes that have the local data, without those that an earlier step for the nodes takes away."""
-        homes = data_nodes(self.tasks, self.nodes)
+        homes = data_nodes(self.tasks or (), self.nodes)
         if self.changes_nodes or not self.before or suitable_nodes(self.before, self.nodes) != self.suitable:
             return homes
         return [node for node in homes if node in self.suitable and node.values["availability"] != "drain"]
@@ -117,7 +117,11 @@ class Change:
     @property
     def never_started(self) -> bool:
         """Whether a new service has had no container yet. Docker keeps only a few ended tasks, so its spec must be the first."""
-        return bool(self.tasks) and not self.was_updated and not started_tasks(self.tasks)
+        return bool(self.tasks) and not self.was_updated and not started_tasks(self.tasks or ())
+
+    @property
+    def runs(self) -> bool:
+        return self.tasks is None or any(task["Status"]["State"] == "running" for task in self.tasks)
 
     @property
     def starts_tasks(self) -> bool:

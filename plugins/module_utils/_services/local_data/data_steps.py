@@ -61,6 +61,11 @@ class DataFacts:
     settles: bool = False
     """Whether the run has changed services, and waits for them."""
 
+    def change(self, service: Item, before: Document, after: Document, nodes: Sequence[Item]) -> Change:
+        """Return the change that replaces all tasks of a service."""
+        running_image = self.running_images.get(service.id)
+        return Change(before, after, nodes, self.tasks.get(service.id), self.storage, images=self.images, running_image=running_image)
+
 
 def judge_steps(
     entries: Sequence[Item],
@@ -91,7 +96,7 @@ def judge_steps(
         backups = backups_of.get(entry.name, [])
         risks += [(entry.name, risk) for risk in _unsaved(before.get(entry.name), after, backups)]
         recreated = service is not None and entry.name in created
-        tasks = facts.tasks.get(service.id, ()) if service else ()
+        tasks = facts.tasks.get(service.id) if service else ()
         running_image = facts.running_images.get(service.id) if service else None
         change = Change(
             before.get(entry.name),
@@ -115,7 +120,7 @@ def judge_steps(
             risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts)]
         else:
             risks += [(entry.name, risk) for risk in risks_of(change)]
-    return DataReport(report(risks, urgent).problems, faults=report(flaws).problems)
+    return DataReport(report(risks, urgent).problems, faults=report(flaws).problems, judged=frozenset(entry.name for entry in entries))
 
 
 def _databases_by_source(specs: Iterable[Document], images: Mapping[str, Document]) -> dict[str, list[Files]]:

@@ -97,7 +97,7 @@ def _renamed(before: Document, data: LocalData, database: bool) -> Risk:
 def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
     old, new = change.old, change.new
     # the change can be the repair of a server that does not start, or follow a copy by hand
-    has_served = _runs(change) or _ran_until_update(change, data)
+    has_served = change.runs or _ran_until_update(change, data)
     in_use = (has_served and not change.reverts) or STOPPED_LABEL in (old.spec.get("Labels") or {})
     major = _new_major(change)
     is_repair = not in_use and change.tasks_before and any(mount.source == data.source for mount in written_data(new.spec))
@@ -139,17 +139,13 @@ def _new_major(change: Change) -> str:
     return new if new != old else ""
 
 
-def _runs(change: Change) -> bool:
-    return any(task["Status"]["State"] == "running" for task in change.tasks)
-
-
 def _ran_until_update(change: Change, data: LocalData) -> bool:
     """Return whether this image ran on these files until Docker stopped it. The cause of its outage is then another option."""
     if not change.tasks_before:
         return False
     # Docker also stops the next attempt of a task that crashes
-    failed = [task.get("Spec") for task in change.tasks if task["Status"]["State"] in ("failed", "rejected")]
-    for task in change.tasks:
+    failed = [task.get("Spec") for task in change.tasks or () if task["Status"]["State"] in ("failed", "rejected")]
+    for task in change.tasks or ():
         if task["Status"]["State"] != "shutdown" or task.get("Spec") in (None, *failed):
             continue
         earlier = replace(change.old, spec={**change.old.spec, "TaskTemplate": task["Spec"]})
@@ -206,8 +202,7 @@ def _without_volume(change: Change, files: Files, loses: bool) -> Risk:
     if not files.misplaced:
         return Risk(reason, fix)
     data = files.misplaced[0]
-    # steps that do not read the tasks only update services that should run
-    certain = loses and (_runs(change) or not change.tasks)
+    certain = loses and change.runs
     return Risk(f"{DATA} is mounted at {data.target}, but {reason}", fix, [data], certain)
 
 
@@ -242,8 +237,7 @@ def _spread(change: Change) -> Iterator[Risk]:
     for data in local_data(change.after, change.storage):
         # the members of a cluster get the data from each other
         matters = not declares(change.after, CONCURRENT_LABEL, data) if data in databases else data.kind == "volume"
-        # a caller without the tasks does not know either which volumes are shares
-        if matters and (was_single or (change.replaces_tasks and change.tasks) or data not in had):
+        if matters and (was_single or change.replaces_tasks or data not in had):
             spread.append(data)
     if spread and change.tasks_after > 1 and _has_choice_of_nodes(change):
         yield Risk(
@@ -271,7 +265,7 @@ def _released_nodes(change: Change) -> list[Item]:
     """List the nodes with data to which a change no longer binds a service without a running task. Docker then chooses its node again."""
     before = change.old.spec
     bound_to = suitable_nodes(before, change.nodes)
-    if _runs(change) or len(bound_to) > 1 or is_global(before):
+    if change.runs or len(bound_to) > 1 or is_global(before):
         return []
     if AWAITS_LABEL in (before.get("Labels") or {}):
         # site keeps the pin of a restored service for its first start

@@ -7,9 +7,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from ..._base.core.plan import Problem
+from ..._base.core.plan import Problem, Step, Verdict
 from ..spec.local_data import ABANDON_LABEL, LocalData
 
 DATA = "<data>"
@@ -23,6 +23,12 @@ class DataReport:
     problems: tuple[Problem, ...] = ()
     warnings: tuple[str, ...] = ()
     faults: tuple[Problem, ...] = ()
+    judged: frozenset[str] = frozenset()
+    """The names of the services that the rule has seen."""
+
+    def given_to(self, step: Step) -> Step:
+        """Return a step with the verdict for its service."""
+        return replace(step, verdict=Verdict.JUDGED) if step.name in self.judged else step
 
 
 @dataclass(frozen=True)

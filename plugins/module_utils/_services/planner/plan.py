@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Problem, Step, Wait
+from ..._base.core.plan import Call, Plan, Problem, Step, Verdict, Wait
 from ..._base.core.stack import stack_problems
 from ..._base.core.table import Difference, Json, differences, merged
 from ..._networks.definitions.parallel import without_moving_options
@@ -52,6 +52,18 @@ from .whole import after_takeover, check_takeover, check_unasked, takeover_steps
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
 PORT_OPTIONS = ("publish", "endpoint_mode")
+
+
+@dataclass(frozen=True)
+class _Pending:
+    """A spec that becomes a write when the rule for data has seen all specs of the plan."""
+
+    body: Json
+    write: Callable[[Verdict], Call]
+
+
+def _written(steps: Sequence[Step]) -> list[Step]:
+    return [replace(step, call=step.call.write(step.verdict)) if isinstance(step.call, _Pending) else step for step in steps]
 
 
 def plan_services(requested: RequestedServices, found: Services, assumed: bool = False) -> Plan[Services]:
@@ -105,6 +117,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
         else:
             _plan_new(draft, item, requested, found)
     check_services(draft, present, requested, found)
+    draft.updates, draft.creations = _written(draft.updates), _written(draft.creations)
     if not assumed:
         check_ingress(draft, requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
@@ -228,7 +241,8 @@ def _plan_credentials(draft: Draft, current: Item, requested: RequestedServices,
         draft.waits.append(_wait(current))
     step = _update(current, current, (), dict(current.document["Spec"]), found, requested.logins)
     description = f"update service {current.name}: new credentials of {registry}"
-    call = NewCredentials(step.call.method, step.call.path, step.call.query, step.call.body)
+    write = step.call.write(Verdict.UNKNOWN)
+    call = NewCredentials(write.method, write.path, write.query, write.body)
     impact = step.impact if is_job(current.document) else ""
     draft.updates.append(replace(step, description=description, call=call, impact=impact, replaces_tasks=False))
 
@@ -242,14 +256,15 @@ def _plan_recreation(draft: Draft, item: Item, current: Item, requested: Request
     mode = service_from_spec(item.name, spec).values["mode"]
     description = f"create service {item.name} again in mode {mode}, and keep its other options"
     draft.changed.add(item.name)
-    restore = write_service(None, old, home=draft.pins.home_of(item, current))
+    restore = write_service(None, old, Verdict.KNOWN_SPEC, home=draft.pins.home_of(item, current))
     draft.creations.append(replace(creation, description=description, restore=restore))
     names = {identity: name for named in (found.secrets, found.configs) for name, (identity, _object) in named.items()}
     draft.after[item.name] = service_from_spec(item.name, with_names({"Spec": creation.call.body}, names)["Spec"])
 
 
 def _create(item: Item, spec: Json, found: Services) -> Step:
-    call = write_service(None, fill_in_ids(spec, found.secrets, found.configs))
+    body = fill_in_ids(spec, found.secrets, found.configs)
+    call = _Pending(body, lambda verdict: write_service(None, body, verdict))
     return _step("create", item, f"create {describe(item, found.nodes)}", call)
 
 
@@ -276,8 +291,11 @@ def _update(
     body = fill_in_ids(logins.labeled(spec), found.secrets, found.configs)
     # the document of a service that is only planned has neither
     service = {**current.document, "ID": current.id, "Version": {"Index": current.version}}
-    write = write_service(service, body, may_unpin=True, home=home)
-    call = as_port_change(write, current.document, stale is not None)
+
+    def write(verdict: Verdict) -> Call:
+        return as_port_change(write_service(service, body, verdict, may_unpin=True, home=home), current.document, stale is not None)
+
+    call = _Pending(body, write)
     tasks = found.desired_tasks.get(current.id, 0)
     impact = update_impact(() if is_forced else changes, current, tasks, logins, registry_for(item, current))
     texts = [describe_changes(changes, found.secrets, found.configs)] if changes else []
@@ -295,5 +313,5 @@ def _remove(item: Item, found: Services) -> Step:
     return _step("remove", item, f"remove service {item.name}", Call("DELETE", f"/services/{item.id}"), impact)
 
 
-def _step(action: str, item: Item, description: str, call: Call, impact: str = "") -> Step:
+def _step(action: str, item: Item, description: str, call: Call | _Pending, impact: str = "") -> Step:
     return Step(action, f"service {item.name}", description, call, impact, stage=STAGES[action], name=item.name)

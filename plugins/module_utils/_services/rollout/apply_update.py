@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ..._base.core.plan import Call, Step
+from ..._base.core.plan import Call, Step, Verdict
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.membership.apply_manager import apply_call
@@ -45,7 +45,7 @@ def with_safe_previous(engine: Engine, step: Step, listed: ServiceList, logins: 
     if not has_placement(step.call.body) or is_job(service):
         return step
     previous = pinned or with_placement(service["Spec"])
-    first = replace(step, call=write_service(service, logins.labeled(dict(previous)) if renews else previous))
+    first = replace(step, call=write_service(service, logins.labeled(dict(previous)) if renews else previous, Verdict.UNKNOWN))
     apply_call(engine, with_credentials(first, logins) if renews else first)
     updated = ServiceUpdates(engine, service["ID"]).read()
     return replace(step, call=replace(call, query={"version": updated["Version"]["Index"]}))

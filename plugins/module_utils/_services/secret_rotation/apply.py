@@ -14,13 +14,12 @@ from typing import Any
 
 from ..._base.core.errors import EngineError, OutOfSequence
 from ..._base.core.item import Item, parse_items
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.plan import Call, Plan, Step, Verdict
 from ..._base.core.table import argument_spec, check_api, dig
 from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import Question
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
-from ..._cluster.nodes.read import list_nodes
 from ..planner.old_objects import ContentRemoval
 from ..progress.read import ServiceList
 from ..progress.service_progress import Progress, unfinished
@@ -39,11 +38,10 @@ from ..secrets.model import (
     show_content,
 )
 from ..secrets.use import IN_PROGRESS, previous_users, with_successors
-from ..spec.local_data import local_data
 from ..spec.model import is_job
 from ..spec.schedule import has_running_run
 from ..spec.writes import write_service
-from ..volumes.read_pins import with_database_pins
+from ..volumes.read_pins import with_verdicts
 from ..waiting.apply_canceled import SentUpdates
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
@@ -115,8 +113,7 @@ class ContentsWork(ManagerWork[Contents]):
             if name in newest and newest[name].id not in self._same and needs_comparison(newest[name]):
                 self._same[newest[name].id] = has_content(self.engine, newest[name], content)
         outdated = frozenset(identity for identity, same in self._same.items() if not same)
-        has_data = any(local_data(service["Spec"]) for service in self.listed.documents)
-        return Contents(items, tuple(self.listed.documents), outdated, list_nodes(self.engine) if has_data else ())
+        return Contents(items, tuple(self.listed.documents), outdated)
 
     def plan(self, found: Contents) -> Plan[Contents]:
         if self._forced:
@@ -125,14 +122,14 @@ class ContentsWork(ManagerWork[Contents]):
             self.requested, self._forced = replace(self.requested, newer_than=newer_than), frozenset()
         plan = plan_contents(self.family, self.requested, found)
         moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
-        updated = [service for service in found.services if service["ID"] in moved]
-        return self.with_assumption(with_database_pins(self.engine, plan, updated))
+        updated = [(old, new["Spec"]) for old, new in zip(found.services, plan.after.services) if old["ID"] in moved]
+        return self.with_assumption(with_verdicts(self.engine, plan, updated))
 
     def apply(self, step: Step) -> None:
         """Apply a step. Raises EngineError."""
         if isinstance(step.call, ContentRemoval):
             self._prevent_rollback_to(step.call.identity)
-        apply_call(self.engine, replace(step, call=self._update(step.call)) if isinstance(step.call, Move) else step)
+        apply_call(self.engine, replace(step, call=self._update(step.call, step.verdict)) if isinstance(step.call, Move) else step)
 
     def _prevent_rollback_to(self, identity: str) -> None:
         """Overwrite each previous spec that uses an object, since a rollback without it stops the service.
@@ -144,9 +141,9 @@ class ContentsWork(ManagerWork[Contents]):
             return
         for service in previous_users(self.engine.get("/services"), noun, identity):
             if not is_job(service):
-                self.engine.do(write_service(service, service["Spec"]))
+                self.engine.do(write_service(service, service["Spec"], Verdict.UNKNOWN))
 
-    def _update(self, move: Move) -> Call:
+    def _update(self, move: Move, verdict: Verdict) -> Call:
         """Return the update of a service, based on its last read version.
 
         The Engine refuses it if another client has changed the service since.
@@ -161,7 +158,7 @@ class ContentsWork(ManagerWork[Contents]):
         successors = {old: (self._ids[name], name) for old, name in move.successors.items()}
         body = with_successors(service["Spec"], self.family.noun, successors)
         self._sent.note(service, body)
-        return write_service(service, body)
+        return write_service(service, body, verdict)
 
     def settled(self, awaited: str, found: Contents) -> bool:
         return not self._remaining(awaited, found)

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
@@ -28,13 +28,11 @@ class Contents:
     """All secrets or all configs, and the services of the swarm (GET /services?status=true).
 
     `outdated` has the IDs of secrets without a digest whose content is not the requested one.
-    `nodes` is empty unless a service has local data.
     """
 
     items: tuple[Item, ...] = ()
     services: tuple[Mapping[str, Any], ...] = ()
     outdated: frozenset[str] = frozenset()
-    nodes: Sequence[Item] = field(default=(), compare=False)
 
 
 @dataclass(frozen=True)

@@ -20,8 +20,6 @@ from ..._base.core.item import Item, owned, owner_label
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait, empty_exclusive_list
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Json, differences, write
-from ..local_data.data_change import Change
-from ..local_data.data_rule import judge
 from ..secrets.digest import digest, same_content
 from ..secrets.model import (
     DIGEST_LABEL,
@@ -78,9 +76,6 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
         else:
             _plan_present(draft, item, objects, requested)
     after = tuple(plan_removals(draft, _plan_moves(draft), requested))
-    moved = {step.name for step in draft.moves}
-    specs = [(old["Spec"], new["Spec"]) for old, new in zip(found.services, after) if old["Spec"]["Name"] in moved]
-    draft.problems += judge(*(Change(old, new, found.nodes) for old, new in specs)).problems
     steps = (*draft.creations, *draft.labels, *draft.waits, *draft.moves, *draft.removals)
     return Plan(found, Contents(_in_order(draft.kept, found.items), after), steps, tuple(draft.problems), tuple(draft.warnings))
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps services with their data when a module other than `services` replaces their tasks."""
+"""Pins and judges the services whose tasks a module other than `services` replaces."""
 
 from __future__ import annotations
 
@@ -11,15 +11,13 @@ from dataclasses import replace
 from typing import TypeVar
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Step
+from ..._base.core.plan import Plan, Step, Verdict
 from ..._base.core.table import Document, write
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import list_nodes
-from ..local_data.data_change import Change
-from ..local_data.lost_data import other_nodes
+from ..local_data.data_rule import can_have_data, judge
 from ..local_data.pinning import Pins
 from ..local_data.read_data import DataReader
-from ..local_data.risks import report
 from ..progress.read import ServiceList
 from ..spec.auto_pin import pin_of, with_auto_pin
 from ..spec.local_data import is_pinned, state_of
@@ -31,27 +29,39 @@ PINNED = "pinned"
 """The condition of a pin. It is true at once, and makes the module read the new version of the service."""
 
 
-def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Document]) -> Plan[State]:
-    """Return the plan after one step for each of the `updated` services that has local data and no pin."""
-    loose = [read_service(service) for service in updated if state_of(service["Spec"]) and not is_pinned(service["Spec"])]
-    if not loose or plan.problems:
+def with_verdicts(engine: Engine, plan: Plan[State], updates: Iterable[tuple[Document, Document]], urgent: bool = False) -> Plan[State]:
+    """Return the plan after the rule for data, with a first step for each service that has local data and no pin.
+
+    `updates` has each service with the spec of its new tasks. An operation that has begun is `urgent`.
+    """
+    specs = {service["Spec"]["Name"]: spec for service, spec in updates if can_have_data(service["Spec"])}
+    if not specs:
         return plan
     listed = ServiceList(engine)
-    entries = [Item(service.name, where=f"service {service.name}") for service in loose]
+    services = {name: read_service(listed.by_name[name]) for name in specs if name in listed.by_name}
+    entries = [Item(name, where=f"service {name}") for name in services]
     facts = DataReader(engine, ()).read(listed.documents, listed.tasks, entries)
-    force = {service.name: forced_updates(service.document) + 1 for service in loose}
+    loose = {name: service for name, service in services.items() if _needs_pin(service.document["Spec"])}
+    force = {name: forced_updates(service.document) + 1 for name, service in loose.items()}
     pins = Pins(list_nodes(engine), facts.tasks, facts.storage, force=force)
+    pinned = {entry.name: entry for entry in pins.entries([entry for entry in entries if entry.name in loose], loose, (), ())}
     steps = []
-    risks = []
-    for service, entry in zip(loose, pins.entries(entries, {service.name: service for service in loose}, (), ())):
-        spec = service.document["Spec"]
-        pin = pin_of(write(SERVICE, entry.values, service.document)["Spec"])
+    changes = []
+    for name, service in services.items():
+        before, after = service.document["Spec"], specs[name]
+        pin = pin_of(write(SERVICE, pinned[name].values, service.document)["Spec"]) if name in pinned else ""
         if pin:
-            call = write_service(service.document, with_auto_pin(spec, pin))
-            steps.append(Step("update", entry.where, f"keep {entry.where} with its data: {pin}", call, awaits=PINNED))
-        else:
-            # a pin cannot help on a paused node, which gets no new task
-            change = Change(spec, spec, pins.nodes, facts.tasks.get(service.id, ()), facts.storage)
-            risks += [(change.name, risk) for risk in other_nodes(change)]
-    problems = (*pins.problems, *report(risks).problems)
-    return replace(plan, steps=(*pins.steps(), *steps, *plan.steps), problems=problems, warnings=(*plan.warnings, *pins.warnings))
+            before, after = with_auto_pin(before, pin), with_auto_pin(after, pin)
+            call = write_service(service.document, before, Verdict.UNKNOWN)
+            steps.append(Step("update", f"service {name}", f"keep service {name} with its data: {pin}", call, awaits=PINNED))
+        changes.append(facts.change(service, before, after, pins.nodes))
+    problems = (*plan.problems, *pins.problems, *judge(*changes, urgent=urgent).problems)
+    if problems:
+        return replace(plan, problems=problems)
+    items = {f"service {name}" for name in services}
+    judged = [replace(step, verdict=Verdict.JUDGED) if step.item in items else step for step in plan.steps]
+    return replace(plan, steps=(*pins.steps(), *steps, *judged), warnings=(*plan.warnings, *pins.warnings))
+
+
+def _needs_pin(spec: Document) -> bool:
+    return bool(state_of(spec)) and not is_pinned(spec)
