@@ -66,8 +66,8 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
-    draft.updates = [_with_impacts(step, by_name.get(step.name), traits) for step in draft.updates]
-    draft.creations = [_with_impacts(step, by_name.get(step.name), traits) for step in draft.creations]
+    draft.updates = [_with_impacts(of_changes.given_to(step), by_name.get(step.name), traits) for step in draft.updates]
+    draft.creations = [_with_impacts(of_changes.given_to(step), by_name.get(step.name), traits) for step in draft.creations]
 
 
 def service_faults(after: Mapping[str, Item], requested: RequestedServices) -> tuple[Problem, ...]:

@@ -12,7 +12,7 @@ from typing import Any, Optional
 
 from ..._base.core.errors import InvalidOption, at
 from ..._base.core.item import Item
-from ..._base.core.plan import Step, Wait
+from ..._base.core.plan import Step, Verdict, Wait
 from ..._base.core.table import Document, dig
 from ..endpoints.port_change import PortChange, as_port_change
 from ..local_data.data_steps import correction_of_rollback
@@ -135,7 +135,7 @@ def _can_return(service: Item, ways_back: WaysBack) -> bool:
 
 
 def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
-    call = write_service(service.document, service.document["Spec"], to_previous=True)
+    call = write_service(service.document, service.document["Spec"], Verdict.KNOWN_SPEC, to_previous=True)
     description = f"roll back service {service.name} to its previous version"
     recorded = ways_back.get(service.name)
     if recorded:
@@ -153,7 +153,7 @@ def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
         description += ", with the digest of its earlier build"
     restored = {"Spec": with_placement(previous)}
     forced = with_forced(restored, forced_updates(service.document) + 1)["Spec"]
-    update = as_port_change(write_service(service.document, forced), service.document)
+    update = as_port_change(write_service(service.document, forced, Verdict.KNOWN_SPEC), service.document)
     instead = Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     # the load balancer of the previous ports has ended with their last task
     if isinstance(update, PortChange) and not found.old:
@@ -164,7 +164,7 @@ def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
     # Docker's rollback would stop the tasks first, while an update follows update_config
     keeps_serving = 0 < found.running == found.requested and _starts_first(previous) and _starts_first(service.document["Spec"])
     if corrected or earlier_build or keeps_serving or (has_placement(service.document["Spec"]) and not has_placement(previous)):
-        return replace(instead, call=write_service(service.document, restored["Spec"]))
+        return replace(instead, call=write_service(service.document, restored["Spec"], Verdict.KNOWN_SPEC))
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
 
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.context import ServicesContext
-from ..._base.core.plan import Plan, Step
+from ..._base.core.plan import Plan, Step, Verdict
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
@@ -153,7 +153,7 @@ def _blocked_rollbacks(names: Sequence[str], listed: ServiceList) -> list[Step]:
     for name in names:
         service = listed.by_name.get(name, {})
         if was_rolled_back(service) and blocking_tasks(service, listed.tasks([service["ID"]])[service["ID"]]):
-            call = write_service(service, service["Spec"])
+            call = write_service(service, service["Spec"], Verdict.KNOWN_SPEC)
             description = f"complete the rollback of service {name} to its ports in host mode"
             steps.append(Step("rollback", f"service {name}", description, call, awaits=f"{RUNS}{name}", name=name))
     return steps

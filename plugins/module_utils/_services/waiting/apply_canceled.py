@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.errors import OutOfSequence
+from ..._base.core.plan import Verdict
 from ..._base.core.table import Document
 from ..._cluster.membership.apply_manager import ManagerWork
 from ..endpoints.stopped import WAS_STOPPED
@@ -86,7 +87,7 @@ def _send(work: ManagerWork[Any], service: Document, spec: Document) -> bool:
     """Send an update. Returns False if the service has changed, so that the next read decides again."""
     work.confirm_locks()
     try:
-        work.engine.do(write_service(service, spec))
+        work.engine.do(write_service(service, spec, Verdict.KNOWN_SPEC))
     except OutOfSequence:
         return False
     return True
