@@ -83,7 +83,7 @@ options:
   start_firewalld:
     description:
       - Whether to start and enable firewalld if it is not running, with O(backend=firewalld). It starts with the rules of the swarm.
-      - Restart Docker afterwards. Docker creates its rules in firewalld only if firewalld is running when Docker starts.
+      - Restart Docker afterwards. Before Engine 29.9.3, or without D-Bus at its start, it does not notice that firewalld has started.
       - Over SSH, this needs O(confirm_within), since the zones of firewalld could block the connection.
     type: bool
     default: false

@@ -79,7 +79,7 @@ options:
           - A container on an overlay network with several subnets has an address in one of them, and can reach the others.
           - On a network with several subnets, the virtual IP of a service does not answer on a node whose load balancer has an address in
             another subnet. Use one larger subnet, or the endpoint mode V(dnsrr).
-          - Docker 27 to 29 cannot allocate an overlay network with an IPv6 subnet, so the module refuses to create one there.
+          - Docker 27 and newer cannot allocate an overlay network with an IPv6 subnet, so the module refuses to create one there.
         type: list
         elements: dict
         suboptions:

@@ -31,7 +31,7 @@ from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, named_ports, without
 from .read_backend import Active, choose, previous_backends, read_active
 from .read_blocked import read_blocked
-from .read_published_ports import DockerRules, loss_message, open_to_all, read_docker_rules, read_losses
+from .read_published_ports import DockerRules, follows_firewalld, loss_message, open_to_all, read_docker_rules, read_losses
 from .read_stale_targets import removal_step
 from .rules import guard
 from .rules.model import ANY_SOURCE, ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
@@ -97,7 +97,9 @@ class FirewallWork(Reconciliation[Observed]):
         self._options = options
         self._desired: Desired = parse_firewall(options)
         self._active = read_active(host)
-        self._name, self._problems = choose(options["backend"], self._active, self._desired.present, bool(options["start_firewalld"]))
+        self._docker_follows = options["backend"] == "firewalld" and not self._active.firewalld and follows_firewalld(host)
+        may_start = options["start_firewalld"] or (self._docker_follows and FirewallContext.of(options).can_restart)
+        self._name, self._problems = choose(options["backend"], self._active, self._desired.present, bool(may_start))
         self._starts = self._name == "firewalld" and not self._active.firewalld and self._active.firewalld_installed
         self._connection = read_connection(host.ssh_connection()) if self._desired.present else None
         if not self._problems:
@@ -265,8 +267,8 @@ class FirewallWork(Reconciliation[Observed]):
 
     def final_results(self, found: Observed) -> Mapping[str, Any]:
         """Check what is known only after the last step. Raises SwarmError if the change has removed rules of Docker."""
-        # with start_firewalld, the caller restarts Docker in any case
-        if self._docker and not self._starts:
+        # with start_firewalld, the caller restarts an older Docker in any case
+        if self._docker and (self._docker_follows or not self._starts):
             self._lost = read_losses(self._docker, self._read_docker, self._reloads, found.guard.running)
         if self._lost:
             raise SwarmError(loss_message(self._lost))
@@ -311,6 +313,8 @@ class FirewallWork(Reconciliation[Observed]):
             "open_ports": open_to_all(docker.published | docker.published_in_ipv6, self._desired),
             "missing_packages": self._missing,
         }
+        if self._starts and not self._docker_follows:
+            results["_restarts_docker"] = True
         if self._kept_limits:
             results["_kept_limits"] = [limit.shown() for limit in self._kept_limits]
         if self._closed_ports:

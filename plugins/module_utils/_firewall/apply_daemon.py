@@ -9,7 +9,6 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from .._base.core.commands import Command
 from .._base.core.context import HostContext
 from .._base.core.plan import Step
 from .._base.kernel import netlink
@@ -19,7 +18,6 @@ from .._hosts.daemon.firewall_backend import DROP_IN, IPTABLES, RULES_FILE, TABL
 from .._hosts.daemon.model import merge
 from .._hosts.daemon.plan import Daemon
 from .._hosts.daemon.role import Needs, Role
-from .._hosts.daemon.series import may_be_mended
 
 
 class DaemonAndRules(DaemonWork):
@@ -47,9 +45,7 @@ class DaemonAndRules(DaemonWork):
                 facts = replace(facts, nft_error=try_balancer(host), lacks_dsr=lacks_dsr(host, needs.dsr))
             is_changed = not selects_nftables(found.settings or {}, found.arguments)
             if is_changed and found.member and not (role.allow_incompatible or role.allow_equal_ports):
-                ports = [port for port in read_same_ports(host) if port not in needs.elsewhere]
-                installed = host.output(Command(("dockerd", "--version"))) if ports else ""
-                facts = replace(facts, same_ports=ports, may_be_mended=may_be_mended(installed, role.version))
+                facts = replace(facts, same_ports=[port for port in read_same_ports(host) if port not in needs.elsewhere])
         return replace(found, backend=facts)
 
     def apply(self, step: Step) -> None:

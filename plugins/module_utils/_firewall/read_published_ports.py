@@ -12,13 +12,13 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Callable, NamedTuple
 
-from .._base.core.bridge_subnets import GWBRIDGE
+from .._base.core.bridge_subnets import GWBRIDGE, UNBIND
 from .._base.core.commands import Command
 from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX, PORT_HOLDERS
-from .._base.core.engine_changes import BINDS_MESH_PORTS, EngineVersion
+from .._base.core.engine_changes import BINDS_MESH_PORTS, FOLLOWS_FIREWALLD, EngineVersion
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
-from .._base.engine.balancers import find_balancer, find_gwbridge
+from .._base.engine.balancers import find_balancer, find_gwbridge, read_mesh_address
 from .._base.engine.plain import local_engine
 from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
@@ -54,13 +54,22 @@ SETTLE_SECONDS = 3.0
 
 
 class Taken(NamedTuple):
-    """The `closed` ports of one service, such as "53/udp", and the `port` among them that a `program` still uses."""
+    """The `closed` ports of one service, such as "53/udp", and the `port` among them that a `program` still uses.
+
+    With an `address`, they are closed because docker_gwbridge binds them only there.
+    """
 
     closed: tuple[str, ...]
     port: str = ""
     program: str = ""
+    address: str = ""
 
     def __str__(self) -> str:
+        if self.address:
+            return (
+                f"The routing mesh serves {', '.join(self.closed)} on this node only at {self.address}, because of an option of "
+                f"{GWBRIDGE}. For all addresses, {UNBIND}."
+            )
         if not self.port:
             return (
                 f"The routing mesh does not serve {', '.join(self.closed)} on this node, because Docker could not bind a port. "
@@ -80,6 +89,8 @@ def read_taken(services: Iterable[Collection[str]], missing: Collection[str]) ->
     affected = [ports for ports in services if any(port in missing for port in ports)]
     if not affected or _read_version() < BINDS_MESH_PORTS:
         return []
+    if address := _read_mesh_address():
+        return [Taken(tuple(ports), address=address) for ports in affected]
     reachable = programs()
     users = {**reachable, **programs(on_loopback=True)}
     found = []
@@ -94,6 +105,23 @@ def read_taken(services: Iterable[Collection[str]], missing: Collection[str]) ->
             program = "a container" if users[port] in PORT_HOLDERS else users[port]
             found.append(Taken(tuple(ports), port, program or "a program"))
     return found
+
+
+def _read_mesh_address() -> str:
+    """Return the loopback address of docker_gwbridge. At another address, the ports have their rules."""
+    with suppress(SwarmError), local_engine() as engine:
+        address = read_mesh_address(engine)
+        return address if _LOOPBACK.match(address) else ""
+    return ""
+
+
+def follows_firewalld(host: Host) -> bool:
+    """Return whether the running Docker will notice the start of firewalld. It connects to D-Bus only at its own start."""
+    process = docker_pid(host) if host.has("busctl") else ""
+    if not process or _read_version() < FOLLOWS_FIREWALLD:
+        return False
+    clients = host.run(Command(("busctl", "list", "--unique", "--no-legend"))).output
+    return any(line.split()[1:2] == [process] for line in clients.splitlines())
 
 
 def _read_version() -> tuple[int, ...]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Ports in host mode whose rule leads to the address of an earlier task, because a tool has restored saved rules."""
+"""Published ports whose rule leads to an earlier address of a task or of the routing mesh, because a tool has restored saved rules."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from .._base.core.docker_names import PROXY
 from .._base.core.plan import Step
 from .._base.system.host import Host
 from .backends.apply_iptables_boot import restore_command
-from .ruleset.docker_rules import PortRule, published_ports
+from .ruleset.docker_rules import PortRule, is_for_bridge, published_ports
 from .ruleset.iptables import from_iptables
 
 _PROXY = re.compile(r"-proto (\w+) -host-ip 0\.0\.0\.0 -host-port (\d+) -container-ip ([\d.]+) ")
@@ -64,8 +64,9 @@ def removal_step(stale: PortRule) -> Step:
 def _by_port(saved: str, bridge: str) -> dict[Port, list[PortRule]]:
     """Return the rules that have the form of Docker's own. One for certain clients is that of an administrator."""
     rules: dict[Port, list[PortRule]] = {}
-    for found in published_ports(from_iptables(saved)):
-        if found.rule.value("incoming", negated=True) == bridge and not found.rule.on("destination", "source"):
+    ruleset = from_iptables(saved)
+    for found in published_ports(ruleset):
+        if is_for_bridge(ruleset, found.rule, bridge) and not found.rule.on("destination", "source"):
             rules.setdefault((found.port, found.protocol), []).append(found)
     return rules
 

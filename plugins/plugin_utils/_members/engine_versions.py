@@ -10,7 +10,7 @@ from typing import Any
 from ...module_utils._base.core.engine_changes import EngineVersion, has_other_spi
 from ...module_utils._base.core.plan import Problem
 from ...module_utils._hosts.daemon.versions import upstream
-from ...module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
+from ...module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS
 
 
 def broken_encryption(nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]) -> list[Problem]:
@@ -69,14 +69,14 @@ def broken_ipv6(
         return [], []
     # under a newer leader, these networks are broken already
     works_now = any(node["leader"] and node["id"] in crossing for node in managers)
-    no_leader_can = all(FIRST_WITHOUT_SUBNETS <= major <= LAST_KNOWN for major in after.values())
+    no_leader_can = all(major >= FIRST_WITHOUT_SUBNETS for major in after.values())
     certain = []
     possible = []
     for network in networks:
         services = network.get("services") or ()
         tasks = f"new task of {', '.join(services)}" if services else "task on this network"
         reason = (
-            f"Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN} cannot allocate its IPv6 subnet {', '.join(network['subnets'])} "
+            f"Docker {FIRST_WITHOUT_SUBNETS} and newer cannot allocate its IPv6 subnet {', '.join(network['subnets'])} "
             f"(moby/moby#52469). Under a leader with such a version, no {tasks} starts, and the upgrade installs {new[crossing[0]]}"
         )
         fix = "before the upgrade, remove this subnet, set `enable_ipv6: false` and `replace: rolling`, and run site"

@@ -7,11 +7,12 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 
+from ...module_utils._base.core.bridge_subnets import GWBRIDGE, UNBIND
 from ...module_utils._base.core.plan import Problem
 from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.wording import list_names
 from ...module_utils._hosts.daemon.local_registries import RegistryTrust
-from ...module_utils._hosts.daemon.series import STRICT_REGISTRIES, docker_name, may_be_mended, series
+from ...module_utils._hosts.daemon.series import STRICT_REGISTRIES, docker_name, series
 from ...module_utils._services.endpoints.engines import BLOCKS_OWN_NODE, NEEDS_FREE_PORT, Versions, includes
 from ...module_utils._services.endpoints.taken_ports import CLOSES_ALL, IF_MENDED, OTHER_TARGET, REJECTS_SAME_PORT
 from ...module_utils._services.spec.listeners import Listeners
@@ -29,6 +30,8 @@ class NextEngine:
     trust: RegistryTrust = field(default_factory=RegistryTrust)
     elsewhere: Collection[str] = ()
     """The equal ports whose tasks cannot run on it."""
+    mesh_address: str = ""
+    """The one address to which its docker_gwbridge binds published ports."""
 
     def enters(self, versions: Versions) -> bool:
         """Return whether only the new Engine has one of these versions."""
@@ -44,10 +47,13 @@ def judge_engines(
     harms = list(_taken_ports(engines, sorted(ports), swarm))
     stops, doubts = [], list(_own_node(engines)) if ports else []
     for engine in engines:
+        if ports and engine.mesh_address and engine.enters(NEEDS_FREE_PORT):
+            # clients can be meant to use only one of the other addresses
+            (harms if engine.mesh_address.startswith("127.") else doubts).append(_bound_mesh(engine))
         rejected = [port for port in swarm.get("_same_ports", ()) if port not in engine.elsewhere]
         if rejected and engine.host.nftables and not engine.old:
             problem = Problem(engine.host.name, f"its tasks would not serve {list_names(rejected)}. {REJECTS_SAME_PORT}", OTHER_TARGET)
-            if engine.host.refuses and not may_be_mended(engine.new):
+            if engine.host.refuses:
                 stops.append(f"{problem} {IF_MENDED}.")
             else:
                 doubts.append(problem)
@@ -78,6 +84,11 @@ def _taken_ports(engines: Sequence[NextEngine], ports: Sequence[str], swarm: Doc
         for user, affected in users.items():
             reason = f"the node would run {docker_name(affected[0].new)}, and {user} uses {port}, which {service} publishes. {CLOSES_ALL}"
             yield Problem(_names(affected), reason, "first stop the program, or deploy the service with another port")
+
+
+def _bound_mesh(engine: NextEngine) -> Problem:
+    reason = f"with {docker_name(engine.new)}, the routing mesh would answer only at {engine.mesh_address}, to which {GWBRIDGE} binds it"
+    return Problem(engine.host.name, reason, f"first {UNBIND}")
 
 
 def _pulls_today(engine: NextEngine, registry: str, mesh_ports: Collection[str]) -> bool:

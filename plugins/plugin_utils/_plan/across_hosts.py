@@ -180,9 +180,11 @@ def _plan_members(run: Run, plans: Plans) -> Mapping[str, Any]:
         leftovers = kept(run, name)
         if leftovers:
             steps.append(("repair", f"restart Docker, which still has {leftovers}"))
+        warnings: Sequence[str] = ()
         if role:
             bridge = _first_bridge(replace(run, host=name))
             problems += bridge.problems
+            warnings = bridge.warnings
             steps += [(step.action, step.description) for step in bridge.steps]
             steps.append(("join", f"join the swarm as a {role}{address}"))
         if name in states.get("stranded", ()):
@@ -195,7 +197,7 @@ def _plan_members(run: Run, plans: Plans) -> Mapping[str, Any]:
             steps.append(("repair", "restart Docker, which still uses another address for IPsec"))
         if info["host"]["routing_mesh"] is False:
             steps.append(("repair", "restore the routing mesh, if necessary with a restart of Docker"))
-        plans[name]["membership"] = {**planned(steps), "problems": [str(problem) for problem in problems]}
+        plans[name]["membership"] = {**planned(steps), "problems": [str(problem) for problem in problems], "warnings": list(warnings)}
     return states
 
 

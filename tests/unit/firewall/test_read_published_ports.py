@@ -4,6 +4,7 @@
 """Docker's own rules, and those that a reload of firewalld has removed, from the rules of Engine 20.10."""
 
 import re
+from contextlib import nullcontext
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -290,6 +291,17 @@ def test_a_taken_port_names_its_program_and_needs_no_restart(node, monkeypatch, 
     found = read_docker_rules(node, False)
     assert found.missing == (() if user else ("8080/tcp", "9000/udp"))
     assert (f"8080/tcp, 9000/udp on this node, because {user} uses 9000/udp" in str(found.warnings)) == bool(user)
+
+
+def test_a_bridge_on_loopback_is_named_as_the_cause(node, monkeypatch):
+    node.nat[4] = without(OF_ENGINE_29, "port 8080")
+    networks = [{"Name": "docker_gwbridge", "Options": {"com.docker.network.bridge.host_binding_ipv4": "127.0.0.1"}}]
+    engine = SimpleNamespace(get=lambda *_request: networks)
+    monkeypatch.setattr(read_published_ports, "_read_version", lambda: (29, 10))
+    monkeypatch.setattr(read_published_ports, "local_engine", lambda: nullcontext(engine))
+    found = read_docker_rules(node, False)
+    assert found.missing == ()
+    assert "only at 127.0.0.1" in found.warnings[0] and "host_binding_ipv4" in found.warnings[0]
 
 
 def test_a_freed_port_needs_a_new_task_and_no_restart(node, monkeypatch):

@@ -234,7 +234,7 @@ def upgrade_with_ipv6(current: str, new: str, services: list[str], **variables: 
         pytest.param("26.1.5+dfsg1 26.1.5 26.1.5", "29.7.2", ["web"], ["problems"], id="no task would start again"),
         pytest.param("26.1.5 27.0.1 27.0.1", "27.0.1", ["web"], ["problems"], id="the last old manager leads"),
         pytest.param("26.1.5 26.1.5 26.1.5", "29.7.2", [], ["summary"], id="no service"),
-        pytest.param("26.1.5 26.1.5 26.1.5", "30.0.0", ["web"], ["summary"], id="a version that can have the fix"),
+        pytest.param("26.1.5 26.1.5 26.1.5", "30.0.0", ["web"], ["problems"], id="a version that is not known"),
         pytest.param("28.5.2 26.1.5 26.1.5", "28.5.2", ["web"], ["summary"], id="broken already"),
         pytest.param("28.5.2 28.5.2 26.1.5", "29.7.2", ["web"], [], id="only a worker is old"),
         pytest.param("25.0.5 25.0.5 25.0.5", "26.1.5", ["web"], [], id="below 27"),

@@ -135,6 +135,13 @@ def test_what_all_engines_can_roll_out_stays_a_rolling_update(swarm, old, new, v
     assert impacts(swarm.deploy(new, check=True)) == ["replaces 2 tasks" if is_rolling else DOWNTIME]
 
 
+@pytest.mark.parametrize("version", ["29.8.0", "29.10.2"])
+def test_a_new_target_port_needs_no_consent_from_engine_29_8_on(swarm, version):
+    swarm.with_engines(version, version)
+    swarm.deploy(MESH | TWO)
+    assert impacts(swarm.deploy(TARGET, check=True)) == ["replaces 2 tasks"]
+
+
 def test_a_removed_alias_needs_consent_only_if_another_service_has_it(swarm, run_module):
     swarm.deploy(ALIAS | TWO)
     assert swarm.deploy(VIP, {"name": "next", **ALIAS}, allowed=False)["failed"]
@@ -219,7 +226,9 @@ def test_another_service_waits_for_the_port_of_the_routing_mesh(swarm):
     assert not result["failed"] and not swarm.engine.faults
 
 
-@pytest.mark.parametrize(("entry", "version", "waits"), [(MESH, "29.7.2", False), (TARGET, "29.7.2", True), (TARGET, "28.5.2", False)])
+@pytest.mark.parametrize(
+    ("entry", "version", "waits"), [(MESH, "29.7.2", False), (TARGET, "29.7.2", True), (TARGET, "28.5.2", False), (TARGET, "29.8.0", False)]
+)
 def test_a_renamed_service_waits_if_the_old_one_would_close_its_port(swarm, entry, version, waits):
     swarm.with_engines(version, version)
     swarm.deploy(MESH)

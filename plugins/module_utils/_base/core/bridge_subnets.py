@@ -20,6 +20,9 @@ from typing import Any
 from .plan import Problem
 
 NAME_OPTION = "com.docker.network.bridge.name"
+ADDRESS_OPTION = "com.docker.network.bridge.host_binding_ipv4"
+"""The address of the published ports of a bridge. From Engine 29.8 on, that of docker_gwbridge also applies to the routing mesh."""
+UNBIND = f"set `{ADDRESS_OPTION}: 0.0.0.0` in driver_opts of swarm_gwbridge, which also opens the ports in host mode"
 DOCKER0, GWBRIDGE = "docker0", "docker_gwbridge"
 OPTION = "_bridges"
 """The private option with the fields of LocalAddresses that only the controller knows."""
@@ -60,6 +63,8 @@ class LocalAddresses:
     gwbridge_is_planned: bool = False
     overlays: Mapping[str, str] = field(default_factory=dict)
     """The subnets of overlay networks, each with its origin. Saved plans have a digest of `needed`, so they are not in it."""
+    default_binding: str = ""
+    """The ADDRESS_OPTION that a new bridge inherits from daemon.json."""
 
     @property
     def remote(self) -> dict[str, str]:
@@ -128,6 +133,17 @@ def describe(addresses: Mapping[str, str]) -> str:
     if len(addresses) > 1:
         return f"{address} ({origin}) and {len(addresses) - 1} more"
     return f"{address} ({origin})"
+
+
+def bound_address(options: Mapping[str, Any] | None) -> str:
+    """Return the one address at which a bridge with these driver options publishes ports, "" for all addresses."""
+    address = str((options or {}).get(ADDRESS_OPTION) or "")
+    return "" if address in ("0.0.0.0", "::") else address
+
+
+def mesh_address(networks: Iterable[Mapping[str, Any]]) -> str:
+    """Return the same for docker_gwbridge, among the networks of an Engine."""
+    return next((bound_address(network.get("Options")) for network in networks if network["Name"] == GWBRIDGE), "")
 
 
 def needs_choice(host: LocalAddresses) -> bool:

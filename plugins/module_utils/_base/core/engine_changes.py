@@ -10,6 +10,8 @@ import re
 
 BINDS_MESH_PORTS = (29, 8)
 """From this version on, the routing mesh gives up on all ports of a service if one is in use, at any address (moby/moby#53118)."""
+FOLLOWS_FIREWALLD = (29, 9, 3)
+"""From this version on, Docker restores its rules when firewalld starts (moby: dbusConnectionChanged)."""
 SHARES_MACVLAN_PARENTS = (27,)
 """From this version on, several macvlan networks can have one parent interface (moby/moby#47318)."""
 CHECKS_IPVLAN_FLAG = (23,)
@@ -59,7 +61,7 @@ def has_other_spi(version: str) -> bool:
     """Return whether the encrypted networks of this Engine pass no traffic to those of other Engines (moby/moby#51798).
 
     Such Engines hash an IPv4 address as 4 bytes for the SPIs of IPsec, and all others as 16. The ranges follow from
-    buildSPI and its callers (libnetwork/drivers/overlay/encryption.go) in each tag of Moby from 1.13 to 29.7.2.
+    buildSPI and its callers (libnetwork/drivers/overlay/encryption.go) in each tag of Moby from 1.13 to 29.10.2.
     A short version such as 29.1 means the last one of its series.
     """
     newest = EngineVersion.parse(version).newest

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
-from ..core.bridge_subnets import GWBRIDGE, bridge_interface
+from ..core.bridge_subnets import GWBRIDGE, bridge_interface, mesh_address
 from ..core.docker_names import INGRESS_SANDBOX, balancer_name, is_balancer, network_vnis
 from ..core.errors import SwarmError
 from ..core.overlay_links import Links
@@ -68,6 +68,11 @@ def has_ingress_sandbox(engine: Engine) -> bool | None:
     # only the API can show that the sandbox is missing, and not just its name
     ingress = next((network for network in engine.get("/networks", OVERLAYS) or () if network.get("Ingress")), None)
     return bool(_balancer_endpoints(engine, ingress["Id"])) if ingress else None
+
+
+def read_mesh_address(engine: Engine) -> str:
+    """Return the one address to which docker_gwbridge binds published ports, "" for all addresses."""
+    return mesh_address(engine.get("/networks", {"filters": {"driver": ["bridge"]}}) or ())
 
 
 def find_gwbridge(host: Host) -> str:

@@ -6,14 +6,18 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 from ipaddress import IPv4Network
 from typing import Any
 
-from ..core.bridge_subnets import DOCKER0, GWBRIDGE, SMALLEST_SUMMARY, LocalAddresses, ipv4, parse_pools
+from ..core.bridge_subnets import DOCKER0, GWBRIDGE, SMALLEST_SUMMARY, LocalAddresses, bound_address, ipv4, parse_pools
+from ..core.errors import SwarmError
 from ..kernel import host_network
 from ..kernel.routes import MAIN, read_routes
+from ..system.docker_process import DAEMON_FILE
 from ..system.host import Host
 from .client import SOCKET, Engine
 
@@ -31,7 +35,14 @@ def read_kernel() -> LocalAddresses:
         elif IPv4Network(route.subnet).num_addresses < SMALLEST_SUMMARY:
             routed.append(route.subnet)
     bridges = sorted(host_network.interface_names() & {DOCKER0, GWBRIDGE})
-    return LocalAddresses(_ssh_client(), connected, routed, bridges)
+    return LocalAddresses(_ssh_client(), connected, routed, bridges, default_binding=_default_binding())
+
+
+def _default_binding() -> str:
+    """The API does not show default-network-opts. The role engine reports a file that is not valid."""
+    with suppress(SwarmError, ValueError, LookupError, TypeError, AttributeError):
+        return bound_address(json.loads(Host().read(DAEMON_FILE) or "{}")["default-network-opts"]["bridge"])
+    return ""
 
 
 def _ssh_client() -> str:

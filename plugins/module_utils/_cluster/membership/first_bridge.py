@@ -6,11 +6,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import TypeVar
 
-from ..._base.core.bridge_subnets import GWBRIDGE, NAME_OPTION, LocalAddresses, choose_subnet, needs_choice, no_subnet_problem
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.bridge_subnets import (
+    ADDRESS_OPTION,
+    GWBRIDGE,
+    NAME_OPTION,
+    UNBIND,
+    LocalAddresses,
+    choose_subnet,
+    needs_choice,
+    no_subnet_problem,
+)
+from ..._base.core.plan import Call, Plan, Problem, Step
 
 State = TypeVar("State")
 
@@ -21,6 +31,17 @@ DOCKER_OPTIONS = {
 }
 """The driver options that Docker itself uses (moby libnetwork/default_gateway_linux.go)."""
 SUBNET_OPTION = "swarm_gwbridge (module gwbridge)"
+
+
+def binding_warnings(host: LocalAddresses, options: Mapping[str, str]) -> tuple[str, ...]:
+    """Warn if a new bridge with these driver options would inherit an address. Docker's own bridge inherits nothing."""
+    if not host.default_binding or ADDRESS_OPTION in options:
+        return ()
+    reason = (
+        f"it inherits the address {host.default_binding} from default-network-opts in daemon.json. "
+        "Ports in host mode answer only there, and from Engine 29.8 on also those of the routing mesh"
+    )
+    return (str(Problem(GWBRIDGE, reason, f"for all addresses, {UNBIND}")),)
 
 
 def with_first_bridge(plan: Plan[State], host: LocalAddresses) -> Plan[State]:
@@ -40,4 +61,4 @@ def with_first_bridge(plan: Plan[State], host: LocalAddresses) -> Plan[State]:
     }
     description = f"create {GWBRIDGE} {subnet}, outside of the addresses that this host must reach"
     step = Step("create", f"network {GWBRIDGE}", description, Call("POST", "/networks/create", body=body))
-    return replace(plan, steps=(step, *plan.steps))
+    return replace(plan, steps=(step, *plan.steps), warnings=(*plan.warnings, *binding_warnings(host, DOCKER_OPTIONS)))

@@ -18,9 +18,9 @@ PATTERNS: Mapping[str, str] = {
     "gossip_key": rf"(?i:no installed keys could decrypt the message)(?:.* from={_VALUE})?",
     "gossip_udp": rf"Was able to (?:connect to|reach) {_VALUE} .*(?:UDP|other) probes failed",
     "gossip_lost": rf"memberlist: Suspect {_VALUE} has failed",
-    # up to 28, from 29.0, from 29.8, and from 29.10
+    # up to 28, from 29.0, from 29.8, and from 29.10. "Bind for" means that a container has the port.
     "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)"
-    r"|Failed to (?:add ingress: |publish .* ingress ports ).*host port \S*:(\d+)/",
+    r"|Failed to (?:add ingress: |publish .* ingress ports ).*(?:host port|Bind for) \S*:(\d+)(?:/| failed)",
 }
 """What the doctor knows of the messages (moby 20.10 to 29, hashicorp/memberlist, Linux). A group is a value to keep."""
 _PATTERNS = {name: re.compile(pattern) for name, pattern in PATTERNS.items()}

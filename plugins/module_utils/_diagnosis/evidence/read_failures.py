@@ -39,7 +39,8 @@ def read_failure(host: Host, unit: str) -> dict[str, Any]:
         found["error"] = last_error(_entries(host, f"_SYSTEMD_UNIT={unit}", *transport, "+", f"UNIT={unit}"))
     if unit == DOCKER:
         with suppress(SwarmError):
-            found["zone_commands"] = read_zones(host).commands()
+            zones = read_zones(host)
+            found["zone_commands"] = zones.commands() if zones.harm() else []
         with suppress(SwarmError):
             found["network_store"] = f"{data_root(host)}/{STORE}"
             found["damaged"] = _damaged(data_root(host))

@@ -47,6 +47,8 @@ class Resolver:
     """What is not from the host, but from the service or from daemon.json: nameservers, search or options."""
     is_default: bool = False
     """Whether Docker has chosen public servers, since a container on the default bridge can use none of the host."""
+    is_fallback: bool = False
+    """Whether Docker's own DNS server guesses servers, since the host has none. From Engine 29.10 on, it tries the loopback addresses."""
     containers: Sequence[str] = ()
 
     @property
@@ -67,7 +69,8 @@ def listed_nameservers(text: str) -> list[str]:
 def parse_resolver(text: str) -> Resolver | None:
     """Parse a resolv.conf. None if it hides the servers behind that of Docker: only Engine 26 and newer lists them in a comment."""
     servers = [Server(address) for address in listed_nameservers(text)]
-    if servers[:1] == [Server(EMBEDDED_DNS)]:
+    is_embedded = servers[:1] == [Server(EMBEDDED_DNS)]
+    if is_embedded:
         forwarded = _words(r"# ExtServers: \[(.*)\]", text)
         if not forwarded and "NO EXTERNAL NAMESERVERS" not in text:
             return None
@@ -75,8 +78,15 @@ def parse_resolver(text: str) -> Resolver | None:
     search = [domain.rstrip(".") for domain in _words(r"(?:search|domain)[ \t](.*)", text) if domain != "."]
     ndots = _words(r"options.*\bndots:(\d+)", text)
     overrides = _words(r"# Overrides: \[(.*)\]", text)
-    is_default = "# Used default nameservers" in text
-    return Resolver(tuple(servers[:MAX_SERVERS]), tuple(search), int(ndots[0]) if ndots else 0, tuple(overrides), is_default)
+    is_guessed = "# Used default nameservers" in text
+    return Resolver(
+        tuple(servers[:MAX_SERVERS]),
+        tuple(search),
+        int(ndots[0]) if ndots else 0,
+        tuple(overrides),
+        is_default=is_guessed and not is_embedded,
+        is_fallback=is_guessed and is_embedded,
+    )
 
 
 def _words(pattern: str, text: str) -> list[str]:

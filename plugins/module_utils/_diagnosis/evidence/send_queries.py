@@ -113,6 +113,8 @@ class _Queries:
         for server in resolver.servers:
             queries = self._queries["" if server.from_host else namespace, server.address]
             servers.append(_with_answers(server, queries, names, _wildcard_tests(resolver)) if queries else server)
+        if resolver.is_fallback:
+            servers = [server for server in servers if not server.error]
         return replace(resolver, servers=servers)
 
 

@@ -36,12 +36,12 @@ NO_REPLY = "Did not receive a reply"
 STATE_ATTEMPTS = 4
 """How often to ask for the state during a reload. firewalld answers only after the reload, so each attempt can time out."""
 RELOAD_IMPACT = (
-    "no new connections for about a second; if it flushes iptables, programs such as fail2ban lose their rules, and encryption, before "
-    "Engine 29 also published ports and isolation, can fail until `systemctl restart docker`"
+    "no new connections for about a second; if it flushes iptables, programs such as fail2ban lose their rules, and before Engine "
+    "29.9.3 encryption, before 29 also published ports and isolation, can fail until `systemctl restart docker`"
 )
 START_IMPACT = (
     "the zones of firewalld decide which other ports of this host are open; published ports and encrypted networks fail until "
-    "`systemctl restart docker`"
+    "Docker restores its rules, before Engine 29.9.3 until `systemctl restart docker`"
 )
 _RELOAD, _STATE = Command(("firewall-cmd", "--reload")), Command(("firewall-cmd", "--state"))
 _STOP = Step(RELOAD, POLICY, "stop and disable firewalld", Commands((Command(("systemctl", "disable", "--now", "firewalld")),)))

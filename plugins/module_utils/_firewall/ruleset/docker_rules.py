@@ -69,6 +69,13 @@ def reaches_gwbridge(ruleset: Ruleset, bridge: str, port: int, protocol: str) ->
     return packet.port == port and any(inside(packet.destination, subnet) for subnet in _bridge_subnets(ruleset, (bridge,)))
 
 
+def is_for_bridge(ruleset: Ruleset, rule: Rule, bridge: str) -> bool:
+    """Return whether the rule of a port leads to this bridge. From Engine 29.10 on, that of the routing mesh names no interface."""
+    if rule.on("incoming"):
+        return rule.value("incoming", negated=True) == bridge
+    return any(inside(rule.to.address, subnet) for subnet in _bridge_subnets(ruleset, (bridge,)))
+
+
 def mark_of(rule: Rule) -> int:
     """Return the mark that a rule gives to packets. 0 if it sets none, or only some bits."""
     for change in rule.changes:

@@ -65,8 +65,7 @@ class BackendFacts:
     has_table: bool = False
     nft_error: str = ""
     same_ports: Sequence[str] = ()
-    """The ports of the routing mesh that equal their target port, each with its service."""
-    may_be_mended: bool = False
+    """The ports of the routing mesh that equal their target port, each with its service. A task accepts only what DNAT has changed."""
     lacks_dsr: bool = False
 
     def filters(self, family: int) -> bool:
@@ -93,9 +92,10 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
     if facts.nft_error:
         reason = f"{SETTING} is nftables, but Docker could not balance connections to services on this host: {facts.nft_error}"
         yield Problem(path, reason, f"install a current version of nftables (1.1.3 works), {KEEP}")
-    if facts.same_ports and not facts.may_be_mended:
+    if facts.same_ports:
         fix = f"first deploy other ports or `mode: host`, {KEEP}. If your Engine lacks this fault, set engine_allow_equal_ports: true"
-        yield Problem(path, _rejected_ports(facts), fix)
+        reason = f"with {SETTING}: nftables, tasks reject each port of the routing mesh that equals its target port"
+        yield Problem(path, f"{reason}: {', '.join(facts.same_ports)}", fix)
     for family, found in facts.families.items():
         if found.closing:
             reason = f"with {SETTING}: nftables, Docker cannot accept the packets of containers in other tables, and {found.closing}"
@@ -108,8 +108,6 @@ def obstacles(path: str, facts: BackendFacts) -> Iterator[Problem]:
 
 def backend_impacts(facts: BackendFacts, settings: Settings) -> Iterator[str]:
     """Yield what can stop working, or does so without harm to the swarm."""
-    if facts.same_ports and facts.may_be_mended:
-        yield f"up to Engine 29.10.1, {_rejected_ports(facts)}. Test these ports after the restart."
     if facts.lacks_dsr:
         yield (
             f"with {SETTING}: nftables, networks with the option dsr use NAT on this host, which hides the addresses of clients. "
@@ -123,12 +121,6 @@ def backend_impacts(facts: BackendFacts, settings: Settings) -> Iterator[str]:
                 f"table inet {TABLE} forwards only the packets of Docker, so it overrules `{found.accepting}`. "
                 f"With {NO_DROP}: true, the host forwards all packets that your own rules do not deny."
             )
-
-
-def _rejected_ports(facts: BackendFacts) -> str:
-    return (
-        f"with {SETTING}: nftables, tasks reject each port of the routing mesh that equals its target port: {', '.join(facts.same_ports)}"
-    )
 
 
 def _unused_rules(family: int, found: Forwarding) -> str:

@@ -22,7 +22,6 @@ from .local_registries import RegistryTrust
 from .model import DIAGNOSTIC_PORT, changes, effects, flag_keys, merge, same_settings
 from .own_keys import Record
 from .packages import Versions, missing_libraries, missing_packages
-from .series import NEWEST_TESTED
 from .start_order import StartOrder
 from .zones import Zones
 
@@ -63,7 +62,7 @@ class RequestedDaemon:
     libraries: bool = False
     restart: bool = False
     next_version: tuple[int, ...] = ()
-    """The (major, minor) of the Engine that the role is about to install."""
+    """The version of the Engine that the role is about to install."""
     record: Record = field(default_factory=dict)
     """The keys among the settings that the role records as its own."""
 
@@ -170,7 +169,8 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     state = _check_state(requested.path, found, after, bool(differ or restart or restarts))
     rules = _check_rules(requested, found, after)
     overlay = _check_overlay(requested, found, after)
-    problems += [*state.problems, *found.bridge.problems, *found.zones.problems(), *rules.problems, *overlay.problems]
+    zones = found.zones.problems(next_version=requested.next_version)
+    problems += [*state.problems, *found.bridge.problems, *zones, *rules.problems, *overlay.problems]
     impacts = (*state.impacts, *_experimental(found, after), *backend.impacts)
     steps = [with_impacts(step, impacts) if step.action == "write" and step.item == requested.path else step for step in steps]
     warnings = (*found.bridge.warnings, *overlay.warnings, *_diagnostic_server(requested.path, after))
@@ -335,11 +335,8 @@ def _unfit_for_swarm(requested: RequestedDaemon, found: Daemon, after: Settings)
         if after.get(key):
             problems.append(Problem(requested.path, f"{key} is set. {effect}", f"set {key}: null to remove the key"))
     first, last = NFTABLES_REFUSED
-    starting = requested.next_version or found.version[:2]
-    # a build that runs in a swarm with this setting supports it
-    is_in_use = found.member and found.running and _uses_nftables(found.settings or {}) and not found.restart
-    is_proven = is_in_use and starting == found.version[:2] > NEWEST_TESTED
-    if _uses_nftables(after) and first <= starting <= last and not is_proven:
+    starting = (requested.next_version or found.version)[:2]
+    if _uses_nftables(after) and first <= starting <= last:
         version = ".".join(map(str, starting))
         reason = f"firewall-backend is nftables, which Engine {version} does not support in swarm mode. {effect}"
         problems.append(Problem(requested.path, reason, "set firewall-backend: iptables"))

@@ -33,7 +33,7 @@ from .offer import containerd_warnings, plain_version
 from .own_keys import RECORD_FILE
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, with_impacts, write_step
 from .role import Role, SwarmEngines
-from .series import series, untested_lines
+from .series import release, untested_lines
 from .start_order import plan_start_order
 from .versions import ENGINES, major, matches, newest, upstream
 
@@ -51,7 +51,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     installation = plan_installation(role, found.system, found.member)
     installs = () if role.installed else tuple(_installation_steps(role, installation, found))
     new_engine = _new_engine(role, installation, found.system)
-    requested = replace(requested, next_version=series(new_engine))
+    requested = replace(requested, next_version=release(new_engine))
     settings = plan_daemon(requested, found, True)
     pending = bool(settings.after.restart) and not found.member and role.restart != "never"
     if found.installed and (pending or not found.running):

@@ -70,6 +70,7 @@ def read_zones(host: Host, requested: Settings | None = None) -> Zones:
         is_running=is_running,
         is_enabled=_firewalld_is(host, "enabled"),
         has_own_zone=host.exists(f"{ZONE_FILES}/{OWN_ZONE}.xml") or host.exists(f"/usr/lib/firewalld/zones/{OWN_ZONE}.xml"),
+        installed=installed_version(host),
     )
 
 

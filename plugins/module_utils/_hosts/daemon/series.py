@@ -11,23 +11,21 @@ from collections.abc import Iterable
 from ..._base.core.engine_changes import LAST, LATEST, EngineVersion
 
 Series = tuple[int, ...]
-NEWEST_TESTED = (29, 7)
+NEWEST_TESTED = (29, 10)
 STRICT_REGISTRIES = (29, 10)
 """With insecure-registries, a registry at a loopback address needs TLS unless it is listed (moby/moby#53868)."""
-LAST_REJECTING_EQUAL_PORTS = (29, 10, 1)
-"""The newest known Engine. With its firewall backend nftables, a task accepts only a port that DNAT has changed (moby/moby#53125)."""
 
 
-def may_be_mended(*versions: str | None) -> bool:
-    """Return whether one of these Engines is too new to know if it rejects equal ports."""
-    return any(EngineVersion.parse(version) > LAST_REJECTING_EQUAL_PORTS for version in versions)
+def release(version: str) -> tuple[int, ...]:
+    """Return (29, 7, 2) for "29.7.2", and () for an unknown version. "29" and LATEST mean the newest one that they can be."""
+    if version == LATEST:
+        return (LAST, LAST, LAST)
+    return EngineVersion.parse(version).newest
 
 
 def series(version: str) -> Series:
-    """Return (29, 7) for "29.7.2", and () for an unknown version. "29" and LATEST mean the newest one that they can be."""
-    if version == LATEST:
-        return (LAST, LAST)
-    return EngineVersion.parse(version).newest[:2]
+    """Return (29, 7) for "29.7.2"."""
+    return release(version)[:2]
 
 
 def docker_name(version: str) -> str:

@@ -15,6 +15,7 @@ from ..._base.core.formats import write_words
 from ..._base.core.plan import Plan, Problem, Step
 from .offer import Offer, containerd_change, containerd_warnings
 from .packages import Versions
+from .series import release
 from .versions import CONTAINERD
 from .zones import BOOT, RELOAD, RESTART, Zones
 
@@ -102,7 +103,7 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
         fix = "correct engine_version, the repositories or the held packages of this host, and run again"
         problems.append(Problem("packages", f"the package manager refuses the upgrade ({offer.error})", fix))
     starts = _starts(policy, found)
-    problems += found.zones.problems(starts)
+    problems += found.zones.problems(starts, release(offer.engine_version))
     if not found.starts_at_boot and BOOT in starts:
         problems.append(Problem("docker.service", "it would not start after a reboot", "run the playbook site, which enables it"))
     if action == "reboot":

@@ -30,8 +30,7 @@ from .steps import create_step, network_body, predicted_network, remove_step
 from .successors import former_body, local_successor
 
 FIRST_WITHOUT_SUBNETS = 27
-LAST_KNOWN = 29
-"""A later Engine can have the fix, so it gets a warning."""
+"""No later release is known to allocate an IPv6 subnet of an overlay network."""
 IPV6_FIX = "Remove this subnet and `enable_ipv6`"
 
 
@@ -147,11 +146,11 @@ def check_ipv6(networks: Mapping[str, Item], engine_major: int) -> tuple[list[Pr
         if requested_driver(network) != "overlay" or not network.values.get("enable_ipv6"):
             continue
         subnets = ", ".join(subnet for subnet in subnets_of(network) if ipaddress.ip_network(subnet).version == 6)
-        if subnets and FIRST_WITHOUT_SUBNETS <= engine_major <= LAST_KNOWN:
+        if subnets and engine_major >= FIRST_WITHOUT_SUBNETS:
             reason = f"Docker {engine_major} cannot allocate an overlay network with the IPv6 subnet {subnets} (moby/moby#52469)"
             problems.append(Problem(where, reason, IPV6_FIX))
         elif subnets:
-            reason = f"Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN} cannot allocate an overlay network with the IPv6 subnet {subnets}"
+            reason = f"Docker {FIRST_WITHOUT_SUBNETS} and newer cannot allocate an overlay network with the IPv6 subnet {subnets}"
             warnings.append(about(where, f"{reason} (moby/moby#52469). {IPV6_FIX} before a manager runs one of these versions."))
         elif 0 < engine_major < FIRST_WITHOUT_SUBNETS:
             reason = "enable_ipv6 is true, but there is no IPv6 subnet"

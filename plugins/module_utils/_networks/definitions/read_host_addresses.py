@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, replace
 from typing import Any
 
-from ..._base.core.bridge_subnets import GWBRIDGE, bridge_interface
+from ..._base.core.bridge_subnets import GWBRIDGE, bridge_interface, mesh_address
 from ..._base.core.context import Context
 from ..._base.core.values import host_part
 from ..._base.engine.client import Engine
@@ -31,6 +31,7 @@ def host_addresses(engine: Engine | None) -> dict[str, Any]:
     local = read_local_addresses(None if has_gwbridge else engine)
     return {
         "_local": asdict(local),
+        "_mesh_address": mesh_address(bridges or ()),
         "routes": routes,
         "addresses": host_network.addresses(),
         "nameservers": host_network.nameservers(),

@@ -24,7 +24,7 @@ from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, Table, differences, parse
 from ..._base.core.values import overlap
 from ..._base.core.wording import list_names
-from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, SUBNET_OPTION
+from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, SUBNET_OPTION, binding_warnings
 from ..._cluster.membership.model import Membership, majority
 from ..._cluster.membership.problems import own_problem
 from ..._cluster.membership.quorum import arithmetic
@@ -135,6 +135,8 @@ def plan_bridge(requested: Item, current: GatewayBridge, drained: bool, assume_d
         placed = place_bridge(requested, current.local, SUBNET_OPTION)
         requested, warnings = placed.after, placed.warnings
         problems = problems or placed.problems
+    if create:
+        warnings += binding_warnings(current.local, _complete(requested, existing).values["driver_opts"])
     if current.in_swarm:
         problems = (*problems, *_member_problems(current, reason, drained))
         if drained and (current.containers or current.endpoints):

@@ -21,6 +21,7 @@ from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json
 from ..._firewall.ruleset.docker_rules import published_ports
 from ..._firewall.ruleset.iptables import from_iptables
+from ..._services.endpoints.engines import CLOSES_OTHER_PORTS, includes
 from .names import CHAIN, COMMENT, LABEL, NAME, TABLE
 
 PROGRAM_FOLDERS = ("/bin", "/lib", "/lib64", "/usr")
@@ -180,10 +181,9 @@ def host_rules(routes: Sequence[Route], found: NodeBypass, address: str) -> str:
 def overtakes_chain(engine_version: str) -> bool:
     """Return whether an Engine moves its own jump to the top of the table nat whenever it publishes a port.
 
-    The port then returns to the routing mesh before its load balancer exists (moby initIngressConfiguration, also in late 25.0.x).
+    The port then returns to the routing mesh before its load balancer exists (moby initIngressConfiguration).
     """
-    major = EngineVersion.parse(engine_version).major
-    return major == 25 or major >= 29
+    return includes(CLOSES_OTHER_PORTS, EngineVersion.parse(engine_version))
 
 
 def early_table(routes: Sequence[Route], address: str) -> str:

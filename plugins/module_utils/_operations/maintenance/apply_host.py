@@ -22,6 +22,7 @@ from ..._base.core.formats import read_json, write_json, write_words
 from ..._base.core.plan import Call
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
+from ..._base.engine.balancers import read_mesh_address
 from ..._base.engine.client import Engine, connect
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import routing
@@ -80,6 +81,7 @@ class HostStep:
             left["floating"] = [address for address, state in read_floating(self._host).items() if state["held"]]
         try:
             engine = reading_engine(self._params)
+            left["_mesh_address"] = read_mesh_address(engine)
             left["_listeners"] = with_containers(read_listeners(), engine)
             return {**left, "containers": _container_baselines(engine), "storage": read_storage(engine), "silent": _silent(engine)}
         except (EngineError, EngineUnreachable):

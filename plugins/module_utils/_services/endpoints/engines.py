@@ -17,11 +17,12 @@ Versions = tuple[tuple[Version, Version], ...]
 """Ranges, each with its first version and the first one after it."""
 OLDEST = (0,)
 NOT_FIXED = (10**6,)
+"""A range ends only at a release that is known to be without the fault."""
 
 KEEPS_OLD_ALIASES: Versions = ((OLDEST, (29, 5)),)
 """DNS has the aliases of the first task (moby/moby#52236)."""
 NEEDS_FREE_PORT: Versions = ((BINDS_MESH_PORTS, NOT_FIXED),)
-SHARES_PORT_RULES: Versions = (((25, 0, 13), (26,)), ((29,), NOT_FIXED))
+SHARES_PORT_RULES: Versions = (((25, 0, 13), (26,)), ((29,), (29, 8)))
 """Two targets of one published port have the same rules, which the first one to end deletes (moby: filterPortConfigs)."""
 CLOSES_OTHER_PORTS: Versions = (((25, 0, 13), (26,)), ((29,), (29, 8)))
 """The jump to DOCKER-INGRESS is missing for a moment when a port opens (moby: initIngressConfiguration)."""

@@ -15,7 +15,7 @@ from ....module_utils._base.core.values import overlap
 from ....module_utils._cluster.membership.leftovers import leftovers
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ....module_utils._networks.definitions.model import container_mtu, underlay_mtu
-from ....module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
+from ....module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS
 from ....module_utils._networks.definitions.pools import DefaultPools
 from ....module_utils._operations.ingress.names import NAME as BYPASS
 from ..findings.cases import BALANCER, CONNECT, ESP, EVERYTHING, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
@@ -80,7 +80,7 @@ def _logged_failure(network: Document, cluster: Cluster) -> str:
 
 def _leader_lacks_ipv6(cluster: Cluster) -> bool:
     versions = [EngineVersion.parse(node.get("engine_version")) for node in cluster.nodes if node["leader"]]
-    return any(FIRST_WITHOUT_SUBNETS <= version.major <= LAST_KNOWN for version in versions)
+    return any(version.major >= FIRST_WITHOUT_SUBNETS for version in versions)
 
 
 def _stranded(network: Document) -> Case:
@@ -94,7 +94,7 @@ def _stranded(network: Document) -> Case:
         subject=f"network {network['name']}",
         seen=f"it has the IPv6 subnet {', '.join(subnet for subnet in network['subnets'] if ':' in subnet)}",
         expected="",
-        cause=f"the leader runs a version from Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN}, which cannot allocate it (moby/moby#52469)",
+        cause=f"the leader runs Docker {FIRST_WITHOUT_SUBNETS} or newer, which cannot allocate it (moby/moby#52469)",
         impact=f"new tasks on network {network['name']} do not start",
         fix="Move its services to a network without an IPv6 subnet, and remove this one",
     )

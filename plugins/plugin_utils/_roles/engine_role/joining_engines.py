@@ -73,7 +73,8 @@ def newer_engine_messages(run: Run, state: str) -> tuple[list[str], list[str]]:
         trust = RegistryTrust(**_engine_results(run, host).get("_trust", {}))
         listeners = listeners_of(run, host)
         elsewhere = ports_elsewhere(run, host) if listeners.nftables else ()
-        engines.append(NextEngine(listeners, old, version_at_join(run, host), trust, elsewhere))
+        address = run.info_of(host).get("addresses", {}).get("_mesh_address", "")
+        engines.append(NextEngine(listeners, old, version_at_join(run, host), trust, elsewhere, address))
     manager = run.hosts.manager or run.host
     swarm = run.info_of(manager)
     # the plan of the services knows only the current versions

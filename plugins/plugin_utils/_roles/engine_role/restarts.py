@@ -52,7 +52,7 @@ def planned_drains(run: Run) -> Json | None:
     keys = {
         "engine": ("_restart_reason",) if drains else (),
         "gwbridge": ("needs_drain",),
-        "firewall": ("starts_firewalld", "missing_docker_rules"),
+        "firewall": ("_restarts_docker", "missing_docker_rules"),
     }
     hosts = [name for phase, own in keys.items() for name, results in _planned(run, phase).items() if any(map(results.get, own))]
     hosts += [name for name in run.active if drains and run.selects("cluster") and must_restart(run, name)]
@@ -92,7 +92,7 @@ def _majority_problems(run: Run, reasons: Mapping[str, str]) -> Iterator[str]:
     yield from unsaved_key_problems(run, [name for name, why in reasons.items() if why])
     hosts = read_hosts([{"host": name, "membership": run.info_of(name)["membership"], "reason": why} for name, why in reasons.items()])
     yield from map(str, plan_restarts(hosts, nodes, allow_interruption=run.own.engine_allow_interruption).problems)
-    for phase, key, reason in (("gwbridge", "needs_drain", "the new docker_gwbridge"), ("firewall", "starts_firewalld", "firewalld")):
+    for phase, key, reason in (("gwbridge", "needs_drain", "the new docker_gwbridge"), ("firewall", "_restarts_docker", "firewalld")):
         for name, results in _planned(run, phase).items():
             lost = results.get(key) and why_not_now(nodes, run.info_of(name)["membership"]["node_id"])
             if lost:

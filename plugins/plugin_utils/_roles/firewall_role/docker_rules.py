@@ -43,7 +43,7 @@ def plan_firewall_restart(run: Run) -> Json:
     starts_firewalld = run.result(FIREWALL_RESULT).get("left", {}).get("start")
     starts = (RELOAD,) if starts_firewalld else (RESTART,)
     if not run.live_manager or run.info.get("membership", {}).get("state") != "active":
-        return {"problems": zone_problems(run, [run.host], starts)}
+        return {"problems": zone_problems(run, [run.host], starts, {})}
     lost = ", ".join(run.result(FIREWALL_DOCKER)["lost"])
     reason = f"rules that a reload or flush removed: {lost}" if lost else "the start of firewalld"
     operation = Operation(

@@ -46,6 +46,7 @@ def rule_options(run: Run) -> Json:
         "block_local_vxlan": encrypted,
         "start_firewalld": _starts_firewalld(run),
         "_can_install": True,
+        "_can_restart": True,
         "_site": {"uses": hosts.uses},
     }
     if not hosts.complete and hosts.strays.get("doubtful"):
@@ -137,7 +138,7 @@ def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: boo
             f"A reload or flush of the firewall has removed rules of Docker: {', '.join(missing)}. "
             "Run `systemctl restart docker` on this host to restore them."
         )
-    if run.check_mode and result.get("starts_firewalld"):
+    if run.check_mode and result.get("_restarts_docker"):
         notes.append("firewalld starts, and Docker restarts. The role changes one host at a time.")
     dropped = {port for drop in drops for port in drop.ports}
     open_ports = [port for port in _open_after_run(run, result.get("open_ports") or ()) if port not in dropped]

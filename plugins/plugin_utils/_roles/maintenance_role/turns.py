@@ -16,7 +16,7 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.rules import guard
 from ....module_utils._hosts.daemon.local_registries import RegistryTrust
-from ....module_utils._hosts.daemon.series import series
+from ....module_utils._hosts.daemon.series import release, series
 from ....module_utils._hosts.daemon.zones import RESTART, Zones
 from ....module_utils._operations.maintenance.standalone import container_notice
 from ....module_utils._services.spec.listeners import Listeners
@@ -80,7 +80,7 @@ def plan_turns(run: Run, operation: Operation) -> Json:
     # a node that needs a repair is worse off without it
     is_accepted = operation.repair or bool(run.own.value("engine_allow_incompatible"))
     problems, warnings = judge_engines(engines, run.result(MAINTENANCE_BEFORE), is_accepted)
-    problems += zone_problems(run, stopping, operation.starts)
+    problems += zone_problems(run, stopping, operation.starts, operation.versions)
     problems += unsaved_key_problems(run, stopping)
     warnings += update_warnings(run, {host: operation.versions.get(host, "") for host in stopping})
     guards = [engine.host.name for engine in engines if host_report(run, engine.host.name).get("_has_guard")]
@@ -225,13 +225,13 @@ def host_report(run: Run, host: str) -> Mapping[str, Any]:
     return run.site[host].result(MAINTENANCE_FOUND)
 
 
-def zone_problems(run: Run, hosts: Iterable[str], starts: Collection[str]) -> list[str]:
-    """Return the problems of the hosts on which firewalld would keep Docker from one of these starts.
+def zone_problems(run: Run, hosts: Iterable[str], starts: Collection[str], versions: Mapping[str, str]) -> list[str]:
+    """Return the problems of the hosts on which firewalld would keep Docker from one of these starts. `versions` are the new ones.
 
     What the hosts have reported before the first change shows whether Docker works again where an operation stops it.
     """
     zones = {host: Zones(**host_report(run, host).get("_zones", {})) for host in hosts}
-    return [f"{host}: {problem}" for host, own in zones.items() for problem in own.problems(starts)]
+    return [f"{host}: {problem}" for host, own in zones.items() for problem in own.problems(starts, release(versions.get(host, "")))]
 
 
 def changing_engines(run: Run, hosts: Iterable[str], versions: Mapping[str, str]) -> list[NextEngine]:
@@ -243,5 +243,6 @@ def changing_engines(run: Run, hosts: Iterable[str], versions: Mapping[str, str]
         new = versions.get(host) or found.get("_installed_version") or old
         if series(new) != series(old):
             listeners = Listeners(host, **found.get("_listeners", {}))
-            engines.append(NextEngine(listeners, old, new, RegistryTrust(**found.get("_trust", {}))))
+            trust = RegistryTrust(**found.get("_trust", {}))
+            engines.append(NextEngine(listeners, old, new, trust, mesh_address=found.get("_mesh_address", "")))
     return engines

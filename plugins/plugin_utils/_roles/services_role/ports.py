@@ -12,7 +12,6 @@ from typing import Any
 from ....module_utils._base.core.docker_names import PORT_HOLDERS
 from ....module_utils._base.core.item import grouped
 from ....module_utils._base.core.table import Json, Unfit
-from ....module_utils._hosts.daemon.series import may_be_mended
 from ....module_utils._services.spec.listeners import Listeners
 from ....module_utils._services.spec.ports import Port, parse_ports
 from ..._model.run import Run
@@ -120,9 +119,8 @@ def listeners_of(run: Run, name: str) -> Listeners:
     if backend:
         host = replace(host, nftables=backend == "nftables")
     if host.nftables:
-        own = run.site[name]
-        is_allowed = run.own.value("engine_allow_incompatible") or own.value("engine_allow_equal_ports")
-        host = replace(host, refuses=not (is_allowed or may_be_mended(membership.get("engine_version"), own.value("engine_version"))))
+        is_allowed = run.own.value("engine_allow_incompatible") or run.site[name].value("engine_allow_equal_ports")
+        host = replace(host, refuses=not is_allowed)
     changes_containers = run.with_plan and not run.selection and run.selects("containers")
     if host.containers and changes_containers and name in run.active:
         return _after_containers(host, run.site[name].containers_list)

@@ -32,6 +32,7 @@ pytestmark = pytest.mark.programs("ip")
 
 GOOD, DEAD, REFUSING, IGNORANT, STUB = "10.99.0.54", "10.99.0.53", "10.99.0.55", "10.99.0.56", "127.0.0.53"
 RCODES = {GOOD: 0, REFUSING: 5, IGNORANT: 3}
+FALLBACK = "# Used default nameservers.\n# ExtServers: [host({}) host(::1)]"
 RESTART_ALL = "ansible-playbook meshwork.swarm.restart -e service=agent,api,web"
 
 
@@ -52,6 +53,7 @@ class Swarm:
         self.folder = folder
         self.patch = patch
         self.stopped = ""
+        self.without_servers = "# NO EXTERNAL NAMESERVERS DEFINED"
         for name, evidence in self.hosts.items():
             evidence["engine"]["root"] = str(folder)
             evidence["activities"] = []
@@ -66,7 +68,7 @@ class Swarm:
         lines = (self.folder / host).read_text().splitlines()
         servers = dns or " ".join(f"host({line.split()[1]})" for line in lines if line.startswith("nameserver"))
         text = ["nameserver 127.0.0.11", *(line for line in lines if not line.startswith("nameserver"))]
-        text.append(f"# ExtServers: [{servers}]" if servers else "# NO EXTERNAL NAMESERVERS DEFINED")
+        text.append(f"# ExtServers: [{servers}]" if servers else self.without_servers)
         text.append(f"# Overrides: [{'nameservers' if dns else ''}]")
         for container in self.hosts[host]["containers"]:
             if service in ("", container["service"]):
@@ -208,6 +210,25 @@ def test_isolated_and_unusual_hosts_have_no_finding(swarm: Swarm, text: str) -> 
     shell("ip address add 10.97.0.1/32 dev lo")
     for host in swarm.hosts:
         swarm.configure(host, text)
+    assert (swarm.findings(), swarm.hints()) == ((), [])
+
+
+def test_the_fallback_of_engine_29_10_counts_as_no_nameserver(swarm: Swarm) -> None:
+    swarm.without_servers = FALLBACK.format("127.0.0.1")
+    for host in swarm.hosts:
+        swarm.configure(host, "")
+    assert (swarm.findings(), swarm.hints()) == ((), [])
+    swarm.ask_in_vain("node2")
+    assert (swarm.findings(), len(swarm.hints())) == ((), 1)
+    for host in swarm.hosts:
+        (swarm.folder / host).write_text(f"nameserver {GOOD}")
+    assert [(found.id, lines(found)) for found in swarm.findings()] == [("F119", [RESTART_ALL])]
+
+
+def test_a_fallback_that_answers_is_a_nameserver(swarm: Swarm) -> None:
+    swarm.without_servers = FALLBACK.format(GOOD)
+    swarm.configure("node2", "")
+    (swarm.folder / "node2").write_text(f"nameserver {GOOD}")
     assert (swarm.findings(), swarm.hints()) == ((), [])
 
 

@@ -316,7 +316,7 @@ def back(hosts: Hosts, leader_version: str) -> Any:
     return next(network for network in swarm["networks"] if network["name"] == "back")
 
 
-@pytest.mark.parametrize(("version", "identities"), [("26.1.5", []), ("27.0.1", ["F17"]), ("29.7.2", ["F17"]), ("30.0.0", [])])
+@pytest.mark.parametrize(("version", "identities"), [("26.1.5", []), ("27.0.1", ["F17"]), ("29.7.2", ["F17"]), ("30.0.0", ["F17"])])
 def test_an_ipv6_subnet_from_before_an_upgrade(hosts: Hosts, version: str, identities: list[str]) -> None:
     back(hosts, version)["subnets"].append("fd00:21::/64")
     assert [finding.id for finding in findings(hosts, "back")] == identities

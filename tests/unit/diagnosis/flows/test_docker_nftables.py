@@ -220,18 +220,18 @@ def test_a_network_with_dsr_gets_a_warning_without_the_hook_egress(node, monkeyp
 
 
 @pytest.mark.parametrize(
-    ("version", "role", "stops", "warns"),
+    ("version", "role", "stops"),
     [
-        ("29.10.1", None, True, False),
-        ("29.10.2", None, False, True),
-        ("29.10.1", {"version": "29.11"}, False, True),
-        ("29.10.1", {"_nftables": {"elsewhere": ["80 of service web"]}}, False, False),
-        ("29.10.1", {"_nftables": {"elsewhere": ["80 of service other"]}}, True, False),
-        ("29.10.1", {"allow_equal_ports": True}, False, False),
-        ("29.10.1", {"allow_incompatible": True}, False, False),
+        ("29.10.1", None, True),
+        ("29.10.2", None, True),
+        ("29.10.2", {"version": "29.11"}, True),
+        ("29.10.2", {"_nftables": {"elsewhere": ["80 of service web"]}}, False),
+        ("29.10.2", {"_nftables": {"elsewhere": ["80 of service other"]}}, True),
+        ("29.10.2", {"allow_equal_ports": True}, False),
+        ("29.10.2", {"allow_incompatible": True}, False),
     ],
 )
-def test_equal_ports_stop_a_change_only_where_they_are_known_to_fail(monkeypatch, version, role, stops, warns):
+def test_equal_ports_stop_a_change_on_each_engine_where_their_tasks_can_run(monkeypatch, version, role, stops):
     monkeypatch.setattr(apply_daemon.DaemonWork, "_read_daemon", lambda _work: Daemon({}, running=True, member=True, version=(29, 10)))
     answers = {"read_same_ports": ["80 of service web"], "try_balancer": "", "lacks_dsr": False, "read_forwarding": BackendFacts()}
     for name, answer in answers.items():
@@ -240,7 +240,7 @@ def test_equal_ports_stop_a_change_only_where_they_are_known_to_fail(monkeypatch
     params = {"path": "daemon.json", "settings": NFTABLES, "swarm": True, "packages": [], "libraries": False, "restart": False}
     work = apply_daemon.DaemonAndRules(SimpleNamespace(params={**params, "_role": role}, check_mode=True), host)
     plan = plan_daemon(work.requested, work._read_daemon())
-    assert ("service web" in str(plan.problems), "service web" in str([step.impact for step in plan.steps])) == (stops, warns)
+    assert ("service web" in str(plan.problems)) == stops
 
 
 def test_a_worker_knows_the_ports_that_equal_their_target(monkeypatch):

@@ -3,14 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The change from one backend to another, with the rules of the swarm from the first moment and an automatic rollback."""
 
+from contextlib import nullcontext
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Commands
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Commands, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_rollback
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, apply_rollback, read_published_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import apply_iptables_boot
 
@@ -76,6 +78,19 @@ def test_firewalld_does_not_start_without_the_option(host: Any, switching: dict[
     with pytest.raises(SwarmError, match=r"backend: firewalld is not running\. Set start_firewalld=true"):
         reconcile(FirewallWork({**switching, "start_firewalld": False}, host), False, outcome)
     assert outcome.returned["starts_firewalld"]
+
+
+@pytest.mark.parametrize(
+    ("version", "client", "restarts"), [((29, 9, 3), "812", False), ((29, 9, 2), "812", True), ((29, 10, 2), "1", True)]
+)
+def test_only_a_docker_that_misses_the_start_of_firewalld_restarts(host, switching, monkeypatch, version, client, restarts) -> None:
+    bus = SimpleNamespace(has=bool, read=lambda _path: "812", run=lambda _command: Finished(0, f":1.7 {client} dockerd root", ""))
+    monkeypatch.setattr(read_published_ports, "_read_version", lambda: version)
+    monkeypatch.setattr(apply, "follows_firewalld", lambda _host: read_published_ports.follows_firewalld(bus))
+    outcome = Outcome()
+    with pytest.raises(SwarmError, match="firewalld is not running") if restarts else nullcontext():
+        reconcile(FirewallWork({**switching, "start_firewalld": False, "_can_restart": True}, host), False, outcome)
+    assert (outcome.returned.get("_restarts_docker", False), host.firewalld is None) == (restarts, restarts)
 
 
 WEB = {"port": 8080, "protocol": "tcp", "sources": ["peers", "192.0.2.0/24"]}

@@ -32,7 +32,7 @@ SWARM = {
 WAYS = ("upgrade", "reboot", "engine", "site")
 
 
-def swarm_run(way, new, old="29.7.2", loopback=(), insecure=None, zones=None, **variables):
+def swarm_run(way, new, old="29.7.2", loopback=(), insecure=None, zones=None, address="", **variables):
     """The run in which the worker w1 gets the Engine `new`. For a reboot, it is already installed."""
     common = {"state": "ready", "availability": "active", "engine_version": old, "labels": {}}
     nodes = [
@@ -40,6 +40,7 @@ def swarm_run(way, new, old="29.7.2", loopback=(), insecure=None, zones=None, **
         {**common, "id": "n2", "hostname": "w1", "address": "10.0.0.2", "role": "worker", "reachability": "", "leader": False},
     ]
     found = {"_listeners": {"programs": {"5000/tcp": "dockerd"}, "loopback": loopback}, "_trust": {"insecure": insecure}}
+    found |= {"_mesh_address": address, "addresses": {"_mesh_address": address}}
     results = {**found, "_next_engine": new, "_restart_reason": "the packages"}
     manager = {"live_manager_info": {**report(1, "manager", engine_version=old), **SWARM, "nodes": nodes}}
     worker = {
@@ -78,6 +79,16 @@ def test_a_taken_port_stops_the_change_to_29_8(way):
 @pytest.mark.parametrize("way", WAYS)
 def test_a_port_that_is_already_closed_stops_no_upgrade(way):
     assert not judged(way, "29.10.0", old="29.8.1", loopback=["53/udp"])[0]
+
+
+@pytest.mark.parametrize("way", [*WAYS, "join"])
+def test_a_bridge_on_loopback_stops_the_change_to_29_8(way):
+    (problem,), _lines = judged(way, "29.10.2", address="127.0.0.1")
+    assert "would answer only at 127.0.0.1" in problem and "host_binding_ipv4: 0.0.0.0" in problem
+    assert not judged(way, "29.7.3", address="127.0.0.1")[0]
+    assert way == "join" or not judged(way, "29.10.2", old="29.8.0", address="127.0.0.1")[0]
+    problems, lines = judged(way, "29.10.2", address="10.0.0.2")
+    assert not problems and "only at 10.0.0.2" in str(lines)
 
 
 def test_site_also_checks_the_ports_that_it_adds():
@@ -140,11 +151,11 @@ def test_the_port_of_the_own_node_is_a_warning(way, version, count):
     assert not problems and sum("its own node" in line for line in lines) == count
 
 
-@pytest.mark.parametrize(("version", "count"), [("29.7.9", 0), ("29.8.0", 1), ("29.10.0", 1), ("30.0.0", 1)])
+@pytest.mark.parametrize(("version", "count"), [("29.7.9", 0), ("29.10.2", 0), ("29.11.0", 1), ("30.0.0", 1)])
 def test_an_untested_engine_has_one_line(version, count):
     installation = planned(bare("rocky"), version=version)
     for problems, lines in (judged("upgrade", version), (installation.problems, [step.impact for step in installation.steps])):
-        assert not problems and sum("tested up to Docker 29.7" in line for line in lines) == count
+        assert not problems and sum("tested up to Docker 29.10" in line for line in lines) == count
 
 
 def test_the_latest_engine_of_a_new_repository_is_untested():
@@ -224,10 +235,14 @@ def test_equal_ports_concern_only_a_host_that_can_run_their_tasks(constraints, r
     assert needs["elsewhere"] == ([] if runs_there else ["80 of service proxy"])
 
 
-@pytest.mark.parametrize(
-    "options", [{"new": "29.10.2"}, {"new": "30.0.0"}, {"engine_allow_equal_ports": True}, {"engine_allow_incompatible": True}]
-)
-def test_equal_ports_only_warn_for_an_unknown_engine_or_with_a_switch(options):
+@pytest.mark.parametrize("version", ["29.10.2", "29.11.0", "30.0.0"])
+def test_equal_ports_stop_a_join_and_a_deploy_also_on_an_unknown_engine(version):
+    assert "80 of service proxy" in str(engine_messages(with_equal_ports("join", [], version))[0])
+    assert listeners_of(with_equal_ports("site", [], old=version, engine_version=version), "w1").refuses
+
+
+@pytest.mark.parametrize("options", [{"engine_allow_equal_ports": True}, {"engine_allow_incompatible": True}])
+def test_equal_ports_only_warn_with_a_switch(options):
     problems, warnings = engine_messages(with_equal_ports("join", [], **options))
     assert not problems and "80 of service proxy" in str(warnings)
 
@@ -237,9 +252,8 @@ def test_the_switch_for_equal_ports_allows_nothing_else():
     assert "53/udp" in str(problems)
 
 
-@pytest.mark.parametrize("options", [{"old": "29.11.0"}, {"engine_version": "29.11"}, {"engine_allow_equal_ports": True}])
-def test_a_deploy_of_equal_ports_only_warns_for_an_unknown_engine_or_with_the_switch(options):
-    assert not listeners_of(with_equal_ports("site", [], **options), "w1").refuses
+def test_the_switch_allows_a_deploy_of_equal_ports():
+    assert not listeners_of(with_equal_ports("site", [], engine_allow_equal_ports=True), "w1").refuses
 
 
 @pytest.mark.parametrize(

@@ -125,7 +125,7 @@ UNIT_FIX = "from the ExecStart of docker.service (systemctl edit docker.service)
                 "Set firewall-backend: iptables."
             ],
         ),
-        (requested(), Daemon({"firewall-backend": "nftables"}, version=(29, 8), member=True, running=True), []),
+        (requested(), Daemon({"firewall-backend": "nftables"}, version=(29, 10), member=True, running=True), []),
         (requested(firewall_backend="nftables"), Daemon({}, version=(29, 10)), []),
         (
             requested(mtu="big"),

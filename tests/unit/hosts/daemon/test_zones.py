@@ -12,6 +12,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply, apply_service, read_next_start
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.offer import Offer
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.series import release
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.zones import Zones
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.tasks import plan_backup_restart
@@ -20,7 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_rol
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.host_role.tasks import plan_gwbridge_replacements
 from fakes.site import report, run_of
 
-from .test_newer_engines import swarm_run
+from .test_newer_engines import judged, swarm_run
 from .test_plan_role import running
 
 ACTIVE = """docker
@@ -111,6 +113,26 @@ def test_each_operation_refuses_before_the_drain(operation):
     results = {"backup_host": "w1", "firewall_docker": {"lost": ["80/tcp"]}, "host_gwbridge_result": {"needs_drain": True}}
     (problem,) = operation(swarm_run("engine", "29.7.2", zones=asdict(BOTH), **results))["problems"]
     assert problem.startswith("w1: firewalld: docker0 is in the zone trusted.")
+
+
+@pytest.mark.parametrize(
+    ("installed", "new", "is_refused"),
+    [("29.9.0", "", True), ("29.9.1", "", False), ("", "", True), ("29.7.2", "29.9.3", False), ("29.10.2", "29.9.0", True)],
+)
+def test_only_the_engine_that_starts_next_decides(installed, new, is_refused):
+    zones = replace(BOTH, installed=installed)
+    assert bool(plan_upgrade("always", (), Software(Offer({"docker-ce": new} if new else {}), zones=zones)).problems) == is_refused
+    assert ("ZONE_CONFLICT" in str(judged("engine", new, old=installed, zones=asdict(zones))[0])) == is_refused
+    requested = RequestedDaemon("daemon.json", {}, restart=True, next_version=release(new))
+    assert bool(plan_daemon(requested, Daemon({}, running=True, zones=zones)).problems) == is_refused
+
+
+def test_a_module_stops_an_engine_that_accepts_other_zones(host, monkeypatch):
+    monkeypatch.setattr(apply_service, "Host", lambda _timeout: host)
+    run = host.run
+    host.run = lambda command: Finished(0, "Docker version 29.10.2, build 1", "") if "dockerd" in command.argv else run(command)
+    apply_service.control(apply_service.STOP, 1)
+    assert host.changes == [apply_service.STOP]
 
 
 def test_firewalld_does_not_start_with_such_a_zone_outside_of_a_swarm():

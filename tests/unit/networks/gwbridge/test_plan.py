@@ -3,13 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan of docker_gwbridge: before a host joins, on a member of a swarm, and when a replacement is refused."""
 
+import json
 from dataclasses import replace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import ADDRESS_OPTION, LocalAddresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import OWNER_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.local_addresses import read_kernel
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.first_bridge import with_first_bridge
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.plan import (
@@ -50,6 +55,16 @@ def test_a_new_bridge_has_the_options_of_docker() -> None:
     assert body.pop("IPAM") == {"Config": [{"Subnet": "172.31.240.0/24"}]}
     assert body == {"Name": "docker_gwbridge", "CheckDuplicate": True, "Driver": "bridge", "Labels": {}}
     assert OWNER_LABEL not in str(step.call.body), "networks with exclusive=true would remove it"
+
+
+def test_a_new_bridge_warns_before_it_inherits_an_address(monkeypatch: pytest.MonkeyPatch) -> None:
+    settings = json.dumps({"default-network-opts": {"bridge": {ADDRESS_OPTION: "127.0.0.1"}}})
+    monkeypatch.setattr(Host, "read", lambda _host, path: settings if path.endswith("daemon.json") else None)
+    local = LocalAddresses(routed=["172.18.5.0/24"], default_binding=read_kernel().default_binding)
+    for planned in (plan(SUBNET, GatewayBridge(None, local=local)), with_first_bridge(Plan(None, None), local)):
+        assert "inherits the address 127.0.0.1" in str(planned.warnings)
+    assert not plan({**SUBNET, "driver_opts": {ADDRESS_OPTION: "0.0.0.0"}}, GatewayBridge(None, local=local)).warnings
+    assert not plan({}, GatewayBridge(network(), local=local)).warnings
 
 
 def test_options_that_are_not_set_are_not_compared() -> None:

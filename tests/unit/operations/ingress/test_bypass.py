@@ -240,7 +240,9 @@ def test_the_rules_of_users_come_before_the_bypass_and_no_rule_is_added_twice() 
     assert [line.split()[1] for line in lines if line.startswith("-D")] == ["FORWARD", "PREROUTING", "OUTPUT"]
 
 
-@pytest.mark.parametrize(("version", "overtakes"), [("26.1.5+dfsg1", False), ("28.5.2", False), ("25.0.13", True), ("29.7.2", True)])
+@pytest.mark.parametrize(
+    ("version", "overtakes"), [("26.1.5+dfsg1", False), ("28.5.2", False), ("25.0.13", True), ("29.7.2", True), ("29.8.0", False)]
+)
 def test_the_engines_that_move_their_jump_before_ours(version: str, overtakes: bool) -> None:
     assert node.overtakes_chain(version) == overtakes
 
