@@ -100,6 +100,7 @@ class FirewallContext(Context):
     """For the module `firewall`."""
 
     can_install: bool = False  # the caller installs missing packages
+    can_restart: bool = False  # the caller restarts Docker if its rules stay lost
     leaving: Sequence[Values] = ()  # the ports that keep their limits for now
     only_limits: bool = False
     without_swarm: bool = False  # act whether or not the host is in a swarm
