@@ -20,11 +20,11 @@ from .swarm import Swarm
 _LISTENER_LINE = re.compile(r'LISTEN\s+\d+\s+\d+\s+(?P<address>\S+):(?P<port>\d+)\s+\S+(?:\s+users:\(\("(?P<program>[^"]+)")?')
 _EVERYWHERE = ("0.0.0.0", "::")
 type Shown = Mapping[str, Any]
-_TYPES: Mapping[str, Any] = {
-    "int": check_type_int,
-    "bool": check_type_bool,
-    "Sequence[str]": check_type_list,
-    "str": lambda text: str(text or ""),
+_TYPES: Mapping[object, Any] = {
+    int: check_type_int,
+    bool: check_type_bool,
+    Sequence[str]: check_type_list,
+    str: lambda text: str(text or ""),
 }
 """Ansible checks the variables of a role, but does not convert them. With `-e`, all are strings."""
 
@@ -38,7 +38,7 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
         state = f"state {swarm['membership']['state']}, role {swarm['membership']['role'] or 'none'}"
         fix = "Run the playbook `edge`, which finds one, or set edge_manager to a live manager."
         return {"problems": [f"edge_manager: {variables['manager']} is not a live manager ({state}). {fix}"]}
-    settings = Settings(**{field.name: _TYPES[str(field.type)](variables[field.name]) for field in fields(Settings)})
+    settings = Settings(**{field.name: _TYPES[field.type](variables[field.name]) for field in fields(Settings)})
     public = {settings.http_port: "edge_http_port", settings.https_port if settings.certificates else 0: "edge_https_port"}
     public.pop(0, None)
     statistics = {int(port): address for address, port in re.findall("^(.*):([0-9]+)$", settings.statistics)}
