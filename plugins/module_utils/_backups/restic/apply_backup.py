@@ -11,14 +11,17 @@ import json
 import os
 import re
 import stat
+import tempfile
 import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from . import apply_files as files
 from .apply_programs import Container, Ended, Programs, last_lines, next_run, tail
+from .apply_sqlite import COPIES, copied_databases
 from .apply_state import Backup
 from .apply_storage import Storage, uses
+from .apply_substitutes import with_substitutes
 from .databases import DATABASES
 from .model import FORMAT_VERSION, Busy, Failed
 from .read_task import ON_ANONYMOUS_VOLUME, anonymous_database, is_anonymous, swarm_id
@@ -86,7 +89,7 @@ def make_backup(backup: Backup, manual: bool) -> str:
         raise Failed(f"{' and '.join(sources) or 'the output of the command'} is empty, so no snapshot was made")
     swarm = swarm_id(backup.programs)
     tags = _tags(backup, lineage, swarm, sources, manual)
-    snapshot = _saved_snapshot(backup, backup.programs.patiently(lambda: _save(backup, tasks, paths, tags)))
+    snapshot = _save(backup, tasks, paths, tags)
     with backup.recording() as status:
         status.last_success = time.time()
         status.snapshot = snapshot
@@ -235,26 +238,48 @@ def pattern_of(path: str) -> str:
     return re.sub(r"([\\*?\[])", r"\\\1", path)
 
 
-def _save(backup: Backup, tasks: Sequence[Container], paths: Sequence[str], tags: Sequence[str]) -> Ended:
+def _save(backup: Backup, tasks: Sequence[Container], paths: Sequence[str], tags: Sequence[str]) -> str:
+    """Make the snapshot, and return its ID. Raises Failed."""
     excluded = [f"--exclude={pattern_of(path)}/{files.WORK_FOLDER}" for path in paths]
-    words = ["backup", "--quiet", "--json", "--tag", ",".join(tags), *excluded, "--", *paths]
-    if not backup.settings.pause:
-        return backup.call_restic(*words)
+    words = ["--quiet", "--json", "--tag", ",".join(tags), *excluded, "--", *paths]
+    if backup.settings.pause:
+        return _saved_snapshot(backup, backup.programs.patiently(lambda: _save_paused(backup, tasks, words)))
+    changing = paths if backup.settings.sources else []
+    with copied_databases(backup.programs, changing, f"{backup.folder}/{COPIES}") as copies:
+        ended = with_substitutes(copies.made, lambda: _save_without(backup, copies.merged, words))
+        return _saved_snapshot(backup, ended, copies.flaw())
+
+
+def _save_without(backup: Backup, left_out: Sequence[str], words: Sequence[str]) -> Ended:
+    # a volume can have more databases than a command line
+    with tempfile.NamedTemporaryFile() as patterns:
+        for path in left_out:
+            # restic reads lines, and expands the variables in them
+            patterns.write(os.fsencode(pattern_of(path).replace("$", "$$").replace("\n", "?") + "\n"))
+        patterns.flush()
+        return backup.programs.patiently(lambda: backup.call_restic("backup", f"--exclude-file={patterns.name}", *words))
+
+
+def _save_paused(backup: Backup, tasks: Sequence[Container], words: Sequence[str]) -> Ended:
     # the service does not wait for a repository that is down
     backup.restic("cat", "config")
     with backup.pausing(tasks):
-        return backup.call_restic(*words)
+        return backup.call_restic("backup", *words)
 
 
-def _saved_snapshot(backup: Backup, ended: Ended) -> str:
-    """Return the ID of the new snapshot. One that lacks files gets a tag, and raises Failed."""
+def _saved_snapshot(backup: Backup, ended: Ended, flaw: str = "") -> str:
+    """Return the ID of the new snapshot. One that lacks files, or has the `flaw` of a database, gets a tag, and raises Failed."""
     if ended.status != UNREAD_FILES:
         ended.checked()
     snapshot = str(json.loads(ended.output.splitlines()[-1])["snapshot_id"][:8])
     if ended.status == UNREAD_FILES and not only_vanished_files(ended.errors):
-        backup.programs.patiently(lambda: backup.restic("tag", "--add", "incomplete=true", snapshot))
-        raise Failed(f"its snapshot lacks files that restic could not read: {last_lines(ended.errors)}")
-    return snapshot
+        error = f"its snapshot lacks files that restic could not read: {last_lines(ended.errors)}"
+    elif flaw:
+        error = f"{flaw}. Correct this, or set `pause: true`"
+    else:
+        return snapshot
+    backup.programs.patiently(lambda: backup.restic("tag", "--add", "incomplete=true", snapshot))
+    raise Failed(error)
 
 
 def only_vanished_files(errors: str) -> bool:

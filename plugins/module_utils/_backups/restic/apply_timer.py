@@ -21,6 +21,7 @@ from .apply_build import Builder
 from .apply_container import copy_of, start_container
 from .apply_load import Loader, check_repository, health, record_drill, recording_failure
 from .apply_programs import POLL_SECONDS, Programs, next_run
+from .apply_sqlite import COPIES, remove_copies
 from .apply_state import Backup, alone, load, store
 from .job import FILES, SCHEDULED_DRILL, Job
 from .model import Busy, Failed
@@ -111,6 +112,7 @@ def _finish(backup: Backup) -> None:
                 backup.resume()
     finally:
         Path(backup.folder, DUMP_FILE).unlink(missing_ok=True)
+        remove_copies(f"{backup.folder}/{COPIES}")
         if backup.status().running:
             _record_end(backup, f"it was interrupted ({_result()})")
     if backup.settings.volumes:

@@ -98,7 +98,7 @@ class Snapshot:
 
     @property
     def is_incomplete(self) -> bool:
-        """Return whether restic could not read some files."""
+        """Return whether restic could not read some files, or has read a SQLite database while it changed."""
         return "incomplete" in self.tags
 
     @property
@@ -191,7 +191,7 @@ def _latest(snapshots: Sequence[Snapshot], host: str, own: Own) -> Snapshot:
     ours = _in_order(snapshots, swarms[swarm], swarms.get("", ()))
     latest = ours[-1]
     if latest.is_incomplete:
-        raise _ask_for_id("its latest snapshot lacks files that restic could not read", ours)
+        raise _ask_for_id("its latest snapshot lacks files that restic could not read, or can have a damaged database", ours)
     if not latest.swarm and swarms[swarm][-1].swarm:
         raise _ask_for_id("an earlier version made its latest snapshot, which can be of another swarm", _last_of_each(ours))
     replaced: list[Sequence[Snapshot]] = [made for name, made in swarms.items() if name not in _concurrent(swarms, swarm)]
