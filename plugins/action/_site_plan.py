@@ -21,7 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.diffs import diff_lines, object_diffs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render, shown_changes, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import lacking_text, render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import with_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role.tasks import isolated_manager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.exclusive import ROLES
@@ -136,7 +136,8 @@ def _kept(run: Run, plan: SitePlan) -> dict[str, Any]:
         for phase_plan in result["plans"].values():
             if phase_plan.get("awaited"):
                 awaited[phase_plan["phase"]] = phase_plan["awaited"]
-    return {"_planned": [*run.active], "_unplanned": [*plan.unplanned], "_awaited": awaited, "_done": f"{_done(plan)} {plan.scope}".strip()}
+    done = " ".join(filter(None, (_done(plan), plan.scope, lacking_text(plan))))
+    return {"_planned": [*run.active], "_unplanned": [*plan.unplanned], "_awaited": awaited, "_done": done}
 
 
 def _done(plan: SitePlan) -> str:

@@ -25,7 +25,8 @@ def delete_lines(stage: Stage) -> dict[str, Any]:
         (node,) = stage.swarm.engines["node1"].managed().nodes.values()
         node["Spec"]["Labels"]["theirs"] = "1"
         file.write_text(json.dumps({**json.loads(file.read_text()), "iptables": False}))
-        seen: dict[str, Any] = {"deleted": stage.play("site", SWARM, *TAGS), "settings": json.loads(file.read_text())}
+        emptied = {**SWARM, "swarm_labels": {}, "engine_daemon": {}}
+        seen: dict[str, Any] = {"deleted": stage.play("site", emptied, *TAGS), "settings": json.loads(file.read_text())}
         (node,) = stage.swarm.engines["node1"].managed().nodes.values()
         seen["labels"] = node["Spec"]["Labels"]
         seen["role"] = stage.play([{"hosts": "swarm", "gather_facts": False, "roles": ["meshwork.swarm.engine"]}], SWARM)

@@ -30,6 +30,7 @@ COLLECTION = Path(__file__).resolve().parents[3]
 ROLES = COLLECTION / "roles"
 SUBFOLDERS = ("files", "templates", "")
 SEARCH_PATH = trust_as_template("{{ ansible_search_path | default([]) }}")
+INVENTORIES = trust_as_template("{{ ansible_inventory_sources | default([]) }}")
 MODELS = "inventories/models"
 """The examples name their files from the folder of the collection."""
 
@@ -112,7 +113,23 @@ def find_files(names: Sequence[str], template: Template | None) -> list[str]:
     """
     folders = [Path(folder) for folder in template(SEARCH_PATH)] if template else []
     of_user = [folder for folder in folders if not _is_ours(folder)]
-    return [_find_file(os.path.expanduser(str(name)), of_user) for name in names]
+    paths = [os.path.expanduser(str(name)) for name in names]
+    found = [_find_file(path, of_user) for path in paths]
+    for path in paths:
+        if template and not os.path.isabs(path):
+            _check_beside_inventory(path, template(INVENTORIES))
+    return found
+
+
+def _check_beside_inventory(name: str, sources: Sequence[str]) -> None:
+    """Raise SwarmError if the current directory can be that of another project. A source is a file or a folder."""
+    beside: list[str] = []
+    for source in filter(os.path.exists, sources):
+        places = [os.path.abspath(os.path.join(folder, name)) for folder in (source, os.path.dirname(source))]
+        beside += [place for place in places if os.path.isfile(place)][:1]
+    if beside and os.path.exists(name) and not any(os.path.samefile(name, place) for place in beside):
+        fix = "Give its full path, for example with inventory_dir."
+        raise SwarmError(f"the file {name} can be {os.path.abspath(name)} or {beside[0]}, beside the inventory. {fix}")
 
 
 def _find_file(name: str, folders: Sequence[Path]) -> str:

@@ -18,7 +18,7 @@ ALL_PORTS = tuple(("1-65535", protocol) for protocol in ("tcp", "udp", "sctp"))
 
 
 class Gap(NamedTuple):
-    """A file that Ansible has not applied. Unless it `stops` the run, the run warns, and removes nothing that is unlisted."""
+    """A file that Ansible has not applied. Unless it `stops` the run, the run warns, and removes nothing for a missing line."""
 
     path: str
     reason: str
@@ -36,7 +36,7 @@ class Gap(NamedTuple):
 
     @property
     def message(self) -> str:
-        effect = "" if self.stops else " Until then, exclusive removes nothing, and all port limits stay."
+        effect = "" if self.stops else " Until then, a missing line removes nothing."
         return f"{self.place}: {self.reason}{effect} {self.way_around}"
 
     @property

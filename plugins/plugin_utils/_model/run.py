@@ -11,9 +11,11 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from .._inventory.gaps import Gap
 from .._members.addresses import choose_addresses, only_for_ssh
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW, SITE_PHASE, Report, View
 from .._results.result import Result
+from .removals import removal_obstacle
 from .site import Site
 from .variables import Variables
 
@@ -132,8 +134,8 @@ class Run:
     """Returns whether the command line also has plays of the user."""
     has_later_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line ends with such a play."""
-    failed_hosts: Callable[[], Sequence[str]] = tuple
-    """Returns the hosts that have had a failure or were unreachable, in any play so far."""
+    skipped_calls: Callable[[], str] = str
+    """Returns why a failure in any play so far can have skipped a call of our roles, and its fix. Empty if none has."""
     inventory: Inventory | None = None
     """None if all variables are those of the inventory."""
 
@@ -186,6 +188,11 @@ class Run:
         """Return the active hosts, and those that skip this role although the run has read them."""
         skipping = self.own_play.skipping if self.own_play else ()
         return [*self.active, *(name for name in skipping if name in self.reports)]
+
+    @cached_property
+    def removal_obstacle(self) -> Gap | None:
+        """Return the file because of which this run removes nothing. A task for all hosts looks for it once."""
+        return removal_obstacle(self.own)
 
     @cached_property
     def hosts(self) -> Hosts:

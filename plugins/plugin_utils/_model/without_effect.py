@@ -7,11 +7,10 @@
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import PurePath
 
-from ...module_utils._base.core.table import Json
 from ...module_utils._firewall.rules.model import port_range
 from ...module_utils._services.spec.ports import Port
 from .._inventory.file_kinds import YAML_SUFFIXES
-from .._inventory.gaps import ALL_PORTS, Gap
+from .._inventory.gaps import Gap
 from .._inventory.read_unparsed import copy_warnings, unparsed_sources
 from .._inventory.read_unused import dangling_links, misspelled_groups, unused_files
 from .._inventory.source import short_path, where
@@ -39,11 +38,6 @@ def inventory_gaps(own: Variables) -> list[Gap]:
     if inventory is None:
         return []
     return [*(gap for gap in unparsed_sources(inventory) if not gap.stops), *_gaps_in_variables(own)]
-
-
-def unread_limits(own: Variables) -> list[Json]:
-    """Return the ports that keep their limits: all, if the inventory has a gap."""
-    return [{"port": port, "protocol": protocol, "place": gap.place} for gap in inventory_gaps(own)[:1] for port, protocol in ALL_PORTS]
 
 
 def unapplied_limits(own: Variables, new_open_ports: Callable[[], Iterable[Port]]) -> list[str]:

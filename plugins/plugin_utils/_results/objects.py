@@ -41,6 +41,19 @@ class Owners(Registered, total=False):
 PRUNE_INFO = Result("__prune_info", Owners)
 
 
+class Pruned(Registered, total=False):
+    """The entries with which the role prune removes, and the attachments that it may not apply."""
+
+    services: list[Json]
+    networks: list[Json]
+    local: dict[str, list[Json]]
+    attachments: dict[str, list[Json]]
+    held: dict[str, list[Json]]
+
+
+PRUNE_ENTRIES = Result("__prune_entries", Pruned)
+
+
 class StoppedUsers(Registered, total=False):
     """The stopped services that did not run before."""
 

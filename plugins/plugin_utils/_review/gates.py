@@ -35,7 +35,7 @@ from .unlisted import unlisted_objects
 
 MAX_PLAN_MIB = 100
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
-ADD_ENTRY = "Add an entry for each: its definition to keep it, or `{name: NAME, state: absent}` to remove it."
+ADD_ENTRY = "Add an entry for each: its definition to keep it, or `{name: NAME, state: absent}` to remove it (null for a label or key)."
 ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
 
 

@@ -11,12 +11,14 @@ from dataclasses import replace
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.wording import list_names
 from .._plan.combined import SWARM, Change, SitePlan, places_text
+from .._plan.kept import DAEMON_KEY, LABEL
 from .._runtime.text_table import Line, text_table, wrapped
 
 WIDTH = 100
 """The width of the table, which also fits into the log of a CI system."""
 PLACE_WIDTH, MAX_NAMES = 30, 10
 BLANK = ("", "")
+KINDS = ("node", "stack", "service", "container", "network", "secret", "config", LABEL, DAEMON_KEY)
 CREATE, CHANGE, REPLACE, REMOVE = "+", "~", "-/+", "-"
 SIGNS = {
     **dict.fromkeys(("create", "init", "join", "install", "require", "connect", "pull", "load"), CREATE),
@@ -59,9 +61,20 @@ def unlisted_text(plan: SitePlan) -> str:
     return f"In the swarm, but not in the inventory: {object_names(plan.unlisted)}."
 
 
+def lacking_text(plan: SitePlan) -> str:
+    """Return the sentence for the last line of a run that leaves something without an entry. Empty if it leaves nothing."""
+    lacking = _lacking(plan)
+    return f"The inventory lacks {object_names(lacking)}." if lacking else ""
+
+
+def _lacking(plan: SitePlan) -> list[Json]:
+    """Return the drift, and all that runs without an entry, whoever has created it."""
+    return [entry for entry in plan.unlisted if entry["kind"] in ("node", "stack", "service") or entry.get("drift")]
+
+
 def object_names(objects: Sequence[Json]) -> str:
     """Return the names of unlisted objects by their kind."""
-    kinds: dict[str, list[str]] = {kind: [] for kind in ("node", "stack", "service", "container", "network", "secret", "config")}
+    kinds: dict[str, list[str]] = {kind: [] for kind in KINDS}
     for entry in objects:
         kinds[entry["kind"]].append(f"{entry['name']} on {entry['host']}" if "host" in entry else entry["name"])
     parts = [f"{_noun(kind, len(names))} {list_names(names, MAX_NAMES)}" for kind, names in kinds.items() if names]
@@ -80,13 +93,12 @@ def summary(plan: SitePlan, details: bool = False) -> str:
         return f"{count} {_noun('problem', count)}. Nothing was changed."
     faults = f"{len(plan.faults)} {_noun('fault', len(plan.faults))}"
     if not plan.changes and plan.faults:
-        return f"No change is planned, but {plan.subject or 'the swarm'} has {faults}."
+        return f"No change is planned, but {plan.subject or 'the swarm'} has {faults}. {lacking_text(plan)}".strip()
     if not plan.changes and plan.subject:
         return f"Nothing to do for {plan.subject}."
     if not plan.changes and plan.scope:
-        return f"Nothing to do. {plan.scope}"
-    lacking = [entry for entry in plan.unlisted if entry["kind"] == "node" or entry.get("drift")]
-    if not plan.changes and lacking:
+        return f"Nothing to do. {plan.scope} {lacking_text(plan)}".strip()
+    if not plan.changes and (lacking := _lacking(plan)):
         return f"Nothing to do on {hosts}, but the inventory lacks {object_names(lacking)}."
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
@@ -96,7 +108,7 @@ def summary(plan: SitePlan, details: bool = False) -> str:
     numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
     details_hint = "Add -v for details." if any(change.topics for change in shown) else ""
     failure = f"The run then fails for {faults}." if plan.faults else ""
-    return " ".join(filter(None, (f"Plan for {plan.subject or hosts}: {numbers}.", failure, plan.scope, details_hint)))
+    return " ".join(filter(None, (f"Plan for {plan.subject or hosts}: {numbers}.", failure, plan.scope, lacking_text(plan), details_hint)))
 
 
 def shown_changes(plan: SitePlan, details: bool) -> list[Change]:

@@ -8,17 +8,19 @@ from collections.abc import Iterator
 
 from ...module_utils._base.core.table import Json
 from .._model.run import Run
+from .._plan.kept import left_keys_of_site
 from .._results.common import SITE_HOST_PLAN
 from .._roles.entries import names, present
 from .._roles.firewall_role.unlisted_nodes import unlisted_nodes
 
 type Key = tuple[str, str, str]
-"""The kind and the name of an object, and the host of a container."""
+"""The kind and the name of an object, and the host of a container, a label or a key."""
 
 
 def unlisted_objects(run: Run) -> Iterator[Json]:
     """Yield the entries of `unlisted` in a plan."""
     found: dict[Key, bool] = {("node", name, ""): False for name in unlisted_nodes(run).names}
+    found.update(dict.fromkeys(left_keys_of_site(run), True))
     for host in run.active:
         found.update(_of_host(run, host))
     for (kind, name, host), is_drift in sorted(found.items()):
@@ -32,7 +34,8 @@ def _of_host(run: Run, host: str) -> dict[Key, bool]:
     reported = own.result(SITE_HOST_PLAN).get("_unlisted", ())
     teams = {entry["team"] for entry in reported} - {""}
     if teams:
-        # a team without an entry in the inventory deploys from another play
+        # a team without an entry in the inventory deploys from another play, unless its last entry was deleted
+        teams.difference_update(entry["team"] for entry in reported if entry.get("of_inventory"))
         teams.difference_update(entry.get("team") for entry in present([*own.services_list, *own.stacks_list, *own.stack_services]))
     ours, of_teams, found = set(), set(), []
     for entry in reported:

@@ -4,13 +4,8 @@
 
 """Who removes what has no entry: `site` if it is the whole run, and else the role prune, after all calls of the roles."""
 
-from collections.abc import Sequence
-
 from ...module_utils._base.core.table import Json
-from ...module_utils._base.core.wording import list_names
 from .._model.run import PRUNE, Run
-from .._model.without_effect import inventory_gaps
-from .._results.common import SITE_HOST_PLAN
 
 ROLES = ("networks", "services", "attachments")
 NEEDS_PRUNE = (
@@ -33,26 +28,7 @@ def is_exclusive(run: Run, role: str) -> bool:
     """Return whether the module of a role removes what its list lacks. The role prune names the services and networks instead."""
     if PRUNE in run.roles:
         return role == "attachments"
-    return bool(run.own.value(f"{role}_exclusive")) and not leaves_to_prune(run) and not inventory_gaps(run.own)
-
-
-def kept_by_gap(run: Run, unlisted: Sequence[Json]) -> list[str]:
-    """Return a fault if objects that `exclusive` covers stay, because a file that Ansible has not read can have their entries."""
-    gaps = inventory_gaps(run.own) if unlisted else []
-    objects = list_names([f"{found['kind']} {found['name']}" for found in unlisted])
-    reason = f"Ansible does not apply this file, which can have their entries, so exclusive keeps {objects}."
-    return [f"{gap.place}: {reason} Correct the file. {gap.way_around}" for gap in gaps[:1]]
-
-
-def kept_by_site(run: Run) -> list[str]:
-    """Return the same for the plan of `site`."""
-    own = run.site[run.live_manager or run.host]
-    ours = [found for found in own.result(SITE_HOST_PLAN).get("_unlisted", ()) if found["is_ours"] and not found["stack"]]
-    if not ours or leaves_to_prune(run):
-        return []
-    kinds = [kind for kind in ("service", "network") if run.selects(f"{kind}s") and own.value(f"{kind}s_exclusive")]
-    teams = {"service": own.services_exclusive_team}
-    return kept_by_gap(run, [found for found in ours if found["kind"] in kinds and teams.get(found["kind"]) in (None, found["team"])])
+    return bool(run.own.value(f"{role}_exclusive")) and not leaves_to_prune(run) and not run.removal_obstacle
 
 
 def exclusive_options(run: Run, role: str) -> Json:

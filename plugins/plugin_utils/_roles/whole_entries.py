@@ -13,7 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.spec.takeover import INVENTORY, OTHER_ENTRY
+from ...module_utils._services.spec.takeover import INCOMPLETE, INVENTORY, OTHER_ENTRY
 from .._inventory.variables import VARIABLES, parse_variable
 from .._inventory.whole import is_exact, with_empty_options
 from .._model.run import SWARM_ROLES, Run
@@ -24,12 +24,19 @@ from .._model.variables import OF_INVENTORY, Variables, role_variables
 def with_definer(run: Run, variable: str, entries: Sequence[Json]) -> list[Json]:
     """Return services or containers for the module. Each exact one says whether the inventory has it with the same options."""
     names = {entry["name"] for entry in entries if is_exact(entry)}
+    if names and run.removal_obstacle:
+        return [without_consent(entry) if is_exact(entry) else entry for entry in entries]
     listed = {entry["name"]: entry for entry in _inventory_value(run, run.host, variable, names) or ()} if names else {}
     marked = []
     for entry in entries:
         definer = INVENTORY if _shape(entry) == _shape(listed.get(entry["name"])) else OTHER_ENTRY
         marked.append({**entry, "_defined_by": definer} if is_exact(entry) else entry)
     return marked
+
+
+def without_consent(entry: Json) -> Json:
+    """Return an exact entry for a run that may not remove. It is refused if it would take a setting from its object."""
+    return {**entry, "exact": None, "_defined_by": INCOMPLETE}
 
 
 def stacks_of_inventory(run: Run) -> list[str]:
@@ -47,14 +54,15 @@ def stacks_of_inventory(run: Run) -> list[str]:
 
 
 def keys_of_inventory(run: Run, host: str, variable: str) -> Json | None:
-    """Return the part of a dictionary that has its lines in the inventory. None if the run lacks one of these, and so only merges."""
-    own = run.site[host]
-    given = own.value(variable) or {}
+    """Return the part of a dictionary that has its lines in the inventory. None if the run only merges its own.
+
+    It does so if the variable is undefined, if it lacks one of these lines, and if it may not remove.
+    """
+    given = run.site[host].value(variable) or {}
     listed = _inventory_value(run, host, variable)
-    if listed is None:
-        # the last line takes the variable along. A role alone can have an inventory that has never had it
-        return {} if run.with_plan and not given else None
-    return _common(given, listed) if _has_keys(given, listed) else None
+    if listed is None or not _has_keys(given, listed) or run.removal_obstacle:
+        return None
+    return _common(given, listed)
 
 
 def _inventory_value(run: Run, host: str, variable: str, only: Collection[str] | None = None) -> Any:

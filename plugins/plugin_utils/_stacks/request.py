@@ -18,7 +18,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.spec.image_names import with_references
 from ...module_utils._services.spec.model import JOBS
-from ...module_utils._services.spec.takeover import OTHER_STACK, STACK
+from ...module_utils._services.spec.takeover import INCOMPLETE, OTHER_STACK, PART, STACK
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized
 from .._compose.load import load_project
@@ -77,20 +77,29 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
         try:
             entry = _validated({name: value for name, value in given.items() if name != LAST_DEPLOY})
             entry[LAST_DEPLOY] = given.get(LAST_DEPLOY)
-            entry[DEFINER] = STACK if entry["name"] in ServicesContext.of(options).inventory_stacks else OTHER_STACK
+            entry[DEFINER] = _definer(entry, ServicesContext.of(options))
             stack = _load(entry, options.get("image_references") or {}, tally, sources)
         except SwarmError as error:
             problems += [*messages_of(error), *tally.unset]
             continue
         stacks.append(stack)
         problems += stack.problems
-        if entry.get("prune") or entry.get("state") == "absent":
+        if entry.get("state") == "absent" or (entry.get("prune") and entry[DEFINER] != INCOMPLETE):
             pruned.append(stack.name)
-        elif entry.get("prune") is None:
+        elif entry.get("prune") is not False:
             unasked[stack.name] = {"inactive": [*stack.inactive], "definer": entry[DEFINER]}
     entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
     with_common = tuple(_with_common_options(_with_unasked(entry, unasked), options) for entry in entries)
     return StackRequest(tuple(stacks), with_common, tuple(problems))
+
+
+def _definer(entry: Json, context: ServicesContext) -> str:
+    """Return what the files of a stack may remove, as a value of takeover.py."""
+    if context.has_gap:
+        return INCOMPLETE
+    if entry["name"] not in context.inventory_stacks:
+        return OTHER_STACK
+    return PART if entry.get("prune") is False else STACK
 
 
 def _with_unasked(entry: Json, unasked: Mapping[str, Json]) -> Json:
@@ -176,7 +185,7 @@ def _load_files(
     references.update(image_references)
     shared = {"team": entry["team"]} if entry.get("team") else {}
     # these consent to the removal of each setting, so such a stack need not remember what its files have had
-    if not (entry.get("prune") or entry["prune_settings"]):
+    if entry[DEFINER] == INCOMPLETE or not (entry.get("prune") or entry["prune_settings"]):
         shared["_defined_by"] = entry[DEFINER]
     stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
     if not entry["keep_previous"]:

@@ -32,7 +32,6 @@ from .._roles.stacks_role.selection import limited
 from .._runtime.ansible_internals import (
     COLLECTION,
     call_of,
-    failed_hosts,
     host_variables,
     inventory_alone,
     revise_warnings,
@@ -44,12 +43,13 @@ from .._runtime.command_plays import has_later_plays, has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, our_roles, readable, remember, warn_once
+from .._runtime.skipped_calls import skipped_calls
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .own_entries import with_only_own_entries
 from .own_play import call_problems, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
-from .whole_inventory import keep_unread_entries, module_refusal, role_refusal
+from .whole_inventory import module_refusal, role_refusal, without_removals
 
 PHASE = "_phase"
 WITH_SERIAL = (
@@ -133,7 +133,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         caller=caller,
         own_play=play,
         has_later_plays=lambda: has_later_plays(action._task.get_loader()),
-        failed_hosts=failed_hosts,
+        skipped_calls=lambda: skipped_calls(action._task.get_loader()),
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
         inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),
     )
@@ -213,8 +213,8 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
     if gate.refusal:
         action._task.check_mode = True
     if not is_ours(variables):
-        keep_unread_entries(action, variables)
         record_module(action._task.action.rpartition(".")[2], action._task.args)
+        execute = functools.partial(without_removals, action, variables, execute)
     result = gate.judge(execute())
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)

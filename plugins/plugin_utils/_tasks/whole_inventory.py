@@ -9,23 +9,28 @@ The missing part can have a service, a peer or the limit of a port. So all that 
 
 import hashlib
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.table import Json
 from .._inventory.playbooks import PLAYBOOKS
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.read_unused import syntax_errors
+from .._model.removals import removal_obstacle, unread_limits, with_kept
 from .._model.variables import Variables
-from .._model.without_effect import inventory_gaps, unread_limits
 from .._roles.exclusive import ROLES
+from .._roles.firewall_role.kept_limits import limit_names
+from .._roles.whole_entries import without_consent
 from .._runtime.loaded_inventory import inventory_of_play, inventory_of_task
 from .._runtime.output import in_our_playbook, is_ours, our_roles, recall, remember, warn
 
 READING_ROLES = ("checks", "doctor", "live_manager", "preflight", "report", "trace", "validate", "verify")
 READING_MODULES = ("cluster_info", "_evidence", "_image_references", "_preflight", "_preflight_host", "_probe")
+SILENT = ("exclusive", "merge_labels", "_has_gap")
+"""A module does not report what it keeps because of these options. Only a plan with those of the user shows it."""
 INCOMPLETE = "The inventory is incomplete, so a run could remove services or open ports."
 
 
@@ -64,22 +69,52 @@ def module_refusal(variables: dict[str, Any], module: str) -> str:
     return _refusal(variables, f"The module {module} has not made these changes:")
 
 
-def keep_unread_entries(action: Any, variables: Mapping[str, Any]) -> None:
-    """Keep the module of a user's task from removing what is, or can be, in a file that Ansible does not apply."""
-    module, options = action._task.action.rpartition(".")[2], action._task.args
-    removes_limits = module == "firewall" and options.get("published") is not None
-    removes_objects = module in (*ROLES, "secrets", "configs") and boolean(options.get("exclusive"), strict=False)
-    if not (removes_limits or removes_objects):
-        return
+def without_removals(action: Any, variables: Mapping[str, Any], execute: Callable[[], Json]) -> Json:
+    """Run the module of a user's task. If the run may not remove, it does all else, and then fails for what it has kept."""
+    task = action._task
+    module, given = task.action.rpartition(".")[2], task.args
     own = Variables(variables, action._templar.template)
-    gaps = inventory_gaps(own)
-    for gap in gaps:
-        warn(gap.message)
-    if gaps and removes_limits:
-        options["_leaving"] = unread_limits(own)
-    elif gaps:
-        options["exclusive"] = False
-        options.pop("exclusive_team", None)
+    harmless = _harmless_options(module, given, own)
+    gap = removal_obstacle(own) if harmless else None
+    if gap is None:
+        return execute()
+    warn(gap.message)
+    check_mode = task.check_mode
+    try:
+        task.args = {**given, **harmless}
+        result = execute()
+        if result.get("failed") or harmless.keys().isdisjoint(SILENT):
+            return with_kept(own, result, limit_names([result]))
+        task.args, task.check_mode = given, True
+        planned = execute()
+    finally:
+        task.args, task.check_mode = given, check_mode
+    if planned.get("failed"):
+        return {**result, "failed": True, "msg": planned.get("msg", "")}
+    left = [step for step in planned.get("steps", ()) if step not in result.get("steps", ())]
+    return with_kept(own, result, [step["item"] for step in left if module == "nodes" or step["action"] in ("remove", "disconnect")])
+
+
+def _harmless_options(module: str, options: Json, own: Variables) -> Json:
+    """Return the options with which a module removes nothing for a missing line. Empty if it would not anyway."""
+    harmless: Json = {}
+    if module in (*ROLES, "secrets", "configs") and boolean(options.get("exclusive"), strict=False):
+        harmless["exclusive"] = False
+    if module == "firewall" and options.get("published") is not None:
+        harmless["_leaving"] = unread_limits(own)
+    if module == "nodes" and not boolean(options.get("merge_labels", True), strict=False):
+        harmless["merge_labels"] = True
+    if module == "stacks":
+        harmless["_has_gap"] = True
+    entries = options.get(module) if module in ("services", "containers") else None
+    if isinstance(entries, list) and any(map(_is_exact, entries)):
+        harmless[module] = [without_consent(entry) if _is_exact(entry) else entry for entry in entries]
+    return harmless
+
+
+def _is_exact(entry: Any) -> bool:
+    """Return whether an entry of a task defines its whole object. The module has not validated it yet."""
+    return isinstance(entry, Mapping) and boolean(entry.get("exact"), strict=False)
 
 
 def _refusal(variables: Mapping[str, Any], result: str) -> str:

@@ -40,6 +40,13 @@
     attachments_list: "{{ __prune_entries.attachments[inventory_hostname] | default([]) }}"
   when: __prune_entries.attachments.values() | flatten | length > 0
 
+- name: Find the networks that containers keep without an entry
+  meshwork.swarm.attachments:
+    _phase: find_kept_attachments
+  check_mode: true
+  changed_when: false
+  when: __prune_entries.held[inventory_hostname] | default([]) | length > 0
+
 - name: Remove the networks that are absent or have no entry
   ansible.builtin.include_role:
     name: meshwork.swarm.networks

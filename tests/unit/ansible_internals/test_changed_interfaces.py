@@ -12,6 +12,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible import constants
+from ansible._internal._plugins._strategy import StrategyContext
 from ansible.executor import task_queue_manager
 from ansible.inventory.manager import InventoryManager
 from ansible.module_utils.basic import AnsibleModule
@@ -25,7 +26,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import output
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import (
     UnsupportedAnsible,
-    failed_hosts,
+    failures,
     host_variables,
     read_locked_files_as_empty,
     with_replacements,
@@ -95,14 +96,14 @@ def test_no_task_runs_if_a_method_works_differently(monkeypatch, owner, name, me
 
 def test_prune_stops_if_it_cannot_know_the_failed_hosts(monkeypatch):
     manager = object.__new__(task_queue_manager.TaskQueueManager)
-    manager._stats = SimpleNamespace(failures={"w1": 1}, rescued={}, dark={"w2": 1})
-    in_the_manager = eval("lambda self, task: task()", dict(vars(task_queue_manager)))
-    assert in_the_manager(manager, failed_hosts) == ["w1", "w2"]
-    with pytest.raises(UnsupportedAnsible, match="no task queue manager"):
-        failed_hosts()
-    take_away(monkeypatch, interfaces.OF_PRUNE)
-    with pytest.raises(UnsupportedAnsible, match="_stats"):
-        in_the_manager(manager, failed_hosts)
+    manager._stats = SimpleNamespace(failures={"w1": 1}, rescued={"m1": 1}, dark={"w2": 1})
+    with pytest.raises(UnsupportedAnsible, match="tqm"):
+        failures()
+    with StrategyContext(strategy=None, tqm=manager).activate():
+        assert failures() == (["w1", "w2"], ["m1"])
+        take_away(monkeypatch, interfaces.OF_PRUNE)
+        with pytest.raises(UnsupportedAnsible, match="_stats"):
+            failures()
 
 
 @pytest.mark.parametrize("name", interfaces.OF_VALIDATE)

@@ -6,6 +6,7 @@
 from pathlib import Path
 
 import pytest
+from ansible.template import Templar
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import ROLES, find_files
 
@@ -41,3 +42,17 @@ def test_a_name_of_two_files_is_refused(tmp_path: Path, monkeypatch: pytest.Monk
         find_files(["compose.yml"], lambda _template: [of_role.parent])
     assert find_files([str(ours)], lambda _template: [of_role.parent]) == [str(ours)]
     assert find_files(["compose.yml"], lambda _template: [tmp_path]) == [str(ours)]
+
+
+@pytest.mark.parametrize("source", ["infra/hosts.yml", "infra", "infra/production"])
+def test_a_file_that_is_also_beside_the_inventory_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, source: str) -> None:
+    (tmp_path / "infra/production").mkdir(parents=True)
+    for name in ("infra/hosts.yml", "infra/compose.yml", "compose.yml", "only_here.yml"):
+        (tmp_path / name).touch()
+    template = Templar(variables={"ansible_inventory_sources": [str(tmp_path / source), "node1,"]}).template
+    monkeypatch.chdir(tmp_path)
+    with pytest.raises(SwarmError, match=r"infra/compose\.yml, beside the inventory"):
+        find_files(["compose.yml"], template)
+    assert find_files(["only_here.yml"], template) == [str(tmp_path / "only_here.yml")]
+    monkeypatch.chdir(tmp_path / "infra")
+    assert find_files(["compose.yml"], template) == [str(tmp_path / "infra/compose.yml")]

@@ -102,4 +102,5 @@ def test_prune_keeps_the_service_of_a_call_that_a_rescue_skips(play):
     removed = [
         e["name"] for call in done.calls if call.module == "services" for e in call.options["services"] if e.get("state") == "absent"
     ]
-    assert (removed, done.returncode) == ([], 0)
+    assert (removed, done.returncode) == ([], 2)
+    assert "The role prune keeps service blog, because a task has failed on m1" in done.text

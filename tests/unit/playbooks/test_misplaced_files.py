@@ -6,8 +6,9 @@
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.gaps import Gap
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model import removals
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.kept import kept_by_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_HOST_PLAN
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles import exclusive
 from fakes.site import run_of
 
 from ..validate.validating import write
@@ -22,7 +23,7 @@ OWNERS = {"_owners": [owner("service", "blog")]}
 
 
 def assert_all_stays(done):
-    assert done.returncode and "so exclusive keeps service blog" in done.text, done.output
+    assert done.returncode and "so the run keeps service blog" in done.text, done.output
     (options,) = (call.options for call in done.calls if call.module == "services")
     assert not options["exclusive"] and [entry["name"] for entry in options["services"]] == ["shop"]
     assert {port["port"] for port in done.of("firewall")["m1"]["_leaving"]} == {"1-65535"}
@@ -47,10 +48,10 @@ def test_a_run_in_doubt_removes_nothing_and_fails(play, folder, name, text):
 @pytest.mark.parametrize(("changes", "faults"), [({}, 1), ({"is_ours": False}, 0), ({"kind": "network"}, 0), ({"team": "other"}, 0)])
 def test_site_fails_only_for_what_exclusive_would_remove(monkeypatch, changes, faults):
     plan = {"_unlisted": [{**owner("service", "blog", team="shop"), **changes}]}
-    run = run_of({"m1": {SITE_HOST_PLAN.name: plan, "services_exclusive": True, "services_exclusive_team": "shop"}})
-    assert exclusive.kept_by_site(run) == []
-    monkeypatch.setattr(exclusive, "inventory_gaps", lambda _own: [Gap("teams/blog.yml", "")])
-    assert len(exclusive.kept_by_site(run)) == faults
+    hosts = {"m1": {SITE_HOST_PLAN.name: plan, "services_exclusive": True, "services_exclusive_team": "shop"}}
+    assert kept_by_site(run_of(hosts)) == []
+    monkeypatch.setattr(removals, "inventory_gaps", lambda _own: [Gap("teams/blog.yml", "")])
+    assert len(kept_by_site(run_of(hosts))) == faults
 
 
 def test_another_environment_an_override_and_a_copy_stop_and_keep_nothing(play, folder):
@@ -93,5 +94,9 @@ def test_the_modules_in_a_task_of_the_user_keep_them_too(play, folder):
     (folder / "all.yml").symlink_to("../shared/apps.yml")
     firewall = {"meshwork.swarm.firewall": {"role": "manager", "peers": ["10.0.0.1"], "published": []}}
     done = play(playbook({"tasks": [{SERVICES: {"services": entries("shop"), "exclusive": True}}, firewall]}), ONE)
-    assert not options_of(done)[0]["exclusive"]
+    runs = [(call.options["exclusive"], call.check_mode) for call in done.calls if call.module == "services"]
+    assert runs == [
+        (False, False),
+        (True, True),
+    ]
     assert options_of(done, "firewall")[0]["_leaving"][0]["port"] == "1-65535"

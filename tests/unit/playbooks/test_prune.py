@@ -62,7 +62,7 @@ def test_a_team_removes_its_own_services_if_no_call_can_be_missing(play, argumen
     call = {"role": SERVICES, "services_list": entries("shop"), "services_exclusive": True, "services_exclusive_team": "shop"}
     done = play(playbook({"roles": [call, PRUNE], "tags": ["shop"]}), ONE, *arguments, listing=OWNERS, **FOLLOWS)
     assert removed(done) == gone
-    assert ("can have left out a call" in done.text) == bool(arguments)
+    assert ("can have left out a call" in done.text) == bool(arguments) == bool(done.returncode)
 
 
 @pytest.mark.parametrize("call", [{}, {"services_list": entries("blog"), "services_exclusive_team": "shop"}], ids=["empty", "other team"])
@@ -93,6 +93,33 @@ def test_a_container_keeps_the_networks_of_all_calls(play):
     *earlier, last = options_of(done, "attachments")
     assert [options["exclusive"] for options in (*earlier, last)] == [False, False, False, True]
     assert [(entry["container"], entry["network"]) for entry in last["attachments"]] == [("proxy", "shop"), ("proxy", "blog")]
+
+
+def test_a_network_that_a_container_keeps_is_a_fault(play):
+    call = include(ATTACHMENTS, attachments_list=[{"container": "proxy", "network": "shop"}], attachments_exclusive=True)
+    step = {"action": "disconnect", "item": "container proxy on blog", "description": "disconnect"}
+    hosts = {"m1": Node("manager", results={"attachments": {"steps": [step]}})}
+    done = play(playbook({"tasks": [call, include(PRUNE)]}), hosts, "--limit", "m1", listing=OWNERS, **FOLLOWS)
+    assert [call.check_mode for call in done.calls if call.options.get("exclusive")] == [True], done.output
+    assert done.returncode and "The role prune keeps container proxy on blog, because --limit" in done.text
+
+
+def test_an_extra_variable_does_not_silently_replace_the_removals(play):
+    done = play(playbook({"roles": [SERVICES, PRUNE]}), ONE, listing=OWNERS, services_list=entries("shop"), swarm_exclusive=True, **FOLLOWS)
+    assert done.returncode and "services_list: -e overrides" in done.text, done.output
+    assert done.changes == [("m1", "services")]
+
+
+def test_a_play_that_announces_the_role_and_lacks_it_says_what_stays(play):
+    done = play(playbook({"roles": [SERVICES]}), ONE, listing=OWNERS, swarm_services=entries("shop"), swarm_exclusive=True, **FOLLOWS)
+    assert not removed(done) and "stay until the role meshwork.swarm.prune runs" in done.text
+
+
+def test_a_rescue_without_a_call_does_not_stop_the_removal(play):
+    optional = {"block": [{"fail": {"msg": "no such file"}}], "rescue": [{"set_fact": {"optional": ""}}]}
+    call = include(SERVICES, services_list=entries("shop"), services_exclusive=True, services_exclusive_team="shop")
+    done = play(playbook({"tasks": [optional, call, include(PRUNE)]}), ONE, listing=OWNERS, **FOLLOWS)
+    assert (done.returncode, removed(done)) == (0, ["cart"]), done.output
 
 
 def test_site_leaves_the_removal_to_the_last_step_if_other_plays_follow(play):

@@ -6,6 +6,7 @@
 
 import json
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import own_labels, without_record
 from fakes.container_host import Host
 
 from .conftest import Node, play  # noqa: F401
@@ -45,7 +46,8 @@ def test_a_play_with_its_own_label_removes_none_of_the_inventory(play, run_modul
     engine = Host(run_module).engine
     for options in options_of(play(playbook({"tasks": tasks}), hosts), "nodes"):
         run_module("nodes", engine, {"nodes": [{"id": engine.get("/nodes")[0]["ID"], "labels": options["nodes"][0]["labels"]}]})
-    assert engine.get("/nodes")[0]["Spec"]["Labels"] == {"zone": "a", "gpu": "yes", "io.meshwork.swarm.labels": '["zone"]'}
+    labels = engine.get("/nodes")[0]["Spec"]["Labels"]
+    assert (without_record(labels), own_labels(labels)) == ({"zone": "a", "gpu": "yes"}, {"zone": "a"})
 
 
 def test_a_call_of_the_role_engine_with_its_own_key_removes_no_other(play):  # noqa: F811

@@ -251,7 +251,7 @@ def test_each_node_gets_its_own_labels(play: Play) -> None:
     nodes = {**SITE, "m1": Node("manager", variables={"swarm_labels": {"zone": "a"}, "swarm_availability": "drain"})}
     done = play("site", nodes, "--check")
     (plan,) = (each for each in done.of("_host_plan")["m1"]["plans"] if each["name"] == "nodes")
-    assert [node.get("labels") for node in plan["options"]["nodes"]] == [{"zone": "a", RECORD: '["zone"]'}, {RECORD: None}, {RECORD: None}]
+    assert [node.get("labels") for node in plan["options"]["nodes"]] == [{"zone": "a", RECORD: '["zone"]'}, None, None]
     assert [node.get("availability") for node in plan["options"]["nodes"]] == ["drain", None, None]
 
 

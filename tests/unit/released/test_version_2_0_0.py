@@ -6,9 +6,10 @@
 
 import base64
 
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import own_settings
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import of_others, without_record
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import own_settings, read_record
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import read_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import apply_answers
 
 from ..services.test_whole_entries import FULL, WEB, Swarm

@@ -77,6 +77,39 @@ def test_files_outside_of_the_inventory_remove_no_service(shop, first):
     assert_asks(shop, "not those of an entry in the inventory")
 
 
+def test_the_files_of_another_project_do_not_empty_a_stack(shop):
+    assert not shop.deploy("1")["failed"]
+    shop.services = {"blog": {"image": "blog:1"}}
+    with pytest.raises(AssertionError):
+        shop.deploy("1")
+    assert all("none of its present services" in problem for problem in shop.plans["stack_services"]["problems"])
+    assert set(shop.running()) == {"web", "worker"}
+    shop.entry["prune"] = True
+    assert not shop.deploy("1")["failed"] and set(shop.running()) == {"blog"}
+
+
+def test_an_inventory_does_not_remove_the_part_of_another_one(shop):
+    worker = shop.services.pop("worker")
+    assert not shop.deploy("1")["failed"]
+    first, shop.services, shop.entry["prune"] = shop.services, {"worker": worker}, False
+    assert not shop.deploy("1")["failed"]
+    shop.services = first
+    del shop.entry["prune"]
+    assert_asks(shop, "another inventory")
+
+
+@pytest.mark.parametrize("entry", [{}, {"prune": True}])
+def test_a_run_with_a_gap_removes_no_service_with_any_consent(shop, entry):
+    shop.entry.update(entry)
+    assert not shop.deploy("1")["failed"]
+    shop.options["_has_gap"] = True
+    assert not shop.deploy("2")["failed"]
+    del shop.services["worker"]
+    with pytest.raises(AssertionError):
+        shop.deploy("2")
+    assert "skipped a file of the inventory" in str(shop.plans["stack_services"]["problems"]) and "worker" in shop.running()
+
+
 def test_a_part_of_a_stack_can_remove_a_setting_and_keep_the_other_services(shop):
     shop.options["_inventory_stacks"], shop.entry["prune"] = [], False
     shop.services["worker"]["environment"] = {"A": "b"}

@@ -11,9 +11,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..._base.core.item import OUR_LABELS
+from ..._base.core.own_keys import Record, own_settings, record_of
 
 RECORD = OUR_LABELS + "labels"
-"""The label with their names, as a JSON list."""
+"""The label with their record, as JSON. In a request, and as version 2.0 stored it, it is the list of their names."""
 
 
 def with_record(labels: Mapping[str, Any]) -> dict[str, Any]:
@@ -27,10 +28,30 @@ def without_record(labels: Mapping[str, str]) -> dict[str, str]:
     return {name: value for name, value in labels.items() if name != RECORD}
 
 
+def own_labels(labels: Mapping[str, str]) -> dict[str, str]:
+    """Return the labels of a node that the inventory has set, and no other program has changed since."""
+    return own_settings(labels, _record(labels))
+
+
 def of_others(labels: Mapping[str, str]) -> dict[str, str]:
-    """Return the labels of a node that are not in its record. A damaged record names none."""
+    """Return the other labels of a node."""
+    own = own_labels(labels)
+    return {name: value for name, value in labels.items() if name not in own}
+
+
+def stored_record(requested: Mapping[str, str], current: Mapping[str, str]) -> str:
+    """Return the value of the record for the `requested` labels. One of version 2.0 stays until the labels change."""
+    if requested[RECORD] == current.get(RECORD) and own_labels(requested) == own_labels(current):
+        return current[RECORD]
+    return json.dumps(_record(requested), sort_keys=True)
+
+
+def _record(labels: Mapping[str, str]) -> Record:
+    """Return the record among the labels of a node. A damaged one names none."""
     try:
-        recorded = json.loads(labels.get(RECORD) or "[]")
+        recorded = json.loads(labels.get(RECORD) or "{}")
     except ValueError:
-        recorded = None
-    return {name: value for name, value in labels.items() if not (isinstance(recorded, list) and name in recorded)}
+        return {}
+    if isinstance(recorded, list):
+        return record_of({name: value for name, value in labels.items() if name in recorded})
+    return recorded if isinstance(recorded, dict) else {}

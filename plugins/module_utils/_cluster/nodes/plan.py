@@ -31,7 +31,7 @@ from .model import (
     ready,
     running_tasks,
 )
-from .own_labels import RECORD, of_others, without_record
+from .own_labels import RECORD, of_others, stored_record, without_record
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"
@@ -266,10 +266,12 @@ def _values(values: Mapping[str, Any], node: Item, requested: RequestedNodes) ->
     if "labels" in result:
         # a request with a record has all labels of the inventory
         current = of_others(node.values["labels"]) if RECORD in result["labels"] else node.values["labels"]
-        kept = {name: value for name, value in current.items() if requested.merge_labels or name.startswith(DATA_LABELS)}
+        kept = {name: value for name, value in current.items() if requested.merge_labels or name.startswith((DATA_LABELS, RECORD))}
         result["labels"] = {**kept, **result["labels"]}
         for name in requested.removed_labels.get(node.id, ()):
             del result["labels"][name]
+        if RECORD in values["labels"] and RECORD in result["labels"]:
+            result["labels"][RECORD] = stored_record(result["labels"], node.values["labels"])
     return result
 
 

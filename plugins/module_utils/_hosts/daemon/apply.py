@@ -18,6 +18,7 @@ from ..._base.core.context import HostContext
 from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
+from ..._base.core.own_keys import Record
 from ..._base.core.plan import Plan, Step
 from ..._base.core.venv import POINTER
 from ..._base.core.work import Reconciliation
@@ -30,7 +31,7 @@ from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
 from .image_store import read_choice
 from .model import effects, known_keys, merge, render, same_settings
-from .own_keys import RECORD_FILE, Record, read_record, record_text, role_settings
+from .own_keys import RECORD_FILE, read_record, record_text, role_settings
 from .packages import LIBRARIES, alternatives
 from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import certificate_files, follow_swarm, plan_role, role_results, starts_engine
@@ -65,6 +66,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._role = None if context.role is None else parse_role(context.role, context.installed)
         self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
         self._listed = (context.role or {}).get("_listed")
+        self._left_keys: Sequence[str] = ()
         self._given = params["settings"]
         self._needs = context.needs
         self._bridges = context.bridges
@@ -146,7 +148,7 @@ class DaemonWork(Reconciliation[Daemon]):
         folder = open_folder(pid) or configured_folder(self._host, arguments, current)
         is_member = self._host.exists(f"{folder}/{STATE}")
         is_new = self.requested.swarm and not is_member
-        settings, limit, ours = role_settings(self._given, current, record, arguments, listed=self._listed, is_new=is_new)
+        settings, limit, ours, self._left_keys = role_settings(self._given, current, record, arguments, listed=self._listed, is_new=is_new)
         self.requested = replace(self.requested, settings=settings, record=ours)
         if is_member or not limit:
             return {}
@@ -292,6 +294,7 @@ class DaemonWork(Reconciliation[Daemon]):
             "pending_restart": list(state.restart),
             "saved_availability": state.saved_availability,
             "saved_node_id": state.saved_node_id,
+            **({"_left_keys": list(self._left_keys)} if self._left_keys else {}),
             **(role_results(self._role, state) if self._role else {}),
         }
 

@@ -6,31 +6,17 @@
 
 from __future__ import annotations
 
-import hashlib
-import json
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ..._base.core.formats import read_json, write_json
+from ..._base.core.own_keys import Record, left_keys, own_settings, record_of, with_removals
 from .config_file import Settings
 from .model import flag_keys, merge
 
 RECORD_FILE = "/var/lib/meshwork-swarm/daemon-keys.json"
 LOG_LIMIT = {"max-size": "20m", "max-file": "5"}
 """As in the log driver `local`. The default driver has no limit of its own."""
-Record = Mapping[str, Any]
-"""The shape of the settings, with a digest in place of each value, since values can be credentials."""
-
-
-def record_of(settings: Settings) -> dict[str, Any]:
-    """Return the record of the keys that have a value."""
-    given = {name: value for name, value in settings.items() if value is not None}
-    record = {name: record_of(value) if isinstance(value, Mapping) else _digest(value) for name, value in given.items()}
-    return {name: value for name, value in record.items() if value}
-
-
-def _digest(value: Any) -> str:
-    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:8]
 
 
 def read_record(text: str | None, part: str = "keys") -> Record:
@@ -45,30 +31,6 @@ def read_record(text: str | None, part: str = "keys") -> Record:
 def record_text(record: Record, previous: Record) -> str:
     """Return the content of the file. A rollback of the settings needs the `previous` record."""
     return write_json("daemon-keys", {"keys": record, "previous": previous}) + "\n"
-
-
-def own_settings(current: Settings, record: Record) -> dict[str, Any]:
-    """Return the current settings that still have their recorded value. A key that another program has changed since is its key."""
-    own: dict[str, Any] = {}
-    for name, value in current.items():
-        recorded = record.get(name)
-        if isinstance(value, Mapping) and isinstance(recorded, Mapping):
-            if nested := own_settings(value, recorded):
-                own[name] = nested
-        elif recorded == _digest(value):
-            own[name] = value
-    return own
-
-
-def with_removals(requested: Settings, own: Settings, current: Settings) -> dict[str, Any]:
-    """Return the requested settings, with None for each of our `own` whose line is gone."""
-    result = dict(requested)
-    for name, value in own.items():
-        if name not in requested and value == current[name]:
-            result[name] = None
-        elif isinstance(value, Mapping) and isinstance(requested.get(name, {}), Mapping):
-            result[name] = with_removals(requested.get(name, {}), value, current[name])
-    return result
 
 
 def log_limit(requested: Settings, own: Settings, current: Settings, arguments: Sequence[str], is_new: bool) -> Settings:
@@ -97,11 +59,15 @@ def overlaid(first: Settings, second: Settings) -> dict[str, Any]:
 
 
 class RoleSettings(NamedTuple):
-    """What the role requests, the part of it that is the limit of the logs, and the record of our keys in it."""
+    """What the role requests, the part of it that is the limit of the logs, and the record of our keys in it.
+
+    `left` names those of them that stay without a line.
+    """
 
     settings: Settings
     limit: Settings
     record: Record
+    left: Sequence[str]
 
 
 def role_settings(
@@ -116,13 +82,18 @@ def role_settings(
     limit = log_limit(requested, own, current, arguments, is_new)
     settings = with_removals(overlaid(limit, requested), own, current)
     ours = overlaid(record_of(limit), record if listed is None else listed)
-    return RoleSettings(settings, limit, record_of(own_settings(settings, ours)))
+    left = left_keys(given, without_log_limit(own, current)) if listed is None else []
+    return RoleSettings(settings, limit, record_of(own_settings(settings, ours)), left)
 
 
 def _staying(own: Settings, given: Settings, current: Settings) -> Settings:
     """Return our settings without the limit of the logs if the default driver gives way to another one, which can refuse it."""
-    is_replaced = current.get("log-driver", "json-file") == "json-file" and given.get("log-driver") not in (None, "json-file")
-    if not is_replaced or not isinstance(own.get("log-opts"), Mapping):
+    return own if given.get("log-driver") in (None, "json-file") else without_log_limit(own, current)
+
+
+def without_log_limit(own: Settings, current: Settings) -> Settings:
+    """Return those of our settings that the inventory has set."""
+    if current.get("log-driver", "json-file") != "json-file" or not isinstance(own.get("log-opts"), Mapping):
         return own
     options = {name: value for name, value in own["log-opts"].items() if LOG_LIMIT.get(name) != value}
     others = {name: value for name, value in own.items() if name != "log-opts"}

@@ -16,6 +16,7 @@ from ..._base.engine.releases import is_record
 from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.parallel import PARALLEL_LABEL
 from ..._services.secrets.model import NAME_LABEL
+from ..._services.spec.takeover import DEFINED_BY
 
 
 def read_owners(engine: Engine, kinds: Sequence[str]) -> Iterator[Json]:
@@ -41,6 +42,7 @@ def read_owners(engine: Engine, kinds: Sequence[str]) -> Iterator[Json]:
                 "team": labels.get(TEAM_LABEL) or teams.get(document.get("ID") or document["Id"], ""),
                 # the objects of a stack have no label of ownership, only our other ones
                 "is_ours": any(label.startswith(OUR_LABELS) for label in labels) if stack else owned(labels),
+                "of_inventory": DEFINED_BY in labels,
                 "config_from": dig(spec, ("ConfigFrom", "Network")) or "",
             }
 

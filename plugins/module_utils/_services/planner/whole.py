@@ -25,7 +25,7 @@ from ..._base.core.wording import list_names
 from ..spec.local_data import AWAITS_LABEL, is_pinned, local_data
 from ..spec.model import SERVICE
 from ..spec.spec import all_options
-from ..spec.takeover import DEFINED_BY, OF_INVENTORY, OTHER_STACK, STACK, shortened, takeover_problems
+from ..spec.takeover import DEFINED_BY, INCOMPLETE, MEND_INVENTORY, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
 from .model import RequestedServices, Services
 
 CONSTRAINTS = "placement.constraints"
@@ -37,6 +37,12 @@ def definers(service: Item, found: Services) -> Collection[str]:
     """Return whether an entry or a stack of the inventory has taken over a service, as the values of the label."""
     label = dig(service.document, ("Spec", "Labels", DEFINED_BY))
     return [label] if label else (found.taken_over or {}).get(service.id, ())
+
+
+def _has_defined(definer: str, service: Item, found: Services) -> bool:
+    """Return whether an entry or a stack has taken over the settings of a service. `prune: false` does not change that."""
+    same = {STACK, PART} if definer in (STACK, PART) else {definer}
+    return not same.isdisjoint(definers(service, found))
 
 
 def with_kept_options(item: Item, current: Item | None) -> Item:
@@ -58,8 +64,9 @@ def check_takeover(
     name = written.name
     definer = requested.defined_by.get(name, "")
     # each service of a Compose file is exact, so that is no consent
-    of_stack = definer in (STACK, OTHER_STACK)
-    if not definer or definer in definers(current, found) or (name in requested.consents and not of_stack):
+    of_stack = definer in (STACK, PART, OTHER_STACK)
+    consents = name in requested.consents and not of_stack and definer != INCOMPLETE
+    if not definer or consents or _has_defined(definer, current, found):
         return []
     own = {**current.values, "pinned": written.values.get("pinned", False)}
     if is_pinned(current.document["Spec"]):
@@ -73,7 +80,7 @@ def check_takeover(
     differing = [change for change in differences(SERVICE, whole, own) if change.option in planned]
     losses = [change for change in differing if change.option in omitted or shortened([change])]
     if of_stack and losses:
-        cause = "define it for the first time" if definer == STACK else "are not those of an entry in the inventory"
+        cause = "are not those of an entry in the inventory" if definer == OTHER_STACK else "define it for the first time"
         reason = f"these files {cause}, and would remove settings from its {', '.join(loss.option for loss in losses)}"
         fix = (
             "To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack, "
@@ -89,6 +96,8 @@ def check_unasked(service: Item, requested: RequestedServices, found: Services) 
         return []
     stack = stack_of(service.document)
     reason = f"it is not in the files of stack {stack}"
+    if requested.unasked[service.name] == INCOMPLETE:
+        return [Problem(f"service {service.name}", reason, MEND_INVENTORY)]
     data = [str(each) for each in local_data(service.document["Spec"], found.data.storage) if each.has_state]
     if requested.unasked[service.name] == BY_PROFILE:
         reason = f"no active profile of stack {stack} has it"
@@ -96,8 +105,12 @@ def check_unasked(service: Item, requested: RequestedServices, found: Services) 
         reason += f", and has local data in {', '.join(data)}, which stays on its node"
     elif requested.unasked[service.name] != STACK:
         reason += ", which are not those of an entry in the inventory, and can be only a part of the stack"
+    elif PART in definers(service, found):
+        reason += ", and an entry with `prune: false` has deployed it, which can be in another inventory"
     elif STACK not in definers(service, found):
         reason += ", and `docker stack deploy`, a play, another tool or a version before 2.0 has deployed it"
+    elif all(other.name in requested.unasked for other in found.items if stack_of(other.document) == stack):
+        reason += ", which have none of its present services, and can be those of another project"
     else:
         return []
     fix = "To remove the service, set `prune: true` in the entry of the stack. To keep it, set `prune: false`"
@@ -116,7 +129,7 @@ def takeover_steps(requested: RequestedServices, found: Services, changed: Colle
     """Return the step that records the services which agree with their entries in the inventory, and have no label."""
     unlabeled = [service for service in _of_inventory(found, requested) if not dig(service.document, ("Spec", "Labels", DEFINED_BY))]
     agreeing = [service for service in unlabeled if service.name not in changed]
-    new = [service for service in agreeing if requested.defined_by[service.name] not in definers(service, found)]
+    new = [service for service in agreeing if not _has_defined(requested.defined_by[service.name], service, found)]
     if not new or found.taken_over is None:
         return []
     content = write_json("release", {"defined_by": {service.id: requested.defined_by[service.name] for service in new}}).encode()

@@ -18,10 +18,13 @@ from ..._base.core.private import HIDDEN
 from ..._base.core.table import Difference, Json, nested
 
 DEFINED_BY = OUR_LABELS + "defined-by"
-INVENTORY, STACK = OF_INVENTORY = ("inventory", "stack")
-"""An entry and a stack of the inventory. Only these are stored."""
+INVENTORY, STACK, PART = OF_INVENTORY = ("inventory", "stack", "part of stack")
+"""An entry and a stack of the inventory, and such a stack with `prune: false`, which shares its name. Only these are stored."""
 OTHER_ENTRY, OTHER_STACK = "other entry", "other stack"
 """Those of a play, a role, a task or `-e`."""
+INCOMPLETE = "incomplete inventory"
+"""Any entry or stack of a run that may not remove. No consent counts for it."""
+MEND_INVENTORY = "Ansible has skipped a file of the inventory, which can have these lines. Correct the file that the warning names"
 _IDENTITIES = {"publish": "published_port", "mounts": "target", "networks": "name"}
 """Clients or data depend on each entry of these lists, so another one does not replace it."""
 _ONE_VALUE = ("command", "args", "healthcheck.test")
@@ -54,6 +57,8 @@ def takeover_problems(where: str, noun: str, definer: str, losses: Sequence[Diff
     for loss in losses:
         *parents, name = loss.option.split(".")
         nested(options, parents)[name] = loss.found
+    if definer == INCOMPLETE:
+        return [Problem(where, f"the run would remove settings from its {', '.join(options)}", MEND_INVENTORY)]
     lines = ", ".join(f"`{name}: {json.dumps(value)}`" for name, value in options.items())
     hidden = f" (`docker {noun} inspect` shows the hidden values)" if HIDDEN in lines else ""
     cause, duration = f"defines the whole {noun} for the first time", " for one run"

@@ -7,12 +7,13 @@
 import posixpath
 
 from ....module_utils._base.core.bridge_subnets import OPTION
+from ....module_utils._base.core.own_keys import record_of
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
-from ....module_utils._hosts.daemon.own_keys import record_of
 from ....module_utils._hosts.daemon.role import VARIABLES
 from ....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ..._members.rolling_restart import DRAINED
+from ..._model.removals import with_kept
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import ENGINE_CONFIG
@@ -50,7 +51,13 @@ def find_waiting_engines(run: Run) -> Json:
     return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
 
 
-@module_task(after=after_engine)
+def _after_engine(run: Run, result: Json) -> Json:
+    """Also add the fault for the keys that the role may not remove. In `site`, the plan has it."""
+    left = () if run.in_site else result.get("_left_keys", ())
+    return with_kept(run.own, after_engine(run, result), [f"daemon.json key {key}" for key in left])
+
+
+@module_task(after=_after_engine)
 def configure_engine(run: Run) -> Json:
     """Return the options of daemon_config. The module decides on the host what it lacks."""
     role = run.own.options("engine", *VARIABLES)

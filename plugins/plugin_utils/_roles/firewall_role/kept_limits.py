@@ -4,14 +4,14 @@
 
 """A limit whose entry is deleted stays while its port is open, unless the inventory itself publishes this port."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._firewall.limits import ANY_CLIENT, kept_limits, named_ports, without
 from ....module_utils._firewall.rules.model import Published, parse_published, range_text
 from ..._inventory.gaps import ALL_PORTS
+from ..._model.removals import unread_limits
 from ..._model.run import Run
-from ..._model.without_effect import unread_limits
 from ..services_role.ports import container_ports, ports_of
 from .limits import inherited_limits
 from .missed_ports import listed_containers, listed_services
@@ -76,6 +76,12 @@ def kept_by(run: Run, result: Json) -> Sequence[Published]:
     if any("place" in port for port in run.hosts.leaving_ports):
         return ()
     return parse_published(result.get("_kept_limits", ()))
+
+
+def limit_names(results: Iterable[Json]) -> list[str]:
+    """Return the limits without an entry that these runs of the module firewall keep."""
+    limits = [limit for result in results for limit in parse_published(result.get("_kept_limits", ()))]
+    return list(dict.fromkeys(f"the limit of {limit.subject}" for limit in limits))
 
 
 def kept_message(limit: Published) -> str:

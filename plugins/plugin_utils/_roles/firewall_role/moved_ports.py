@@ -12,12 +12,13 @@ from ....module_utils._base.core.table import Document, Json
 from ....module_utils._firewall.limits import is_enforced, limit_of, without
 from ....module_utils._firewall.rules.model import Published, parse_published
 from ....module_utils._services.spec.ports import Port, parse_ports
+from ..._model.removals import kept_faults
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import SITE_HOST_PLAN
 from ..._runtime.records import effects_of
 from ..services_role.ports import planned_ports, ports_of
-from .kept_limits import kept_by, kept_message
+from .kept_limits import kept_by, kept_message, limit_names
 from .limit_verdict import closed_port_warnings, judge_limits
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, down_problems, requested_limits
 from .missed_ports import listed_services, moved_message
@@ -110,11 +111,11 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     of_manager = plans.get(run.hosts.manager, next(iter(plans.values())))
     found = judge_limits(run)
     found["warnings"] += _plan_kept_limits(run, plans)
-    found["faults"] += unlisted_nodes(run).faults
+    results = {host: of_host.get("firewall", {}).get("results", {}) for host, of_host in plans.items()}
+    found["faults"] += [*unlisted_nodes(run).faults, *kept_faults(run.own, limit_names(results.values()))]
     if found["steps"]:
         of_manager["limits"] = planned([("update", step) for step in found["steps"]])
     if _creates_services(of_manager):
-        results = {host: of_host.get("firewall", {}).get("results", {}) for host, of_host in plans.items()}
         found["warnings"] += closed_port_warnings(run, results)
     # the entries of a rollback are those of an earlier release, so only its plan has their ports
     for move in _moves(of_manager) if "action" in run.selection else ():

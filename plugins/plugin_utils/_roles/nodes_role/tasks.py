@@ -4,11 +4,15 @@
 
 """The tasks of the role nodes."""
 
+from ....module_utils._base.core.own_keys import left_keys
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
-from ....module_utils._cluster.nodes.own_labels import with_record
+from ....module_utils._cluster.nodes.model import DATA_LABELS
+from ....module_utils._cluster.nodes.own_labels import own_labels, with_record, without_record
+from ..._model.removals import with_kept
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
+from ..._model.variables import Variables
 from ..._results.common import NODES_INFO
 from ..._results.hosts import NODES_CHOICE, NodesChoice
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
@@ -55,7 +59,32 @@ def _is_in_other_swarm(run: Run, host: str) -> bool:
     return bool(run.info_of(host)["membership"]["node_id"]) and not listed_node(run, host)
 
 
-@module_task()
+def left_labels(run: Run, host: str) -> list[str]:
+    """Return the labels of a node that stay without a line, although a whole inventory with the variable would remove them."""
+    labels, own = listed_node(run, host).get("labels") or {}, run.site[host]
+    if run.own.value("nodes_merge_labels") or not _has_labels(own):
+        left = left_keys(own.nodes_labels, own_labels(labels))
+        return left if left and _listed_labels(run, host) is None else []
+    others = {name: value for name, value in without_record(labels).items() if not name.startswith(DATA_LABELS)}
+    return left_keys(own.nodes_labels, others) if run.removal_obstacle else []
+
+
+def _has_labels(own: Variables) -> bool:
+    return bool(own.nodes_labels) or "swarm_labels" in own.raw
+
+
+def _listed_labels(run: Run, host: str) -> Json | None:
+    return keys_of_inventory(run, host, "nodes_labels") if run.own.value("nodes_merge_labels") else None
+
+
+def _with_kept_labels(run: Run, result: Json) -> Json:
+    """Add the fault for the labels that the role may not remove. In `site`, the plan has it."""
+    if run.in_site or not run.removal_obstacle:
+        return result
+    return with_kept(run.own, result, [f"label {label} on {host}" for host in run.active for label in left_labels(run, host)])
+
+
+@module_task(after=_with_kept_labels)
 def update_nodes(run: Run) -> Json:
     """Return the role, availability and labels of the node of each host."""
     managers, chosen = set(run.site.groups_of("nodes_managers_group").managers), choose_nodes_manager(run)["manager"]
@@ -65,10 +94,10 @@ def update_nodes(run: Run) -> Json:
             continue
         own, role = run.site[name], _role(run, name, managers)
         entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
-        listed = keys_of_inventory(run, name, "nodes_labels") if run.own.value("nodes_merge_labels") else None
+        listed = _listed_labels(run, name)
         if listed is not None:
             entry["labels"] = {**own.nodes_labels, **with_record(listed)}
-        elif own.nodes_labels or "swarm_labels" in own.raw:
+        elif _has_labels(own):
             entry["labels"] = own.nodes_labels
         if own.nodes_availability:
             entry["availability"] = own.nodes_availability
@@ -77,6 +106,8 @@ def update_nodes(run: Run) -> Json:
             entry["role"] = role
         entries.append(entry)
     options = {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
+    if not options.get("merge_labels", True) and run.removal_obstacle:
+        options["merge_labels"] = True
     demoted_later = [entry["id"] for entry in entries if "role" not in entry]
     return {**options, "_site": {"demoted_later": demoted_later}} if demoted_later else options
 

@@ -12,12 +12,14 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ..._inventory.variables import Parsed
 from ..._model.partial_entries import partial_entries
+from ..._model.removals import kept_faults
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
-from ..._model.without_effect import inventory_gaps
-from ..._results.objects import PRUNE_INFO
+from ..._model.variables import OF_INVENTORY
+from ..._results.objects import PRUNE_ENTRIES, PRUNE_INFO
+from ..._runtime.ansible_internals import extra_variables
+from ..attachments_role.tasks import usable_networks
 from ..entries import names, present
-from ..exclusive import kept_by_gap
 from .calls import Call, absent_entries, recorded_calls
 
 OF_MOLECULE = ("notest", "molecule-notest", "molecule-idempotence-notest")
@@ -38,7 +40,10 @@ def read_owners(run: Run) -> Json | None:
 
 @decision()
 def choose_pruned(run: Run) -> Json:
-    """Return the entries for `services` and `networks`, and by host those for `local` networks and `attachments`."""
+    """Return the entries for `services` and `networks`, and by host those for `local` networks and `attachments`.
+
+    If the role may not remove, the attachments are `held` instead.
+    """
     local: dict[str, list[Json]] = {host: [] for host in run.active}
     for call in _own_calls(run, "networks"):
         for host in set(call.by_host).intersection(local):
@@ -46,18 +51,48 @@ def choose_pruned(run: Run) -> Json:
     attachments = {host: _attachments(run, host) for host in run.active}
     absent_configs = [entry["name"] for entries in local.values() for entry in entries]
     unlisted = {role: list(_unlisted(run, role, absent_configs)) for role in ("services", "networks")}
-    warnings = []
-    obstacle = _obstacle(run)
-    faults = [] if obstacle else kept_by_gap(run, [found for objects in unlisted.values() for found in objects])
-    if obstacle and any((*unlisted.values(), *attachments.values())):
-        warnings.append(f"The role prune removes nothing that has no entry, because {obstacle}.")
-    if obstacle or inventory_gaps(run.own):
-        unlisted, attachments = {"services": [], "networks": []}, {}
+    faults = _kept_faults(run, [f"{found['kind']} {found['name']}" for objects in unlisted.values() for found in objects])
+    held = {}
+    if run.removal_obstacle or _obstacle(run):
+        unlisted, attachments, held = {"services": [], "networks": []}, {}, attachments
     problems = [problem for role, objects in unlisted.items() for problem in _problems(run, role, objects)]
     left = [name for call in _own_calls(run, "networks") for name in call.absent if name not in _listed("networks")]
     networks = absent_entries(list(dict.fromkeys([*left, *names(unlisted["networks"])])))
     entries = {"services": absent_entries(names(unlisted["services"])), "networks": networks, "local": local, "attachments": attachments}
-    return {**entries, "problems": problems, "warnings": warnings, "faults": faults}
+    return {**entries, "held": held, "problems": [*problems, *_overridden(entries)], "faults": faults}
+
+
+def _with_kept_attachments(run: Run, result: Json) -> Json:
+    kept = [step["item"] for step in result.get("steps", ()) if step["action"] == "disconnect"]
+    return {**result, "steps": [], "faults": _kept_faults(run, kept)}
+
+
+@module_task(after=_with_kept_attachments)
+def find_kept_attachments(run: Run) -> Json | None:
+    """Return the options that plan which networks the containers of this host would lose."""
+    held = run.result(PRUNE_ENTRIES)["held"].get(run.host)
+    return {"attachments": held, "exclusive": True, **usable_networks(run)} if held else None
+
+
+def _kept_faults(run: Run, kept: Sequence[str]) -> list[str]:
+    """Return a fault if the role may not remove these objects."""
+    if kept and (obstacle := _obstacle(run)):
+        return [f"The role prune keeps {list_names(kept)}, because {obstacle}."]
+    return kept_faults(run.own, kept)
+
+
+def _overridden(entries: Json) -> Iterator[str]:
+    """Yield a problem for each extra variable that wins over the entries which the role passes on."""
+    removes_networks = bool(entries["networks"]) or any(entries["local"].values())
+    passed = {
+        "services_list": entries["services"],
+        "attachments_list": any(entries["attachments"].values()),
+        "networks_list": removes_networks,
+        "networks_local": removes_networks,
+    }
+    for name in passed:
+        if passed[name] and name in extra_variables():
+            yield f"{name}: -e overrides the entries with which the role prune removes. Pass this list as {OF_INVENTORY[name]}."
 
 
 def _listed(role: str) -> set[str]:
@@ -121,5 +156,4 @@ def _obstacle(run: Run) -> str:
         return f"{option} can have left out a call. Run the whole playbook"
     if not all(call.is_valid for call in recorded_calls()):
         return "a call has failed. Correct its entries"
-    failed = run.failed_hosts()
-    return f"Ansible can have skipped a call after the failure of {list_names(failed)}. Correct it, and run again" if failed else ""
+    return run.skipped_calls()

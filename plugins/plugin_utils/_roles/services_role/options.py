@@ -123,6 +123,8 @@ def stacks_options(run: Run) -> Json | None:
     options.update(volume_nodes(run, run.own.stack_services))
     options.update(shared_volumes(run))
     options["_inventory_stacks"] = stacks_of_inventory(run)
+    if run.removal_obstacle:
+        options["_has_gap"] = True
     if run.check_mode or run.planning:
         options["_planned"] = planned_objects(run)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

@@ -26,7 +26,7 @@ from .kept_warnings import revise_warnings, task_warnings, warning_text
 from .module_runs import discard_output, modules_run_by, without_connection_output, without_log
 from .packed_modules import keep_packed_modules
 from .probes import require_safeguards
-from .results import failed_hosts
+from .results import failures, loaded_files
 from .short_output import handles_failure, short_error, without_origin
 from .templates import Unresolved, read_locked_files_as_empty, with_replacements
 from .variables import COLLECTION, Call, call_of, extra_variables, has_quotes, host_variables, role_of, with_gathered_facts, words_of
@@ -42,7 +42,7 @@ __all__ = [
     "discard_output",
     "encrypted",
     "extra_variables",
-    "failed_hosts",
+    "failures",
     "handles_failure",
     "has_ciphertext",
     "has_quotes",
@@ -54,6 +54,7 @@ __all__ = [
     "inventory_of",
     "inventory_variables",
     "keep_packed_modules",
+    "loaded_files",
     "loaded_variables",
     "loader_of",
     "modules_run_by",

@@ -4,20 +4,32 @@
 
 """What has happened in the earlier plays of this run."""
 
-import inspect
-import traceback
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 from .changes import expect, needed_to
 
-QUEUE_MANAGER = "ansible.executor.task_queue_manager"
+reads_failures = needed_to("tell whether a failure has skipped a task")
 
 
-@needed_to("tell whether a host has failed in an earlier play")
-def failed_hosts() -> list[str]:
-    """Return the hosts that have had a failure, also a rescued one, or were unreachable. Ansible then skips tasks, and whole plays."""
-    # the process of a task is a fork, so the frames of the main process are still below its own
-    callers = traceback.walk_stack(inspect.currentframe())
-    frames = [frame for frame, _line in callers if frame.f_globals.get("__name__") == QUEUE_MANAGER]
-    expect(frames, "no task queue manager has started this task")
-    stats = frames[-1].f_locals.get("self")._stats  # type: ignore[union-attr]
-    return sorted({*stats.failures, *stats.rescued, *stats.dark})
+class Failures(NamedTuple):
+    """The hosts that have `failed` or were unreachable, and those whose failure a block has `rescued`."""
+
+    failed: Sequence[str]
+    rescued: Sequence[str]
+
+
+@reads_failures
+def failures() -> Failures:
+    """Return the failures of all plays so far. The process of a task is a fork, so it has the statistics of the main process."""
+    from ansible._internal._plugins._strategy import StrategyContext
+
+    stats = StrategyContext._current.tqm._stats
+    return Failures(sorted({*stats.failures, *stats.dark}), sorted(stats.rescued))
+
+
+@reads_failures
+def loaded_files(loader: Any) -> Mapping[str, Any]:
+    """Return the content of each YAML file that this run has loaded, such as its playbooks, roles and included tasks."""
+    expect(loader._FILE_CACHE, "the loader keeps no files")
+    return dict(loader._FILE_CACHE)

@@ -17,18 +17,19 @@ def label(run_module):
     ((node_id, node),) = engine.managed().nodes.items()
     node["Spec"]["Labels"] = {"old": "1", "zone": "a"}
 
-    def run(labels):
-        result = run_module("nodes", engine, {"nodes": [{"id": node_id, "labels": labels}]})
+    def run(labels, **options):
+        result = run_module("nodes", engine, {"nodes": [{"id": node_id, "labels": labels}], **options})
         assert not result["failed"], result["msg"]
         return result["nodes"][0]["labels"], " ".join(step["description"] for step in result["steps"])
 
+    run.node = node
     return run
 
 
 def test_taking_over_removes_nothing(label):
     assert label(with_record({})) == ({"old": "1", "zone": "a"}, "")
     labels, steps = label(with_record({"zone": "a"}))
-    assert labels == {"old": "1", "zone": "a", RECORD: '["zone"]'} and steps.startswith("record which labels")
+    assert labels == {"old": "1", "zone": "a", RECORD: '{"zone": "ac8d8342"}'} and steps.startswith("record which labels")
     assert label(with_record({"zone": "a"})) == (labels, "")
 
 
@@ -43,6 +44,23 @@ def test_the_task_of_a_module_changes_only_what_it_names(label):
     label(with_record({"zone": "a"}))
     label({"mine": "1"})
     assert label(with_record({}))[0] == {"old": "1", "mine": "1"}
+
+
+def test_a_label_that_another_program_has_changed_is_its_label(label):
+    label(with_record({"zone": "a"}))
+    label({"zone": "b"})
+    assert label(with_record({}))[0] == {"old": "1", "zone": "b"}
+
+
+def test_the_list_of_version_2_0_needs_no_update_and_still_removes(label):
+    label.node["Spec"]["Labels"][RECORD] = '["old", "zone"]'
+    assert label(with_record({"old": "1", "zone": "a"}))[1] == ""
+    assert label(with_record({"zone": "a"}))[0] == {"zone": "a", RECORD: '{"zone": "ac8d8342"}'}
+
+
+def test_the_exact_labels_of_adopt_leave_the_record_alone(label):
+    labels, _steps = label(with_record({"zone": "a"}))
+    assert label({"old": "1", "zone": "a"}, merge_labels=False) == (labels, "")
 
 
 def test_a_damaged_record_removes_nothing(label):

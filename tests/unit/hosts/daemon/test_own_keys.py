@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from unittest.mock import Mock
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_start import RolledBack
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
@@ -15,7 +16,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import (
     LOG_LIMIT,
     read_record,
-    record_of,
     record_text,
     role_settings,
 )
@@ -64,6 +64,13 @@ def test_a_play_without_the_variable_removes_and_forgets_nothing():
     file.run({"debug": True})
     assert file.run({}, is_whole=False) == {"debug": True}
     assert file.run({}) == {}
+
+
+def test_our_keys_that_stay_without_a_line_have_names():
+    file = File({"mtu": 1400})
+    file.run({"debug": True, "features": {"cdi": True, "buildkit": True}}, is_new=True)
+    merged = role_settings({"features": {"cdi": True}}, file.settings, read_record(file.text), (), listed=None, is_new=False)
+    assert sorted(merged.left) == ["debug", "features.buildkit"]
 
 
 def test_site_keeps_the_key_of_a_role_call():

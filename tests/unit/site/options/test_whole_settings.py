@@ -77,7 +77,8 @@ def run_with(inventory, others, in_site):
 @pytest.mark.parametrize(
     ("inventory", "others", "in_site", "listed"),
     [
-        ({}, {"engine_daemon": {}}, True, []),
+        ({}, {"engine_daemon": {}}, True, None),
+        ({"engine_daemon": {}}, {}, True, []),
         ({}, {"engine_daemon": {}}, False, None),
         ({}, {"engine_daemon": {"debug": True}}, True, None),
         ({"engine_daemon": {"debug": True}}, {}, False, ["debug"]),
@@ -95,7 +96,8 @@ def test_which_keys_are_of_the_inventory(inventory, others, in_site, listed):
 @pytest.mark.parametrize(
     ("inventory", "others", "in_site", "record"),
     [
-        ({}, {}, True, None),
+        ({}, {}, True, "unchanged"),
+        ({"swarm_labels": {}}, {}, True, None),
         ({}, {}, False, "unchanged"),
         ({"swarm_labels": {"zone": template("{{ zone }}")}}, {"zone": "a"}, False, '["zone"]'),
         ({"swarm_labels": ["zone=a"]}, {"swarm_labels": ["gpu=yes"]}, True, "unchanged"),

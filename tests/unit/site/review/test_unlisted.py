@@ -4,14 +4,18 @@
 
 """An object of ours without an entry is drift, unless its team deploys from another play."""
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import with_unlisted
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import Change, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.kept import left_keys_of_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.gates import Review, judge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.unlisted import unlisted_objects
-from fakes.site import run_of
+from fakes.site import report, run_of, site
 
 from .test_review import engine  # noqa: F401
 
@@ -53,6 +57,28 @@ def test_the_objects_of_a_team_with_its_own_play_are_no_drift(plan_of, labels):
     plan = plan_of([{"name": "shop", "team": "shop", "labels": labels}])
     assert len(plan.unlisted) == 4
     assert (plan.status, judge(Review(fail_on_changes=True), plan).refusal) == ("unchanged", "")
+
+
+def test_the_last_entry_of_a_team_is_drift(plan_of):
+    assert plan_of([{"name": "shop", "team": "shop", "_defined_by": "inventory"}]).status == "changes"
+
+
+@pytest.mark.parametrize("drift", [{}, {"drift": True}], ids=["of another play", "renamed"])
+@pytest.mark.parametrize(
+    "fields",
+    [{}, {"scope": "Compared only services."}, {"faults": ("a",)}, {"changes": (Change("services", ("swarm",), "add", ""),)}],
+)
+def test_the_last_line_names_a_service_without_an_entry(drift, fields):
+    plan = SitePlan((), (), (), 1, unlisted=({"kind": "service", "name": "mailer", **drift},))
+    assert "inventory lacks service mailer." in summary(replace(plan, **fields))
+
+
+def test_our_keys_and_labels_without_a_variable_are_drift():
+    labels = {"disk": "ssd", "by": "hand", "io.meshwork.swarm.labels": '["disk"]'}
+    info = {**report(1, "manager"), "nodes": [{"id": "n1", "labels": labels}]}
+    plans = {"plans": {"engine": {"results": {"_left_keys": ["debug"]}}}}
+    run = Run(site({"m1": {"site_host_plan": plans, "live_manager_info": info, "live_manager_host": "m1"}}), "m1", ["m1"], ["m1"])
+    assert list(left_keys_of_site(run)) == [("daemon.json key", "debug", "m1"), ("label", "disk", "m1")]
 
 
 def test_the_tag_stacks_finds_only_a_stack_without_its_entry():

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Only a block with `rescue` that can have a call keeps the role prune from its work."""
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.skipped_calls import rescued_calls
+
+OURS = {"ansible.builtin.include_role": {"name": "meshwork.swarm.services"}}
+OTHER = {"slurp": {"src": "/etc/optional.conf"}}
+FILES = {
+    "/p/optional.yml": [OTHER, {"include_tasks": "optional.yml", "when": "again"}],
+    "/p/deploy.yml": [{"block": [OURS]}],
+    "/p/roles/ntp/tasks/main.yml": [OTHER],
+    "/p/roles/shop/tasks/main.yml": [{"import_tasks": "../../../deploy.yml"}],
+    "/p/roles/blog/tasks/main.yml": [OTHER],
+    "/p/roles/blog/meta/main.yml": {"dependencies": ["shop"]},
+}
+
+
+@pytest.mark.parametrize(
+    ("task", "can_skip"),
+    [
+        (OTHER, False),
+        ({"include_tasks": "optional.yml"}, False),
+        ({"import_role": {"name": "ntp"}}, False),
+        (OURS, True),
+        ({"meshwork.swarm.services": {"services": []}}, True),
+        ({"include_tasks": {"file": "deploy.yml"}}, True),
+        ({"include_tasks": "{{ team }}.yml"}, True),
+        ({"include_role": {"name": "shop"}}, True),
+        ({"include_role": {"name": "blog"}}, True),
+        ({"include_role": {"name": "ntp", "tasks_from": "unread"}}, True),
+    ],
+)
+def test_which_block_can_skip_a_call(task, can_skip):
+    play = {"hosts": "swarm", "tasks": [{"block": [OTHER, task], "rescue": [OTHER]}, OURS]}
+    assert rescued_calls({**FILES, "/p/site.yml": [play]}) == ("/p/site.yml" if can_skip else "")
