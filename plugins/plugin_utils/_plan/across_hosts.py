@@ -27,7 +27,6 @@ from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, join
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
 from .._roles.engine_role.restarts import planned_restarts
 from .._roles.entries import absent
-from .._roles.exclusive import kept_by_site
 from .._roles.firewall_role.moved_ports import old_limits, plan_limits
 from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
@@ -39,6 +38,7 @@ from .._roles.volumes_role.folders import empty_folders
 from .._roles.volumes_role.tasks import loose_databases
 from .combined import SitePlan, plan_site
 from .host_results import host_results
+from .kept import kept_by_site
 from .phases import PHASES, selected
 from .warnings import site_warnings, unknown_problems
 
@@ -218,8 +218,9 @@ def _plan_nodes(run: Run, plans: Plans) -> Mapping[str, Any]:
         listed = run.info_of(run.live_manager)["nodes"]
         names = node_names(run, listed)
         named = [{**node, "hostname": names[node["id"]]} for node in listed]
-        options = run.own.options("nodes", "merge_labels", "zone_label")
-        plans[run.active[0]]["nodes"] = plan_listed_nodes(update_nodes(run)["nodes"], named, **options)
+        requested = update_nodes(run)
+        options = {name: requested[name] for name in ("merge_labels", "zone_label") if name in requested}
+        plans[run.active[0]]["nodes"] = plan_listed_nodes(requested["nodes"], named, **options)
     return choice
 
 

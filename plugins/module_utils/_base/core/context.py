@@ -54,7 +54,7 @@ class ContainersContext(Context):
 
 @dataclass(frozen=True)
 class ServicesContext(Context):
-    """For the modules `services` and `stacks`. Only `stacks` has the last four fields."""
+    """For the modules `services` and `stacks`. Only `stacks` has the last five fields."""
 
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
@@ -79,6 +79,7 @@ class ServicesContext(Context):
     planned: Values = field(default_factory=dict)  # what earlier roles would create in check mode
     host_addresses: Values = field(default_factory=dict)
     inventory_stacks: Sequence[str] = ()  # those with the files of their entry in the inventory
+    has_gap: bool = False  # Ansible has skipped a file of the inventory, so the run may not remove
 
 
 @dataclass(frozen=True)

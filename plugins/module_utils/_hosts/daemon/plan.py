@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.own_keys import Record
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
 from .config_file import DEFAULT_FILE, Settings, argument
@@ -20,7 +21,6 @@ from .image_store import NestedOverlay, check_overlay, check_store, read_choice
 from .installation import System
 from .local_registries import RegistryTrust
 from .model import DIAGNOSTIC_PORT, changes, effects, flag_keys, merge, same_settings
-from .own_keys import Record
 from .packages import Versions, missing_libraries, missing_packages
 from .start_order import StartOrder
 from .zones import Zones

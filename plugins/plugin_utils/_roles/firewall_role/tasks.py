@@ -13,12 +13,13 @@ from ansible.errors import AnsibleError
 from ....module_utils._base.core.table import Json
 from ....module_utils._firewall.rules.model import parse_published
 from ..._members.user_rules import Drop, find_drops
+from ..._model.removals import kept_faults
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import SITE_HOST_PLAN, SITE_PHASE
 from ..services_role.ports import planned_ports
 from .hidden_clients import client_warnings
-from .kept_limits import kept_by, kept_message, with_kept_limits
+from .kept_limits import kept_by, kept_message, limit_names, with_kept_limits
 from .limit_verdict import host_warnings
 from .limits import limits_for, requested_limits
 from .missed_ports import Verdict, judge_ports
@@ -117,7 +118,8 @@ def after_firewall(run: Run, result: Json) -> Json:
     start = bool(result.get("starts_firewalld") and result.get("failed")) and not _starts_firewalld(run)
     left = {"install": install, "start": start, "at_risk": at_risk} if install or start or at_risk else {}
     failed = bool(result.get("failed")) and not (install or start or lost)
-    if faults := _verdict_of_role(run).faults:
+    kept = () if run.in_site else kept_faults(run.own, limit_names([result]))
+    if faults := [*_verdict_of_role(run).faults, *kept]:
         result["faults"] = [*result.get("faults", ()), *faults]
     return {**result, "failed": failed, "left": left, "notes": _firewall_notes(run, result, drops, restarts)}
 
