@@ -40,6 +40,7 @@ DATABASE = {
 }
 SHOP = {"name": "shop", "image": "meshwork-lab:1", "publish": [f"{PORT}:8080"], "labels": {"io.meshwork.edge.host": DOMAIN}}
 STACK = {"name": "app", "files": [str(Path(__file__).with_name("stories") / "takeover.yml")], "keep_env": ["MESSAGE"]}
+BACKUP = {"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "password": PASSWORD, "local_repository": True}
 VARIABLES = {
     "engine_daemon": {"registry-mirrors": [registry.MIRROR]},
     "swarm_ingress": {"subnet": "10.20.0.0/24", "encrypted": True},
@@ -47,10 +48,9 @@ VARIABLES = {
     "swarm_stacks": [{**STACK, "env": {"MESSAGE": "{{ message | default('first') }}"}}],
     "swarm_secrets": [{"name": "password", "content": "password-of-the-database"}],
     "swarm_checks": [{"service": "shop", "port": PORT, "contains": "good"}],
-    "swarm_backups": [{"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "password": PASSWORD}],
+    "swarm_backups": [BACKUP],
 }
-UPGRADED = {**VARIABLES, "swarm_backups": [{**backup, "local_repository": True} for backup in VARIABLES["swarm_backups"]]}
-"""The inventory after the steps of docs/upgrading.md."""
+"""The inventory of both versions. No step of docs/upgrading.md applies to it."""
 
 pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has no commit {RELEASE}")
 
@@ -71,7 +71,7 @@ class Swarm:
 
     def play(self, playbook: str, *words: str, **variables: Any) -> Run:
         """Run a playbook of today's code."""
-        values = {**UPGRADED, "swarm_services": services("good-1"), **variables}
+        values = {**VARIABLES, "swarm_services": services("good-1"), **variables}
         return self._ansible.playbook(f"{playbook}.yml", "-e", json.dumps(values), *words)
 
     def sql(self, script: str) -> list[str]:

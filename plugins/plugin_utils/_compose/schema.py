@@ -45,6 +45,8 @@ from .ports import PORTS
 
 BRIDGE_OPTION = "com.docker.network.bridge."
 BRIDGE_ADDRESS = f"{BRIDGE_OPTION}host_binding_ipv4"
+OWN_OPTIONS = ("attachable", "internal", "enable_ipv6")
+FALSE = ("false", "no", "off", "0", "n", "f")
 
 
 def _healthcheck_test(value: Any, place: Place) -> list[str]:
@@ -237,14 +239,23 @@ def resembles_encrypted(option: str) -> bool:
     return option != ENCRYPTED_OPTION and (word == "secure" or bool(difflib.get_close_matches(word, [ENCRYPTED_OPTION], 1, 0.73)))
 
 
+def misplaced_option(name: str, value: object) -> str:
+    """Return the problem of a driver option that is an option of the network itself. With a false value, it changes nothing."""
+    if name not in OWN_OPTIONS or str(value).lower() in FALSE:
+        return ""
+    return f"Docker ignores the driver option {name}. Write `{name}: true` beside driver_opts."
+
+
 def _network_options(value: Any, place: Place) -> dict[str, str]:
     """Return the driver options of a network. For `encrypted` and `dsr`, the overlay driver only checks if the option is present."""
     found: dict[str, str] = PAIRS.parse(value, place)
     for name, content in found.items():
-        if name in (ENCRYPTED_OPTION, "dsr") and content.lower() in ("false", "no", "off", "0", "n", "f"):
+        if name in (ENCRYPTED_OPTION, "dsr") and content.lower() in FALSE:
             place.option(name).doubt(f"Docker enables {name} with any value, also with {content}. To disable it, remove the option.")
         elif resembles_encrypted(name):
             place.option(name).doubt(f"this option does not encrypt an overlay network. Use the name {ENCRYPTED_OPTION}.")
+        elif problem := misplaced_option(name, content):
+            place.option(name).doubt(problem)
         elif (name, content.lower()) == (f"{BRIDGE_OPTION}enable_icc", "false") or (name == BRIDGE_ADDRESS and content != "0.0.0.0"):
             place.option(name).doubt("the services get an overlay network, which this option does not protect. Remove it.")
         elif name == MTU_OPTION and not re.fullmatch("[0-9]{0,9}", content):

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils._cluster.nodes.stale import MANAGER_ADDRESS
-from .._compose.schema import resembles_encrypted
+from .._compose.schema import misplaced_option, resembles_encrypted
 
 BOOLEAN = "YAML reads this value as a boolean, whose text is True or False. Put it in quotes, or add `| string` to its template."
 STATUS = (
@@ -23,13 +23,19 @@ STATUS = (
 """What the modules return beside the options of services, networks, nodes, and secrets or configs."""
 
 
-def ignored_encryption(entry: Mapping[str, Any], options: Mapping[str, Any]) -> str:
-    """Return the problem of an overlay network with a driver option such as `encrypt`, which Docker stores and ignores."""
+def ignored_driver_option(entry: Mapping[str, Any], options: Mapping[str, Any]) -> str:
+    """Return the problem of a network with a driver option such as `encrypt` or `attachable`, which Docker stores and ignores."""
     driver_opts = entry.get("driver_opts")
-    if "encrypted" not in options or entry.get("driver") not in (None, "overlay") or not isinstance(driver_opts, Mapping):
+    # a plugin can have options of any name
+    driver = entry.get("driver") or "overlay"
+    if "encrypted" not in options or driver not in ("overlay", "bridge", "macvlan", "ipvlan") or not isinstance(driver_opts, Mapping):
         return ""
-    name = next((name for name in map(str, driver_opts) if resembles_encrypted(name)), "")
-    return name and f"the driver option {name} does not encrypt the network. Remove it, and write `encrypted: true`."
+    for name, value in driver_opts.items():
+        if driver == "overlay" and resembles_encrypted(str(name)):
+            return f"the driver option {name} does not encrypt the network. Remove it, and write `encrypted: true`."
+        if name in options and (problem := misplaced_option(name, value)):
+            return problem
+    return ""
 
 
 def without_status(entry: Mapping[str, Any], options: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -53,7 +53,7 @@ class _Expansion:
         for name, value in found.items():
             if name in options and value is not None:
                 found[name] = self._value(value, options[name], name, f"{place}.{name}".lstrip("."))
-        if problem := entry_rules.ignored_encryption(found, options):
+        if problem := entry_rules.ignored_driver_option(found, options):
             raise SwarmError(f"{place or self.module}: {problem}")
         if "subnet" in found and "subnets" in options and found.get("subnets") is None:
             found["subnets"] = [{name: found.pop(name) for name in short_forms.SUBNET if name in found}]

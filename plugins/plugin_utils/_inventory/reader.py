@@ -334,7 +334,7 @@ class Reader:
             self._problem(at, f"{', '.join(subnet)} describes the only subnet. Set it together with subnet, and without subnets.")
         elif subnet and INVALID not in subnet.values():
             found["subnets"] = [subnet]
-        if problem := entry_rules.ignored_encryption(found, options):
+        if problem := entry_rules.ignored_driver_option(found, options):
             self._problem(at, problem)
         missing = [name for name, spec in options.items() if spec.get("required") and found.get(name) in (None, INVALID)]
         for name in missing:

@@ -93,15 +93,36 @@ def message(shown: Mapping[str, Any], excluded: Sequence[str], findings: Sequenc
 
 
 def _with_causes(results: Sequence[Result]) -> list[Result]:
-    """Return the results, in which the problem of a node's ingress sandbox replaces the messages about the single ports of that node."""
+    """Return the results, in which the problem of a node's ingress sandbox replaces the messages about the single ports of that node.
+
+    The message about a port that other nodes reach names the path.
+    """
     causes = {result["to"]: result["detail"] for result in results if result["subject"] == INGRESS and not result["ok"]}
+    reached: dict[tuple[str, str, str], set[str]] = {}
+    for result in results:
+        if result["test"] in (ROUTING_MESH, HOST_MODE) and result["detail"] == OPEN and result["node"] != result["to"]:
+            reached.setdefault(_port_of(result), set()).add(result["node"])
     explained: list[Result] = []
     for result in results:
         if result["test"] == ROUTING_MESH and not result["ok"] and result["to"] in causes:
             explained.append({**result, "detail": causes[result["to"]]})
+        elif not result["ok"] and result["node"] != result["to"] and _port_of(result) in reached:
+            explained.append({**result, "detail": _one_path(result, reached[_port_of(result)])})
         else:
             explained.append(result)
     return explained
+
+
+def _port_of(result: Result) -> tuple[str, str, str]:
+    return result["test"], result["subject"], result["to"]
+
+
+def _one_path(result: Result, others: Iterable[str]) -> str:
+    """Return the message for a port that other nodes reach, so that Docker has its rules."""
+    return (
+        f"{result['subject']} from {result['node']} to {result['to']}: the port does not answer, although it answers {_nodes(others)}. "
+        f"Check the load of both nodes, and the firewalls between them. Then run again."
+    )
 
 
 def _by(items: Iterable[Mapping[str, Any]], name: str) -> list[Mapping[str, Any]]:

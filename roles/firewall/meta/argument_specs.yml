@@ -20,7 +20,7 @@ argument_specs:
         default: present
       firewall_backend:
         description:
-          - The firewall to use. V(firewalld) starts it if necessary, and restarts Docker.
+          - The firewall to use. V(firewalld) starts it if necessary, which can restart Docker.
           - The role never stops firewalld.
         type: str
         choices: [auto, firewalld, ufw, nftables, iptables]

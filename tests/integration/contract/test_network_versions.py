@@ -13,7 +13,7 @@ DUAL = {"name": "contract-dual", "enable_ipv6": True, "subnets": [{"subnet": "10
 @pytest.fixture(autouse=True)
 def engine_29(swarm):
     if isinstance(swarm, Fake):
-        swarm.engine.version = "29.7.2"
+        swarm.engine.version = "29.10.2"
 
 
 def test_an_ipv6_subnet_is_never_allocated_since_engine_27(swarm, run_module):

@@ -275,6 +275,8 @@ def test_later_file_replaces_the_target_of_a_published_port(tmp_path: Path) -> N
         ("com.docker.network.bridge.enable_icc: 'false'", False, "which this option does not protect"),
         ("com.docker.network.bridge.host_binding_ipv4: 127.0.0.1", False, "which this option does not protect"),
         ("com.docker.network.bridge.name: shop0", False, ""),
+        ("attachable: 'true'", False, "Write `attachable: true` beside driver_opts."),
+        ("attachable: 'false'", False, ""),
         ("dsr: 'false'", False, "Docker enables dsr with any value"),
     ],
 )

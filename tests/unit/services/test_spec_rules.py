@@ -91,6 +91,34 @@ def test_the_step_says_that_a_port_gives_an_internal_service_a_route_out(swarm: 
         assert ("route out" in step["impact"]) == expected and not swarm.run_module.warnings
 
 
+@pytest.mark.parametrize(
+    ("options", "hiding"),
+    [
+        ({"dns": {"nameservers": ["10.0.0.12"]}, "publish": [{"published_port": 8300, "target_port": 8080}]}, "ingress"),
+        ({"dns": {"nameservers": ["10.0.0.12"]}, "publish": [{"published_port": 8300, "target_port": 8080, "mode": "host"}]}, ""),
+        ({"dns": {"nameservers": ["10.0.0.12"]}}, ""),
+        ({"dns": {"nameservers": ["10.31.0.53"]}, "networks": [{"name": "own"}]}, "own"),
+        ({"dns": {"nameservers": ["10.31.1.53", "fd00::53"]}, "networks": [{"name": "own"}]}, ""),
+        ({"dns": {"nameservers": ["10.32.0.53"]}, "networks": [{"name": "open"}]}, ""),
+    ],
+)
+def test_a_nameserver_behind_an_own_subnet_is_refused(swarm: Swarm, options: Json, hiding: str) -> None:
+    own = {"name": "own", "subnets": [{"subnet": "10.31.0.0/24"}]}
+    assert swarm.run("networks", networks=[own, {"name": "open", "attachable": True, "subnets": [{"subnet": "10.32.0.0/24"}]}]) == "silent"
+    result = swarm.run_module("services", swarm.engine, {"services": [WEB | options]})
+    assert result["failed"] == bool(hiding), result
+    assert not hiding or f"of network {hiding}, so the queries" in result["msg"]
+
+
+def test_the_virtual_ip_of_a_service_can_be_a_nameserver(swarm: Swarm) -> None:
+    assert swarm.run("networks", networks=[{"name": "own", "subnets": [{"subnet": "10.99.0.0/24"}]}]) == "silent"
+    member = WEB | {"networks": [{"name": "own"}]}
+    swarm.create(member | {"name": "resolver"})
+    (vip,) = swarm.engine.get("/services")[0]["Endpoint"]["VirtualIPs"]
+    assert vip["Addr"].startswith("10.99.0.")
+    assert swarm.deploy(member | {"dns": {"nameservers": [vip["Addr"].partition("/")[0]]}}) == "silent"
+
+
 def test_the_gap_of_traefik_is_an_impact_and_start_first_needs_no_word(swarm: Swarm) -> None:
     entry = WEB | {"labels": {"traefik.enable": "true"}, "update_config": {"order": "start-first"}, "publish": [{"target_port": 80}]}
     swarm.create(entry)

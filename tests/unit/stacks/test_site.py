@@ -33,7 +33,7 @@ def test_stacks_can_use_what_the_inventory_creates(tmp_path: Path) -> None:
     found = request(tmp_path, {"image": "web:1"})
     assert set(found.phases.values()) == {"stacks", "job_timers"}
     (services,) = (entry["options"] for entry in found.entries if entry["name"] == "stack_services")
-    traits = {"front": {}, "shop_default": {"driver": "overlay", "internal": False}}
+    traits = {"front": {}, "shop_default": {"driver": "overlay", "internal": False, "attachable": False}}
     assert services["planned"] == {"networks": ["front", "shop_default"], "secrets": ["tls"], "configs": [], "_traits": traits}
     assert (services["registries"], services["wait_timeout"]) == (INVENTORY["swarm_registries"], 300)
 

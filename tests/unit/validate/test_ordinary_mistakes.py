@@ -106,6 +106,20 @@ def test_the_nodes_can_have_a_plugin_for_a_volume() -> None:
     assert "local volume with the name 'd'" in str(report.warnings)
 
 
+@pytest.mark.parametrize(
+    ("options", "is_refused"),
+    [
+        ("driver_opts: {attachable: true}", True),
+        ("driver_opts: {internal: ''}", True),
+        ("driver_opts: {attachable: false}", False),
+        ("driver: plugin, driver_opts: {internal: true}", False),
+    ],
+)
+def test_an_option_of_a_network_is_no_driver_option(options: str, is_refused: bool) -> None:
+    report = project(f"swarm_networks: [{{name: a, {options}}}]")
+    assert ("beside driver_opts" in str(report.problems)) == is_refused
+
+
 def test_encryption_needs_one_interface() -> None:
     report = project("swarm_networks: [{name: a, encrypted: true}]", "swarm_address: eth0", "swarm_data_path_addr: eth1")
     assert_messages(report.problems, ("swarm.yml:1", "does not encrypt"))

@@ -39,7 +39,7 @@ AF_BRIDGE = 7
 IFF_UP, IFF_LOWER_UP = 0x1, 0x10000
 FAILED = 0x20 | 0x01
 """NUD_FAILED and NUD_INCOMPLETE."""
-PERMANENT = 0x80
+PERMANENT, STATIC = 0x80, 0x40
 FORWARDING = b"\x03"
 """BR_STATE_FORWARDING, in IFLA_BRPORT_STATE."""
 OUTGOING = 1
@@ -100,12 +100,13 @@ def neighbors(permanent: bool = True) -> dict[str, str]:
     return found
 
 
-def forwarding() -> dict[str, str]:
-    """Return the VTEP of each MAC address in the FDB of the VXLAN interfaces."""
+def forwarding(only_learned: bool = False) -> dict[str, str]:
+    """Return the VTEP of each MAC address in the FDB of the VXLAN interfaces. The entries that the kernel has learned expire."""
     found = {}
     for message in _dump(ROUTE, GET_NEIGHBOR, NEIGHBOR.pack(AF_BRIDGE, 0, 0, 0, 0)):
         values = _attributes(message[NEIGHBOR.size :])
-        if 1 in values and 2 in values:
+        is_lasting = NEIGHBOR.unpack_from(message)[2] & (PERMANENT | STATIC)
+        if 1 in values and 2 in values and not (only_learned and is_lasting):
             found[_mac(values[2])] = _address(values[1])
     return found
 

@@ -18,6 +18,7 @@ PATTERNS: Mapping[str, str] = {
     "gossip_key": rf"(?i:no installed keys could decrypt the message)(?:.* from={_VALUE})?",
     "gossip_udp": rf"Was able to (?:connect to|reach) {_VALUE} .*(?:UDP|other) probes failed",
     "gossip_lost": rf"memberlist: Suspect {_VALUE} has failed",
+    "peer_entry": "failed to add peer entry",
     # up to 28, from 29.0, from 29.8, and from 29.10. "Bind for" means that a container has the port.
     "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)"
     r"|Failed to (?:add ingress: |publish .* ingress ports ).*(?:host port|Bind for) \S*:(\d+)(?:/| failed)",

@@ -70,6 +70,7 @@ def _read_namespace(host: Host, name: str, kind: str, overlay_addresses: Collect
         state = {**_interfaces(), "neighbors": netlink.neighbors()}
         if kind == NETWORK:
             state["forwarding"] = netlink.forwarding()
+            state["learned"] = sorted(netlink.forwarding(only_learned=True))
         elif kind == BALANCER:
             state.update(_balancer(host, iptables, nftables))
         elif not links_with(state, overlay_addresses):

@@ -50,8 +50,8 @@ LAST_PACKETS_SECONDS = 0.2
 class ProbeRunner:
     """Runs the probes of a plan on this node.
 
-    Failed probes are repeated for `retry_seconds`, since a new task is known on all nodes only after a moment. After `deadline_seconds`, no
-    more probes are sent.
+    Failed probes are repeated for `retry_seconds`, since a new task is known on all nodes only after a moment, and at least once.
+    After `deadline_seconds`, no more probes are sent.
     """
 
     def __init__(
@@ -68,6 +68,7 @@ class ProbeRunner:
         self._plan = plan
         self._port = data_path_port
         self._clock = clock
+        self._retries = retry_seconds > 0
         self._retry_until = clock() + retry_seconds
         self._until = clock() + deadline_seconds
         self._timeouts = timeouts
@@ -146,6 +147,7 @@ class ProbeRunner:
 
     def _run_probes(self, loop: RequestLoop) -> None:
         pending: Sequence[Probe] = self._plan.probes
+        is_first = True
         while pending:
             runs = [(probe, self._start(probe)) for probe in pending if self._has_namespace(probe)]
             loop.run([request for _probe, run in runs for request in run.requests], self._until)
@@ -156,8 +158,11 @@ class ProbeRunner:
                     target = (run.probe.network, run.probe.address)
                     self._answered[target] = self._answered.get(target, 0) + run.answered
             pending = [probe for probe, _run in runs if not self._results[probe].ok]
-            if not pending or self._clock() + PAUSE_SECONDS >= min(self._retry_until, self._until):
+            # on an overloaded node, the first round can take all the time for retries
+            until = self._until if is_first and self._retries else min(self._retry_until, self._until)
+            if not pending or self._clock() + PAUSE_SECONDS >= until:
                 return
+            is_first = False
             loop.listen(PAUSE_SECONDS)
             self._read_vteps()
 

@@ -19,6 +19,7 @@ class Traits(NamedTuple):
     has_parent: bool = True
     config_from: str = ""
     ingress: bool = False
+    attachable: bool = False
 
 
 ON_PARENT = ("macvlan", "ipvlan")
@@ -35,6 +36,7 @@ def traits_of(network: Document) -> Traits:
         has_parent=bool(dig(network, ("Options", "parent"))),
         config_from=dig(network, ("ConfigFrom", "Network")) or "",
         ingress=bool(network.get("Ingress")),
+        attachable=bool(network.get("Attachable")),
     )
 
 

@@ -11,6 +11,7 @@ from functools import cached_property
 from ipaddress import ip_address
 
 from ....module_utils._base.core.table import Document
+from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, Cluster, HostState
 from ....module_utils._diagnosis.evidence.resolvers import Resolver, Server, read_resolver
 from ....module_utils._diagnosis.flows.routes import MAIN, Route
@@ -79,6 +80,8 @@ def for_servers(here: Resolvers, resolver: Resolver, bad: Sequence[Server], ever
     if resolver.is_default and here.working:
         cause = "containers on the default bridge cannot use a nameserver on the loopback interface, so Docker gives them public ones"
         return Remedy(cause, "Connect them to a network of their own, or set `dns` in engine_daemon")
+    if hidden := next(_overlaps(here, resolver, bad), None):
+        return hidden
     is_inherited = "nameservers" not in resolver.overrides
     if is_inherited and bad and all(not works(server) and server.address in here.working for server in bad):
         return Remedy("the nameservers answer the host, but not its containers", "Allow 53/udp from the subnet of docker_gwbridge to them")
@@ -91,6 +94,18 @@ def for_servers(here: Resolvers, resolver: Resolver, bad: Sequence[Server], ever
     if revived:
         return revived
     return _of_host(here, bad, everywhere) if is_inherited else _of_override(here, resolver, bad)
+
+
+def _overlaps(here: Resolvers, resolver: Resolver, bad: Sequence[Server]) -> Iterator[Remedy]:
+    """Yield the overlay networks of the containers that hide a server. One that refuses the query has got it."""
+    names = {name for each in here.host.evidence["containers"] if each["id"] in resolver.containers for name in each["networks"]}
+    for name, network in here.host.overlay_networks:
+        for server in bad:
+            subnets = [subnet for subnet in network["subnets"] if _is_remote(server.address) and overlap(server.address, subnet)]
+            is_lost = server.error and "refused" not in server.error and not server.from_host
+            if name in names and subnets and is_lost:
+                cause = f"{server.address} is in the subnet {subnets[0]} of network {name}, so the queries do not leave this network"
+                yield Remedy(cause, "If the nameserver is outside of the swarm, give the network another subnet")
 
 
 def _revivals(here: Resolvers, server: Server, everywhere: Sequence[Resolvers]) -> Iterator[Remedy]:

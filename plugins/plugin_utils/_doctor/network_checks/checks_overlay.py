@@ -205,8 +205,10 @@ def check_forwarding(cluster: Cluster) -> Iterator[Case]:
             if found is None:
                 continue
             namespace, state = found
+            learned = set(state.get("learned", ()))
+            lasting = {mac: vtep for mac, vtep in state["forwarding"].items() if mac not in learned}
             wrong: dict[str, list[Endpoint]] = {}
-            for endpoint in cluster.overlays[network["id"]].unknown(host, state["neighbors"], state["forwarding"]):
+            for endpoint in cluster.overlays[network["id"]].unknown(host, state["neighbors"], lasting):
                 wrong.setdefault(endpoint.host, []).append(endpoint)
             for other, endpoints in wrong.items():
                 yield _forwarding(host, name, namespace, state, other, vteps[other], endpoints)
@@ -233,7 +235,15 @@ def _forwarding(host: HostState, network: str, namespace: str, state: Document, 
         fix=text(found, RESTART_FIX),
         repair=found or RESTART,
     )
-    return Case(finding, FORWARDING, frozenset((host.name, other)), frozenset((network,)), frozenset((PATH, SIZE)))
+    causes = frozenset((PATH, SIZE))
+    is_known = all(state["neighbors"].get(each.address) == each.mac and each.mac in state["forwarding"] for each in endpoints)
+    if is_known and not sent:
+        seen, causes = "their forwarding entries (FDB) are not permanent", frozenset()
+        cause = "the kernel has learned the entries from packets, so Docker could not write its own (moby/moby#53663)"
+        finding = replace(finding, seen=seen, cause=cause, impact=f"after 300 s without a packet, {finding.impact}")
+    if (host.evidence.get("journal") or {}).get("peer_entry"):
+        finding = replace(finding, cause='Docker reports "failed to add peer entry", as after a short loss of gossip (moby/moby#53663)')
+    return Case(finding, FORWARDING, frozenset((host.name, other)), frozenset((network,)), causes)
 
 
 def short_name(name: str) -> str:

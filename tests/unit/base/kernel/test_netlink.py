@@ -49,6 +49,13 @@ def test_forwarding_entries_without_a_vtep_are_left_out(monkeypatch: pytest.Monk
     assert netlink.forwarding() == {"02:42:0a:14:02:03": "10.97.0.13"}
 
 
+@pytest.mark.parametrize(("state", "is_learned"), [(0x82, False), (0x42, False), (0x02, True), (0x04, True)])
+def test_only_a_learned_forwarding_entry_expires(monkeypatch: pytest.MonkeyPatch, state: int, is_learned: bool) -> None:
+    header = netlink.NEIGHBOR.pack(netlink.AF_BRIDGE, 16, state, 2, 0)
+    answer(monkeypatch, header + attribute(2, bytes(6)) + attribute(1, socket.inet_aton("10.97.0.13")))
+    assert bool(netlink.forwarding(only_learned=True)) == is_learned
+
+
 def test_ipsec_states_have_no_keys(monkeypatch: pytest.MonkeyPatch) -> None:
     """struct xfrm_usersa_info, followed by its algorithm with the key."""
     state = bytearray(224)

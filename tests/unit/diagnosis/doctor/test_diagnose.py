@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import held
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.journal import classify
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.model import MISDIRECTED, OUTSIDE, Flow, Obstacle, Passage
@@ -815,6 +816,19 @@ def test_a_network_of_an_earlier_swarm_explains_the_tasks_that_do_not_start(host
     task = next(each for each in hosts["node1"]["swarm"]["tasks"] if each["node"] == hosts["node3"]["membership"]["node_id"])
     task.update({"state": "starting", "age": 200.0} if found else {})
     assert [(each.id, each.host, each.repair and each.repair.restarts_docker) for each in diagnose(hosts)] == found
+
+
+def test_a_learned_forwarding_entry_is_named_before_it_expires(hosts: Hosts) -> None:
+    state = network(hosts, "node1", "front")
+    mac = min(state["forwarding"])
+    state["learned"] = ["02:00:00:00:00:99"]
+    assert diagnose(hosts) == ()
+    state["learned"] = [mac]
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.host, finding.seen) == ("F106", "node1", "their forwarding entries (FDB) are not permanent")
+    assert f"bridge fdb replace {mac}" in finding.fix
+    hosts["node1"]["journal"] = classify(['1.0 node1 dockerd[9]: level=warning msg="overlay: failed to add peer entry"'])
+    assert '"failed to add peer entry"' in diagnose(hosts)[0].cause
 
 
 def test_the_original_of_a_clone_is_the_one_cause(hosts: Hosts) -> None:

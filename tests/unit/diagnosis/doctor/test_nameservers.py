@@ -183,6 +183,13 @@ def test_a_nameserver_of_a_service_is_removed_from_it(swarm: Swarm) -> None:
     assert found.shown()["commands"] == [{"hosts": ["node1"], "line": f"docker service update --dns-rm={DEAD} api"}]
 
 
+def test_a_nameserver_in_the_subnet_of_an_overlay_network_is_not_blamed(swarm: Swarm) -> None:
+    swarm.start_tasks("node2", "10.20.1.200", "web")
+    (found,) = swarm.findings()
+    assert "10.20.1.200 is in the subnet 10.20.1.0/24 of network front" in found.cause
+    assert "another subnet" in found.fix and not found.steps
+
+
 def test_a_loopback_address_in_daemon_json_is_the_container_itself(swarm: Swarm) -> None:
     swarm.hosts["node2"]["settings"]["dns"] = [STUB]
     swarm.start_tasks("node2", STUB)

@@ -4,7 +4,9 @@
 """The report on the results of all hosts."""
 
 from typing import Any
+from unittest.mock import MagicMock
 
+import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.model import (
     ENCRYPTION,
     HOST_MODE,
@@ -15,6 +17,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectiv
     Result,
     skip,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send import ProbeRunner
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_probes import Timeouts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import limited_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, message, report
 
@@ -140,3 +144,25 @@ def test_only_tcp_ports_that_are_closed_for_the_peers_are_limited() -> None:
     office = {"sources": ["10.1.0.0/16"]}
     assert limited_ports([{"port": 1, **office}, {"port": 2, "sources": ["peers"]}, {"port": 3, "protocol": "udp", **office}]) == [1]
     assert limited_ports(None) == []
+
+
+def test_a_port_that_other_nodes_reach_needs_no_restart() -> None:
+    def failed(origin: str) -> list[str]:
+        answered = Result(ROUTING_MESH, "web:8080/tcp", origin, "node2", True, "open").shown()
+        return report([*PROBED, {"node": {"hostname": origin}, "results": [answered]}], [], FACTS)["failed"]
+
+    (line,) = failed("node3")
+    assert "from node1 to node2: the port does not answer, although it answers node3" in line and "restart" not in line.lower()
+    # the node itself passes other rules
+    assert failed("node2") == report(PROBED, [], FACTS)["failed"]
+
+
+@pytest.mark.parametrize(("retry_seconds", "rounds"), [(10, 2), (0, 1)])
+def test_a_slow_first_round_is_repeated_once(monkeypatch: pytest.MonkeyPatch, retry_seconds: int, rounds: int) -> None:
+    loop = MagicMock()
+    runner = ProbeRunner(MagicMock(), MagicMock(probes=["port"]), 4789, retry_seconds, 120, Timeouts(), lambda: 15.0 * loop.run.call_count)
+    monkeypatch.setattr(runner, "_has_namespace", bool)
+    monkeypatch.setattr(runner, "_read_vteps", dict)
+    monkeypatch.setattr(runner, "_start", lambda _probe: MagicMock(result=lambda _kernel: MagicMock(ok=False)))
+    runner._run_probes(loop)
+    assert loop.run.call_count == rounds
