@@ -23,6 +23,7 @@ from ..spec.capabilities import capability_problems
 from ..spec.dead_ports import dead_alias_problems, dead_port_problems, has_route_by_port
 from ..spec.labels import label_problems
 from ..spec.model import is_job
+from ..spec.nameservers import hidden_nameservers
 from ..spec.node_size import check_sizes
 from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_room, check_windows, task_count
 from ..spec.taken_names import taken_names
@@ -44,7 +45,7 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     traits = with_planned(found.traits, requested.planned_traits)
     # a rollback returns to a release with the flaws that this had
     refuses = not requested.rolls_back
-    _check_specs(draft, present, {**requested.former, **by_name}, traits, refuses)
+    _check_specs(draft, present, {**requested.former, **by_name}, traits, found, refuses)
     entries = {item.name: item for item in present}
     waits = requested.wait_timeout is not None
     for step in steps:
@@ -76,15 +77,17 @@ def service_faults(after: Mapping[str, Item], requested: RequestedServices) -> t
     return () if requested.rolls_back else tuple(unreachable_by_traefik(after, defined))
 
 
-def _check_specs(draft: Draft, present: Sequence[Item], current: Mapping[str, Item], traits: Mapping[str, Traits], refuses: bool) -> None:
+def _check_specs(
+    draft: Draft, present: Sequence[Item], current: Mapping[str, Item], traits: Mapping[str, Traits], found: Services, refuses: bool
+) -> None:
     """Refuse what Docker would accept and ignore. A flaw that the service already has stops no run."""
     before = {name: item.document["Spec"] for name, item in current.items()}
     after = {name: item.document["Spec"] for name, item in draft.after.items()}
     after.update({step.name: step.call.body for step in (*draft.updates, *draft.creations)})
     new: list[Problem] = []
     for item in present:
-        flaws = _flaws(item.where, after[item.name], traits)
-        old = _flaws(item.where, before[item.name], traits) if flaws and item.name in before else []
+        flaws = _flaws(item.where, after[item.name], traits, found)
+        old = _flaws(item.where, before[item.name], traits, found) if flaws and item.name in before else []
         new += [flaw for flaw in flaws if flaw not in old]
         draft.warnings += [str(flaw) for flaw in flaws if flaw in old]
     if draft.changed:
@@ -95,8 +98,9 @@ def _check_specs(draft: Draft, present: Sequence[Item], current: Mapping[str, It
         draft.warnings += map(str, new)
 
 
-def _flaws(where: str, spec: Document, traits: Mapping[str, Traits]) -> list[Problem]:
+def _flaws(where: str, spec: Document, traits: Mapping[str, Traits], found: Services) -> list[Problem]:
     unreachable = [*dead_port_problems(where, spec, traits), *dead_alias_problems(where, spec, traits)]
+    unreachable += hidden_nameservers(where, spec, traits, found.spaces, found.items)
     return [*label_problems(where, spec), *capability_problems(where, spec), *unreachable]
 
 
