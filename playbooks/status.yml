@@ -35,5 +35,6 @@
     - name: Show the status
       meshwork.swarm._status:
         step: show
+      become: "{{ __status_choice.has_become }}"
       run_once: true
       delegate_to: "{{ __status_choice.manager }}"

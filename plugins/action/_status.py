@@ -11,13 +11,16 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.image_name import ImageName
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.wording import list_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import read_answers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.exec import SSH_OPTIONS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.status import Status, log_line, status_lines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.diagnosis import STATUS_AS_ROOT, STATUS_AS_USER
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CHECKS_NOTES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.registry_logins import registry_logins
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.running import unknown_names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import named_objects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
@@ -45,7 +48,21 @@ class ActionModule(ActionBase):
             return refusal(self, [str(error)])
         if step == "choose":
             return {"manager": status.manager, "has_become": _has_become(run, status.manager)}
-        return self._show(run, replace(status, answers=read_answers(run.result(CHECKS_NOTES).get("found", ()))))
+        answers = read_answers(run.result(CHECKS_NOTES).get("found", ()))
+        return self._show(run, replace(status, answers=answers, builds=self._read_builds(run, status, variables)))
+
+    def _read_builds(self, run: Run, status: Status, variables: Json) -> Json:
+        """Let the manager ask the registries. If that fails, the screen still has all the rest."""
+        names = [service["name"] for service in status.services if ImageName.parse(service["image"]).digest]
+        if not names:
+            return {}
+        try:
+            result = execute_module(self, "meshwork.swarm._status", {"builds": names, **registry_logins(run)}, variables)
+        except AnsibleError:
+            result = {}
+        finally:
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+        return dict(result.get("builds", {name: {"is_unknown": True} for name in names}))
 
     def _read(self, variables: Json) -> Json:
         """Read this host, or return its error, which does not fail the run. Without sudo, the next task reads it as the user."""
@@ -116,6 +133,8 @@ def _omissions(run: Run, status: Status) -> list[str]:
     without_root = [host for host, report in status.hosts.items() if not report["is_root"]]
     if without_root and run.own.source("volume_backups_list"):
         omitted.append(f"The backups on {', '.join(without_root)}, which only root can read.")
+    if unknown := [name for name, build in status.builds.items() if build["is_unknown"]]:
+        omitted.append(f"Whether the tags of {list_names(unknown)} have moved. Their registry did not answer, or needs a login.")
     if not status.answers:
         omitted += run.result(CHECKS_NOTES).get("failing", ())
     return omitted

@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import ServicesContext, split
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.registry import registry_options
@@ -19,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import Template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
@@ -76,6 +78,9 @@ class ActionModule(ActionBase):
         result = _planned_result(plans)
         if problems:
             return {"failed": True, "changed": False, "msg": "\n".join(problems), "warnings": result["warnings"]}
+        # a playbook has shown them with its plan
+        if plans is not context.plans and not self._task.no_log:
+            _show_notes(plans)
         if not is_ours(task_vars or {}):
             warn_once(module_warnings(plans.values()))
         if self._task.check_mode or not any(plan["steps"] or plan["pending"] for plan in plans.values()):
@@ -115,6 +120,12 @@ class ActionModule(ActionBase):
         """Return what renders the files. A role uses the variables of the manager, as its plan does."""
         in_role = task_vars.get("ansible_collection_name") == COLLECTION.rstrip(".")
         return current_run(self, task_vars).own.template if in_role else self._templar.template
+
+
+def _show_notes(plans: Mapping[str, Mapping[str, Any]]) -> None:
+    for plan in plans.values():
+        for note in plan.get("notes", ()):
+            Display().display(censored_message(note), color="cyan")
 
 
 def _planned_result(plans: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:

@@ -52,7 +52,7 @@ options:
       force:
         description:
           - Replace all tasks of the service even without a change, as C(docker service update --force) does. A job runs again. This is a
-            change in each run. With O(services[].image), a service without local data also gets the newest build of its tag.
+            change in each run. With O(services[].image), a service that is no database also gets the newest build of its tag.
           - If the service does not exist yet, the module creates it, and its tasks start only once.
         type: bool
         default: false

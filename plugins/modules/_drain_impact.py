@@ -42,6 +42,10 @@ options:
     type: list
     elements: str
     default: []
+  allow_interruption:
+    description: Whether tasks may move although their registry has lost their build.
+    type: bool
+    default: false
   storage:
     description: What the nodes know about their mounts, by node ID.
     type: dict
@@ -83,6 +87,7 @@ def main() -> None:
         "resumed": {"type": "list", "elements": "str", "default": []},
         "away": {"type": "str", "choices": ["restart", "rejoin", "removal"], "default": "restart"},
         "accept_data_loss": {"type": "list", "elements": "str", "default": []},
+        "allow_interruption": {"type": "bool", "default": False},
         "storage": {"type": "dict", "default": {}},
     }
     run_reading(AnsibleModule(argument_spec=options, supports_check_mode=True), read_impact)

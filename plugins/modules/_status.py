@@ -30,6 +30,10 @@ options:
     description: How many seconds the module waits for the Engine.
     type: int
     default: 20
+  builds:
+    description: Ask the registries about the builds of these services, and read nothing else.
+    type: list
+    elements: str
 """
 
 EXAMPLES = r"""
@@ -41,7 +45,11 @@ EXAMPLES = r"""
 RETURN = r"""
 status:
   description: The backups of this host, and on a manager the nodes and services.
-  returned: success
+  returned: without O(builds)
+  type: dict
+builds:
+  description: The services that do not have the newest build of their tag, or whose registry does not say.
+  returned: with O(builds)
   type: dict
 """
 

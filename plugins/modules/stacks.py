@@ -120,7 +120,8 @@ options:
         version_added: 1.4.0
       keep_env:
         description:
-          - The names of variables that keep the value of the last deploy, unless the run sets them, such as the tag of an image.
+          - The names of variables that keep the value of the last deploy, such as the tag of an image.
+          - It lasts until a run sets the variable, or its value in O(stacks[].env) changes.
           - To set a new value, use the environment of the controller. In the playbooks, you can also use C(stack_options), or C(-e) for a
             variable that the value in O(stacks[].env) uses.
           - The values are stored in a Docker config, so do not list secrets.

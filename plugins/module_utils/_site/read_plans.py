@@ -230,6 +230,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         "problems": [str(problem) for problem in plan.problems],
         "warnings": list(plan.warnings),
         "faults": [str(fault) for fault in plan.faults],
+        **({"notes": list(plan.notes)} if plan.notes else {}),
         "summary": work.summary(plan) if name == "firewall" else [],
         "prepared": name == "host" and bool(current.files),
         "results": {} if name in LARGE_RESULTS else outcome.returned,

@@ -11,10 +11,10 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
+from ...module_utils._base.core.image_name import ImageName
 from ...module_utils._base.core.item import STACK_LABEL
 from ...module_utils._base.core.stack import IMAGE_LABEL
 from ...module_utils._base.core.values import capabilities
-from ...module_utils._services.spec.image_names import familiar
 from ...module_utils._services.spec.model import JOBS, PREDEFINED
 from .model import Json, Project, defined_volume, object_name
 
@@ -93,11 +93,12 @@ def normalized(image: str) -> str:
 
     Docker replaces the tasks if the text differs.
     """
-    name, at, digest = image.partition("@")
     if re.fullmatch("[0-9a-f]{64}", image):
         return image
+    parsed = ImageName.parse(image)
     # with a digest, the CLI adds no tag
-    return (familiar(name).removesuffix(":latest") if at and not name.endswith(":latest") else familiar(name)) + at + digest
+    name = parsed.repository if parsed.digest and not parsed.has_tag else parsed.tag
+    return str(ImageName(name, parsed.digest))
 
 
 def _mode(service: Mapping[str, Any], deploy: Mapping[str, Any], completes: bool) -> Json:

@@ -30,7 +30,9 @@ def plan_entries(
     for kind in ("networks", *CONTENTS, "services"):
         lists[kind] = [options for stack in stacks for options in getattr(stack, kind)]
         names[kind] = [options["name"] for options in lists[kind]]
-    later = {"services_updated_later": names["services"]}
+    later: Json = {"services_updated_later": names["services"]}
+    if registries:
+        later["_registries"] = list(registries)
     networks: Json = {"networks": lists["networks"]}
     if pruned:
         networks["_removals"] = {"pruned": list(pruned), "kept": names["services"]}

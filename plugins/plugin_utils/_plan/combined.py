@@ -78,6 +78,8 @@ class SitePlan:
     """The warnings as the modules return them, without the hosts that `warnings` puts before each."""
     faults: tuple[str, ...] = ()
     """What is still wrong after the changes. The run applies them, and then fails."""
+    notes: tuple[str, ...] = ()
+    """What the run keeps on purpose, such as the build of a database."""
 
     @property
     def status(self) -> str:
@@ -143,7 +145,7 @@ def plan_site(
         for name, plan in plans.items():
             by_phase.setdefault(plan.get("phase", name), []).append((host, plan))
     changes: dict[Change, list[Change]] = {}
-    given = {"problems": problems, "warnings": warnings, "faults": faults}
+    given = {"problems": problems, "warnings": warnings, "faults": faults, "notes": ()}
     places: dict[str, dict[str, dict[str, None]]] = {kind: {text: {} for text in texts} for kind, texts in given.items()}
     for phase in PHASES:
         for host, plan in by_phase.get(phase.name, ()):
@@ -159,6 +161,7 @@ def plan_site(
         problems=_texts(places["problems"], len(hosts)),
         warnings=_texts(places["warnings"], len(hosts)),
         faults=_texts(places["faults"], len(hosts)),
+        notes=_texts(places["notes"], len(hosts)),
         hosts=len(hosts),
         phases=frozenset((*by_phase, *other_phases)),
         without_hosts=tuple(places["warnings"]),

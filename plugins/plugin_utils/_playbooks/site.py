@@ -20,4 +20,5 @@ def site_outcome(run: Run) -> Outcome:
     following = [] if run.selection else [VERIFY]
     if behind:
         following.insert(0, next_command(f"Update {list_names(behind)} as soon as possible", "site"))
-    return Outcome([plan["_done"]], [*missed_lines(missed), *plan.get("_open_ports", ())], [*plan.get("_removals", ()), *following])
+    done = [plan["_done"], *plan.get("_notes", ())]
+    return Outcome(done, [*missed_lines(missed), *plan.get("_open_ports", ())], [*plan.get("_removals", ()), *following])

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import Any
 
+from ...module_utils._base.core.image_name import ImageName
 from ...module_utils._base.core.item import of_users
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.nodes.stale import with_stale_names
@@ -231,7 +232,7 @@ def _service(service: Document, networks: dict[str, Network]) -> ShownWorkload:
         ports=[_port(port, service["name"]) for port in service["ports"]],
         mode=service.get("mode") or "replicated",
         stack=service.get("stack") or "",
-        image=str(service.get("image") or "").partition("@")[0],
+        image=ImageName.parse(str(service.get("image") or "")).name,
         running=service["running"],
         desired=service["desired"],
         ended=service.get("completed") or 0,

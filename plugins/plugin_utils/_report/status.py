@@ -6,10 +6,12 @@
 
 import shlex
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from ...module_utils._backups.schedules.report import BackupReport, backup_states
+from ...module_utils._base.core.image_name import ImageName
 from ...module_utils._base.core.table import Document
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._cluster.nodes.stale import with_stale_names
 from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer, expires_soon, first_to_expire, time_left
 from ...module_utils._services.spec.schedule import JobResult
@@ -38,6 +40,8 @@ class Status:
     answers: Sequence[Answer] = ()
     kind: str = "service"
     names: Sequence[str] = ()
+    builds: Mapping[str, Document] = field(default_factory=dict)
+    """What the registries say, by service."""
 
     @property
     def swarm(self) -> Document:
@@ -66,8 +70,8 @@ def status_lines(status: Status) -> list[Line]:
     jobs = [service for service in status.services if service["is_job"]]
     backups = [backup for backup in backup_states(status.hosts) if status.shows(backup.service)]
     node_rows = [_node(status, node) for node in with_stale_names(status.swarm["nodes"])]
-    service_rows = [_service(status, service) for service in services]
-    job_rows = [_job(status, job) for job in jobs]
+    service_rows = [_with_build(status, service, _service(status, service)) for service in services]
+    job_rows = [_with_build(status, job, _job(status, job)) for job in jobs]
     check_rows = _checks([answer for answer in status.answers if status.shows(answer.service)])
     backup_rows = [_backup(backup) for backup in backups]
     tables = (
@@ -102,8 +106,21 @@ def _node(status: Status, node: Document) -> Row:
 
 
 def _image(service: Document) -> str:
-    name, separator, digest = service["image"].partition("@")
-    return f"{name}{separator}{digest[:SHORT_DIGEST]}"
+    image = ImageName.parse(service["image"])
+    return str(ImageName(image.name, image.digest[:SHORT_DIGEST]))
+
+
+def _with_build(status: Status, service: Document, row: Row) -> Row:
+    """Return the row of a service, with what its registry says after the image. A moved tag alone is no fault."""
+    build = status.builds.get(service["name"], {})
+    remarks = ["the tag has moved"] if build.get("has_moved") else []
+    if build.get("is_lost"):
+        remarks.append("the registry has lost this build")
+    if build.get("lacking"):
+        remarks.append(f"new tasks can fail on {list_names(build['lacking'])}")
+    if not remarks:
+        return row
+    return Row((*row.cells[:-1], f"{row.cells[-1]} ({'; '.join(remarks)})"), row.is_well and not build["lacking"])
 
 
 def _service(status: Status, service: Document) -> Row:

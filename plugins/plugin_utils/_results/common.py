@@ -138,6 +138,7 @@ class ShownPlan(Registered, total=False):
     _unplanned: list[str]
     _awaited: dict[str, list[str]]
     _done: str
+    _notes: list[str]
     _open_ports: list[str]
     _removals: list[str]
 

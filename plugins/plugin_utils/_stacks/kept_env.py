@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The option `keep_env` of a stack: these variables have the value of the last deploy, unless the run sets them."""
+"""The option `keep_env` of a stack: these variables have the value of the last deploy, until a run or the inventory sets another one."""
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -17,7 +17,8 @@ from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 
 LAST_DEPLOY = "_last_deploy"
-"""A private key of an entry: the `kept` values in the swarm, those of its completed `jobs`, and the names that the run has `set`."""
+"""A private key of an entry. From the swarm, it has the `kept` values, the `defaults` that the inventory had then, and the values of
+completed `jobs`. It also has the names that the run has `set`, and the values of the inventory that these have `overridden`."""
 OF_EACH_SHELL = (
     "EDITOR",
     "HOME",
@@ -41,7 +42,8 @@ type Load = Callable[[Mapping[str, str]], Stack]
 
 def last_deploy_of(stack: str, releases: Document, explicit: Sequence[str] = ()) -> Json:
     """Return the key LAST_DEPLOY of an entry, from what a manager has read."""
-    return {"kept": releases.get("kept", {}).get(stack, {}), "jobs": releases.get("jobs", {}), "set": list(explicit)}
+    of_stack = {key: releases.get(key, {}).get(stack, {}) for key in ("kept", "defaults")}
+    return {**of_stack, "jobs": releases.get("jobs", {}), "set": list(explicit)}
 
 
 def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, str], load: Load) -> Stack:
@@ -49,6 +51,8 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     last = entry.get(LAST_DEPLOY) or {}
     names = entry.get("keep_env") or ()
     variables = {**shell, **env}
+    earlier = last.get("defaults", {})
+    defaults = _defaults(names, env, last)
     inherited = []
     for name in names:
         if name in last.get("set", ()):
@@ -56,6 +60,8 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
         # pipelines also define variables that they leave empty
         if shell.get(name):
             variables[name] = shell[name]
+            continue
+        if name in env and earlier.get(name, env[name]) != env[name]:
             continue
         inherited.append(name)
         kept = last.get("kept", {}).get(name)
@@ -69,8 +75,31 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     def load_with(others: Mapping[str, str]) -> Stack:
         return load({**variables, **others})
 
-    deploy = Deploy(values, inherited=[name for name in inherited if name in values])
-    return _with_completed_jobs(_with_deploy(stack, deploy, load_with), last.get("jobs", {}), deploy, load_with)
+    deploy = Deploy(values, inherited=[name for name in inherited if name in values], defaults=defaults)
+    users = {name: _users(stack, name, value, load_with) for name, value in values.items()}
+    public = [name for name in values if any({"image", "replicas"}.intersection(found) for found in users[name].values())]
+    deploy = replace(deploy, public=public)
+    notes = [_note(stack.name, deploy, name, env, name in earlier) for name in deploy.inherited if name in last.get("kept", {})]
+    return _with_completed_jobs(_with_deploy(stack, replace(deploy, notes=notes), users), last.get("jobs", {}), deploy, load_with)
+
+
+def _defaults(names: Sequence[str], env: Mapping[str, str], last: Document) -> dict[str, str]:
+    """Return the values that the inventory has itself. Ansible hides one that `-e` overrides, so it counts as unchanged."""
+    defaults = {name: env.get(name, "") for name in names if name not in last.get("set", ())}
+    overridden = {name: _text(value) for name, value in last.get("overridden", {}).items()}
+    known = {**last.get("defaults", {}), **overridden, **defaults}
+    return {name: known[name] for name in names if name in known}
+
+
+def _note(stack: str, deploy: Deploy, name: str, env: Mapping[str, str], knows_default: bool) -> str:
+    """Return the line for a kept value."""
+    note = f"stack {stack}: keep_env keeps {deploy.shown(name)} of the last deploy."
+    if env.get(name, deploy.values[name]) == deploy.values[name]:
+        return note
+    note += f" The inventory has {env[name] if name in deploy.public else 'another value'}"
+    if knows_default:
+        return f"{note}, and its next change counts."
+    return f"{note}. To deploy that, set {name} in the environment of one run."
 
 
 def hidden_variables(entry: Document, shell: Mapping[str, str], explicit: Collection[str]) -> Iterator[str]:
@@ -80,10 +109,13 @@ def hidden_variables(entry: Document, shell: Mapping[str, str], explicit: Collec
     """
     harmless = {*OF_EACH_SHELL, *explicit, *(entry.get("keep_env") or ()), *(entry.get("ignore") or ())}
     for name, value in (entry.get("env") or {}).items():
-        text = str(value).lower() if isinstance(value, bool) else str(value)
-        if name not in harmless and shell.get(name) and shell[name] != text:
+        if name not in harmless and shell.get(name) and shell[name] != _text(value):
             fix = f"To use the environment, remove {name} from `env`, or add it to `keep_env` if it is no secret."
             yield f"stack {entry['name']}: {name} has another value in the environment. {fix} To use `env`, add {name} to `ignore`."
+
+
+def _text(value: object) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def _refuse_secrets(stack: Stack, values: Mapping[str, str]) -> None:
@@ -94,9 +126,8 @@ def _refuse_secrets(stack: Stack, values: Mapping[str, str]) -> None:
                 raise SwarmError(f"stack {stack.name}: keep_env: {reason}. Remove it from keep_env.")
 
 
-def _with_deploy(stack: Stack, deploy: Deploy, load: Load) -> Stack:
-    """Return the stack with the option `_deploy` in each service."""
-    users = {name: _users(stack, name, value, load) for name, value in deploy.values.items()}
+def _with_deploy(stack: Stack, deploy: Deploy, users: Mapping[str, Mapping[str, list[str]]]) -> Stack:
+    """Return the stack with the option `_deploy` in each service. `users` has the places of each variable, by service."""
     jobs = {service["name"] for service in stack.services if service.get("mode") in JOBS}
     # no rollback returns a job, so its value counts only if no other service uses it
     deciding = {name: sorted(set(found) - jobs or found) for name, found in users.items()}

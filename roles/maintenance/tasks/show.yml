@@ -10,7 +10,9 @@
     resumed: "{{ __maintenance_plan.resumed | default([]) }}"
     away: "{{ __maintenance_plan.away | default('restart') }}"
     accept_data_loss: "{{ __maintenance_plan.accept_data_loss | default([]) }}"
+    allow_interruption: "{{ __maintenance_plan.allow_interruption | default(__maintenance_allowed, true) | default(false, true) }}"
     storage: "{{ __maintenance_storage }}"
+    _phase: registry_logins
   register: maintenance_impact
   run_once: true
   delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"

@@ -35,7 +35,7 @@ def baselines_of_a_restart():
 
 
 def baselines_of_a_removal():
-    params = {"batches": [["a"]], "away": "removal", "resumed": [], "undrained": [], "storage": {}}
+    params = {"batches": [["a"]], "away": "removal", "resumed": [], "undrained": [], "storage": {}, "allow_interruption": False}
     return read_swarm.read_impact(SimpleNamespace(params=params))["remaining"]
 
 

@@ -10,6 +10,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.old_formats.images import DEPLOYED_LABEL
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks
+from fakes.refusal import Refusal
 
 from .test_releases import AFTER_MIGRATION, REGISTRY, WEB, Json, Shop, shop
 
@@ -53,14 +54,87 @@ def test_site_asks_no_registry_for_an_unchanged_service_and_keeps_its_build_in_a
     assert shop.images() == {"shop_web": first}
 
 
-def test_a_service_with_local_data_keeps_its_build_until_its_image_has_the_digest(shop: Shop) -> None:
-    shop.compose = {"services": {"web": {**WEB, "volumes": ["data:/data"]}}, "volumes": {"data": {}}}
+def test_a_database_keeps_its_build_until_its_image_has_the_digest(shop: Shop) -> None:
+    define(shop, db=DATABASE)
+    push(shop, "one")
+    shop.deploy()
+    second = push(shop, "two")
+    plan = shop.plan()
+    assert (plan.changes, plan.warnings, plan.faults) == ((), (), ())
+    (note,) = plan.notes
+    assert note.startswith("service shop_db: it is a database") and f"`image: {second}`" in note
+    define(shop, db={**DATABASE, "image": second})
+    shop.deploy()
+    assert shop.images() == {"shop_db": second}
+
+
+def test_an_application_gets_the_newest_build_beside_uploads_and_a_database_of_its_image(shop: Shop) -> None:
+    define(shop, web=WITH_DATA, broker=APP, db={**APP, "volumes": ["db:/var/lib/mysql"]})
+    shop.compose["volumes"]["db"] = {}
+    first = push(shop, "one")
+    shop.deploy()
+    second = push(shop, "two")
+    assert shop.plan().warnings == ()
+    shop.deploy()
+    assert shop.images() == {"shop_web": second, "shop_broker": second, "shop_db": first}
+
+
+@pytest.mark.parametrize("error", [Refusal(429, "toomanyrequests"), Refusal(401, "unauthorized"), EngineUnreachable("timed out")])
+def test_a_deploy_without_a_change_fails_if_the_registry_does_not_name_the_build(shop: Shop, error: Exception) -> None:
+    define(shop, web=APP)
+    shop.deploy()
+    shop.registry.error = error
+    (fault,) = shop.plan().faults
+    assert f"it is not known whether the tag {LATEST} has moved" in fault
+    assert run_services(shop, {"name": "shop_web", "stack": "shop", **APP}, _compare_tags=True)["failed"]
+    define(shop, web=APP, other={"image": "local:1", "deploy": {"replicas": 0}})
+    plan = shop.plan()
+    assert plan.faults == () and any("it is not known whether" in warning for warning in plan.warnings)
+
+
+@pytest.mark.parametrize("case", ["only on the nodes", "check_image", "database", "digest", "site"])
+def test_a_run_whose_build_does_not_depend_on_the_registry_passes_without_it(shop: Shop, case: str) -> None:
+    services = {"only on the nodes": {"image": "local:latest"}, "database": DATABASE, "digest": {"image": push(shop, "one")}}
+    define(shop, web=services.get(case, APP))
+    shop.entry = {"check_image": case != "check_image"}
+    shop.options = {"_compare_tags": case != "site"}
+    shop.engine.images["local:latest"] = {"Id": "sha256:local"}
+    shop.deploy()
+    shop.registry.error = EngineUnreachable("timed out")
+    plan = shop.plan()
+    assert (plan.changes, plan.problems, plan.warnings, plan.faults, plan.notes) == ((), (), (), (), ())
+
+
+def test_site_deploys_a_mended_build_if_none_has_worked(shop: Shop) -> None:
+    shop.options = {"_compare_tags": False}
+    shop.engine.managed().failing[push(shop, "crashes")] = 1
+    assert shop.apply("latest")["failed"]
+    mended = push(shop, "mended")
+    shop.deploy("latest")
+    assert shop.images() == {"shop_web": mended}
+
+
+@pytest.mark.parametrize("way", ["site", "restart", "revert"])
+def test_after_a_failed_deploy_other_runs_use_the_last_build_that_worked(shop: Shop, way: str) -> None:
+    working = push(shop, "one")
+    shop.deploy("latest")
+    shop.engine.managed().failing.update({push(shop, "crashes"): 1, f"{REGISTRY}/web:2": 1})
+    assert shop.apply("2" if way == "revert" else "latest")["failed"]
+    shop.options = {"_compare_tags": False}
+    if way == "restart":
+        assert not run_services(shop, {"name": "shop_web", "stack": "shop", "force": True}, _compare_tags=True)["failed"]
+    else:
+        shop.deploy("latest")
+    assert shop.images() == {"shop_web": working}
+
+
+def test_site_gives_another_tag_its_newest_build_although_an_earlier_one_has_worked(shop: Shop) -> None:
+    shop.options = {"_compare_tags": False}
     push(shop, "one")
     shop.deploy("latest")
+    shop.deploy("2")
     second = push(shop, "two")
-    plan = shop.plan("latest")
-    assert plan.changes == () and f"`image: {second}`" in plan.warnings[0]
-    shop.deploy(second.removeprefix(f"{REGISTRY}/web:"))
+    shop.deploy("latest")
     assert shop.images() == {"shop_web": second}
 
 
@@ -68,6 +142,8 @@ def test_a_service_with_local_data_keeps_its_build_until_its_image_has_the_diges
 def test_a_service_without_a_digest_gets_one_only_with_new_tasks(shop: Shop, has_label: bool) -> None:
     reference = push(shop, "one")
     deploy_as_version_1(shop, reference if has_label else "")
+    # without the label, a deploy cannot know that the service has the newest build
+    shop.options = {"_compare_tags": has_label}
     assert shop.plan("latest").changes == ()
     shop.compose["services"]["web"] = {**WEB, "deploy": {"replicas": 2}}
     shop.deploy("latest")
@@ -128,6 +204,7 @@ def test_without_its_registry_an_earlier_tag_gets_the_digest_that_the_nodes_have
 
 APP = {"image": LATEST}
 WITH_DATA = {**APP, "volumes": ["data:/data"]}
+DATABASE = {**APP, "volumes": ["data:/var/lib/mysql"]}
 JOB = {**APP, "deploy": {"mode": "replicated-job"}}
 CHANGE = {"environment": {"A": "b"}}
 DEPLOY_AND_SITE = pytest.mark.parametrize("follows", [True, False], ids=["stack", "site"])
@@ -152,12 +229,12 @@ def run_services(shop: Shop, *entries: Json, **options: object) -> Json:
 
 
 @DEPLOY_AND_SITE
-@pytest.mark.parametrize("release", [{"db": {**WITH_DATA, **CHANGE}}, {"db": WITH_DATA, "migrate": JOB}], ids=["update", "migration"])
-def test_a_database_of_version_1_gets_no_build_of_a_moved_tag_unasked(shop: Shop, release: Json, follows: bool) -> None:
+def test_a_database_of_version_1_gets_no_build_of_a_moved_tag_unasked(shop: Shop, follows: bool) -> None:
     """A restart can have pulled any build since that of its label."""
+    release: Json = {"db": {**DATABASE, **CHANGE}}
     shop.options = {"_compare_tags": follows}
     first = push(shop, "17")
-    define(shop, db=WITH_DATA)
+    define(shop, db=DATABASE)
     shop.deploy()
     store(shop, "shop_db", LATEST, first)
     define(shop, **release)
@@ -166,7 +243,7 @@ def test_a_database_of_version_1_gets_no_build_of_a_moved_tag_unasked(shop: Shop
     (problem,) = shop.plan().problems
     assert f"`image: {second}`" in problem
     assert not run_services(shop, {"name": "shop_db", "stack": "shop", "force": True})["failed"]
-    define(shop, db=WITH_DATA)
+    define(shop, db=DATABASE)
     assert shop.plan().changes == ()
     define(shop, **{name: {**service, "image": second} for name, service in release.items()})
     shop.deploy()
@@ -176,7 +253,7 @@ def test_a_database_of_version_1_gets_no_build_of_a_moved_tag_unasked(shop: Shop
 
 @pytest.mark.parametrize("has_data", [True, False])
 def test_a_service_without_a_digest_never_gets_that_of_another_one(shop: Shop, has_data: bool) -> None:
-    wiki, blog = ({"name": name, **APP, "mounts": [{"source": name, "target": "/data"}] * has_data} for name in ("wiki", "blog"))
+    wiki, blog = ({"name": name, **APP, "mounts": [{"source": name, "target": "/var/lib/mysql"}] * has_data} for name in ("wiki", "blog"))
     push(shop, "17")
     run_services(shop, wiki)
     second = push(shop, "18")
@@ -210,7 +287,14 @@ def test_the_plan_shows_the_build_that_replaces_an_unknown_one(shop: Shop) -> No
     newest = push(shop, "two")
     shop.compose["services"]["web"] = NEW_ENV
     assert shop.plan("latest").warnings == ()
-    assert shop.deploy("latest")[0].endswith(f"image gets the digest {newest.partition('@')[2]}")
+    assert f"image from '{LATEST}' to '{newest}'" in shop.deploy("latest")[0]
+
+
+def test_a_deploy_gives_an_application_with_an_unknown_build_the_newest_one(shop: Shop) -> None:
+    deploy_as_version_1(shop, "")
+    newest = push(shop, "two")
+    shop.deploy("latest")
+    assert shop.images() == {"shop_web": newest}
 
 
 @DEPLOY_AND_SITE
@@ -223,7 +307,7 @@ def test_a_new_migration_runs_the_build_of_its_application(shop: Shop, web: Json
     second = push(shop, "two")
     define(shop, web={**web, **CHANGE, **AFTER_MIGRATION}, migrate=JOB)
     shop.deploy()
-    assert set(shop.images().values()) == {second if follows and web is APP else first}
+    assert set(shop.images().values()) == {second if follows else first}
 
 
 def test_a_new_service_outside_of_a_stack_gets_the_build_of_the_other_entries(shop: Shop) -> None:
@@ -250,19 +334,16 @@ def test_all_waves_get_the_build_of_the_plan(shop: Shop, exists: bool) -> None:
     assert shop.images() == {"shop_web": planned, "shop_migrate": planned}
 
 
-def test_several_builds_in_a_stack_stop_only_a_release_of_these_services(shop: Shop) -> None:
+def test_several_builds_in_a_stack_stay_in_site_and_end_with_a_deploy(shop: Shop) -> None:
     other, first = push(shop, "other"), push(shop, "one")
     define(shop, web=WITH_DATA, worker=APP)
     shop.deploy()
     store(shop, "shop_worker", other)
-    define(shop, web=WITH_DATA, worker={**APP, "deploy": {"replicas": 2}}, cache={"image": f"{REGISTRY}/cache:1"})
-    shop.deploy()
-    for options in ({"force": True}, {"replicas": 3}):
-        assert not run_services(shop, {"name": "shop_worker", "stack": "shop", **options})["failed"]
+    shop.options = {"_compare_tags": False}
     define(shop, web=WITH_DATA, worker={**APP, **CHANGE})
-    (problem,) = shop.plan().problems
-    assert f"{other.partition('@')[2]} in shop_worker" in problem and f"`image: {LATEST}@DIGEST`" in problem
-    define(shop, web={**WITH_DATA, "image": first}, worker={"image": first, **CHANGE})
+    shop.deploy()
+    assert shop.images() == {"shop_web": first, "shop_worker": other}
+    shop.options = {}
     shop.deploy()
     assert set(shop.images().values()) == {first}
 
@@ -284,7 +365,6 @@ def test_services_outside_of_a_stack_keep_their_own_builds(shop: Shop) -> None:
         run_services(shop, {"name": name, **APP})
     entries = [{"name": name, **APP, "env": {"A": "b"}} for name in builds]
     assert not run_services(shop, *entries)["failed"] and shop.images() == builds
-    assert "several builds" in run_services(shop, *entries, {"name": "third", **APP})["msg"]
 
 
 @pytest.mark.parametrize("change", [{}, CHANGE], ids=["alone", "with a change"])

@@ -5,6 +5,7 @@
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import kept_env
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import hidden_variables
 from fakes.week import App
 
@@ -131,3 +132,83 @@ def test_the_content_of_a_secret_is_not_kept(app):
     message = app.deploy()["msg"]
     assert "DB_PASSWORD is the content of secret app_password" in message
     assert "planted" not in message
+
+
+def notes(app):
+    return plan_modules(app.load().entries)["stack_services"].get("notes", [])
+
+
+def test_a_kept_value_lasts_until_the_inventory_changes(app):
+    app.deploy(APP_IMAGE="app:3")
+    (note,) = notes(app)
+    assert note.startswith("stack app: keep_env keeps APP_IMAGE=app:3 of the last deploy. The inventory has app:1")
+    app.env["APP_IMAGE"] = "app:4"
+    assert notes(app) == []
+    assert app.deploy()["changed"] and set(app.images().values()) == {"app:4"}
+    app.deploy(APP_IMAGE="app:5")
+    assert not app.deploy()["changed"]
+
+
+def test_a_pipeline_wins_over_a_change_of_the_inventory_in_the_same_run(app, monkeypatch):
+    app.env["APP_IMAGE"] = "app:4"
+    with monkeypatch.context() as patch:
+        patch.setenv("APP_IMAGE", "app:5")
+        app.deploy()
+    assert not app.deploy()["changed"] and app.images()["web"] == "app:5"
+
+
+def test_an_inventory_that_catches_up_replaces_no_task_and_keeps_the_way_back(app):
+    app.deploy(APP_IMAGE="app:3")
+    tasks = app.tasks("web")
+    app.env["APP_IMAGE"] = "app:3"
+    assert not app.deploy()["failed"] and not app.deploy()["changed"]
+    assert app.tasks("web") == tasks
+    assert "undoes this rollback" in " ".join(app.rollback()["warnings"])
+    assert app.images()["web"] == "app:1"
+
+
+def test_the_revert_of_an_inventory_that_had_caught_up_is_deployed(app):
+    app.deploy(APP_IMAGE="app:3")
+    for image in ("app:3", "app:1"):
+        app.env["APP_IMAGE"] = image
+        assert not app.deploy()["failed"]
+    assert app.images()["web"] == "app:1"
+
+
+def test_each_retry_of_a_failed_value_of_the_inventory_fails(app):
+    app.entry["on_failure"] = "rollback_all"
+    app.services["migrate"]["image"] = "app:1"
+    app.deploy()
+    app.engine.managed().failing["app:4"] = 1
+    app.env["APP_IMAGE"] = "app:4"
+    for _attempt in range(2):
+        assert app.deploy()["failed"] and app.images()["web"] == "app:1"
+
+
+def test_the_inventory_can_follow_the_docker_cli(app):
+    app.deploy(APP_IMAGE="app:3")
+    app.run_module("services", app.engine, {"services": [{"name": "app_web", "stack": "app", "image": "app:4"}]})
+    app.env["APP_IMAGE"] = "app:4"
+    assert not app.deploy()["failed"] and set(app.images().values()) == {"app:4"}
+
+
+def test_a_kept_value_outside_of_an_image_is_not_shown(app):
+    app.entry["keep_env"].append("MODE")
+    app.services["web"]["environment"] = {"MODE": "${MODE}"}
+    app.env["MODE"] = "planted-default"
+    app.deploy(MODE="planted-kept")
+    assert "keeps MODE=(hidden)" in str(notes(app)) and "planted" not in str(notes(app))
+
+
+def test_a_record_without_the_value_of_the_inventory_keeps_its_own_and_says_how_to_change_it(app, monkeypatch):
+    """Version 2.0.0 wrote such records."""
+    with monkeypatch.context() as patch:
+        patch.setattr(kept_env, "_defaults", lambda *_arguments: {})
+        app.deploy(APP_IMAGE="app:3")
+    assert not app.deploy()["changed"]
+    assert notes(app)[0].endswith("The inventory has app:1. To deploy that, set APP_IMAGE in the environment of one run.")
+    monkeypatch.setenv("APP_IMAGE", "app:5")
+    app.deploy()
+    monkeypatch.delenv("APP_IMAGE")
+    app.env["APP_IMAGE"] = "app:6"
+    assert app.deploy()["changed"] and app.images()["web"] == "app:6"

@@ -10,6 +10,7 @@ import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from .image_name import ImageName
 from .private import CHANGED, HIDDEN
 
 COMMANDS = frozenset(("command", "args", "entrypoint", "test"))
@@ -80,8 +81,10 @@ def describe_change(option: str, before: Any, after: Any) -> str:
     if _is_hidden(option, before) or _is_hidden(option, after):
         return f"{option} changed {HIDDEN}"
     # a digest matters only if the tag is the same
-    if option == "image" and before and "@" not in str(after):
-        before = str(before).partition("@")[0]
+    if option == "image" and before and after:
+        old, new = ImageName.parse(str(before)), ImageName.parse(str(after))
+        if old.tag != new.tag:
+            before, after = old.name, new.name
     parts: Sequence[str] = ()
     if isinstance(before or after, Mapping):
         parts = [*_mapping_changes(before or {}, after or {})]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ..core.image_name import ImageName
 from ..core.item import OUR_LABELS
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
@@ -15,5 +16,5 @@ DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
 
 def labeled_digest(labels: Mapping[str, str], image: str) -> str:
     """Return the digest that the tag had at the last deploy. It is empty if another client has changed the image since."""
-    labeled_image, _at, digest = labels.get(DEPLOYED_LABEL, "").partition("@")
-    return digest if labeled_image == image else ""
+    labeled = ImageName.parse(labels.get(DEPLOYED_LABEL, ""))
+    return labeled.digest if labeled.name == image else ""

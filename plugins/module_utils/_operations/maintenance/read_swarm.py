@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
+from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError, about
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.waiting import despite_elections, look_until, pause_for
@@ -34,6 +34,7 @@ from .baseline import (
 from .data import REMOVAL, RESTART, data_problems
 from .drain import downtimes
 from .incomplete import incomplete
+from .read_lost_builds import lost_builds
 from .read_storage import list_services
 from .send_traffic import working
 from .workload import Service
@@ -55,6 +56,12 @@ def read_impact(module: Any) -> Mapping[str, Any]:
     if params["away"] == REMOVAL:
         remaining["remaining"] = show_service_baselines(remaining_baselines(nodes, _steady(engine, services), ids))
     lines = downtimes(nodes, services, batches, params["away"], params["undrained"])
+    drains = [dict.fromkeys(batch, params["away"]) for batch in batches if set(batch).isdisjoint(params["undrained"])]
+    lost = lost_builds(engine, params, nodes, services, drains)
+    if params["allow_interruption"]:
+        lines += [about(problem.item, f"{problem.reason}.") for problem in lost]
+    else:
+        problems += map(str, lost)
     if params["away"] == RESTART:
         lines += [job.line for job in read_running_jobs(engine, _outage(services, ids))]
     return {"downtimes": lines, "problems": problems, **remaining}

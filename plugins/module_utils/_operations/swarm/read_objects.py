@@ -172,22 +172,24 @@ READERS: Mapping[str, Callable[[Engine], Any]] = {
 
 
 def read_releases(engine: Engine, details: bool) -> Json:
-    """Return the `kept` variables by stack, those with which each of the `jobs` completed, and with `details` the `services`.
+    """Return the `kept` variables by stack and their `defaults`, those with which the `jobs` completed, and with `details` the `services`.
 
     The playbooks restart and rollback, and the option `keep_env`, must know this before their plan.
     """
     records = Records(engine, ServiceDocuments(engine))
     services = records.services.values()
     kept = {}
+    defaults = {}
     jobs = {}
     for service in filter(stack_of, services):
         name = service["Spec"]["Name"]
         history = records.of_service(name)
         kept[stack_of(service)] = history.kept_values
+        defaults[stack_of(service)] = history.kept_defaults
         # an update does not start a job with a schedule
         if is_job(service) and not schedule_of(service) and has_completed(read_service(service)):
             jobs[name] = history.state(name).values
-    return {"kept": kept, "jobs": jobs, "services": [_release(service) for service in services] if details else []}
+    return {"kept": kept, "defaults": defaults, "jobs": jobs, "services": [_release(service) for service in services] if details else []}
 
 
 def _release(service: Document) -> Json:

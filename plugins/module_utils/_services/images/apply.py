@@ -12,13 +12,13 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.errors import EngineError, SwarmError
+from ..._base.core.image_name import ImageName
 from ..._base.core.plan import Plan, Step
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import apply_call
 from ..registries.read_machines import read_machines
 from ..registries.registry import credentials, registry_options
-from ..spec.image_names import familiar
 from .plan import Image, Images, listed_as, missing_copies, old_images, plan_images
 from .read import in_containerd, read_digests, read_free_space, read_images, read_layers
 
@@ -51,8 +51,8 @@ class ImagesWork(Reconciliation[Images]):
         self._missing = {"missing": missing, "layers": layers, "free": read_free_space(self._info)}
         self._old = self._read_old(found) if self._prune else []
         untagged = [image.name for image in self.requested if image.copied and image.id and listed_as(image.reference) not in found.ids]
-        arrived = [name for name in untagged if familiar(name) in found.ids and (self._loaded or name not in missing)]
-        architectures = {name: str(self.engine.get(f"/images/{familiar(name)}/json").get("Architecture") or "") for name in arrived}
+        arrived = [name for name in untagged if ImageName(name).tag in found.ids and (self._loaded or name not in missing)]
+        architectures = {name: str(self.engine.get(f"/images/{ImageName(name).tag}/json").get("Architecture") or "") for name in arrived}
         return replace(found, architectures=architectures, machines=read_machines(self._info))
 
     def _read_old(self, found: Images) -> list[str]:

@@ -11,9 +11,10 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..registries.pulls import architecture_of, runs_on
-from ..spec.image_names import ID_LENGTH, familiar, registry_of, repository
+from ..spec.image_names import ID_LENGTH, registry_of
 
 DEPLOYED = re.compile(f":.*-([0-9a-f]{{{ID_LENGTH}}})$")
 """The tag under which services use a copied image."""
@@ -89,27 +90,29 @@ def missing_copies(requested: Sequence[Image], found: Images) -> list[Image]:
     return [
         image
         for image in requested
-        if image.copied and image.id and listed_as(image.reference) not in found.ids and found.ids.get(familiar(image.name)) != image.id
+        if image.copied
+        and image.id
+        and listed_as(image.reference) not in found.ids
+        and found.ids.get(ImageName(image.name).tag) != image.id
     ]
 
 
 def listed_as(reference: str) -> str:
     """Return the key of an image in Images. With a digest, the tag does not count."""
-    name, _at, digest = reference.partition("@")
-    return f"{repository(name)}@{digest}" if digest else familiar(name)
+    return ImageName.parse(reference).key
 
 
 def pull_step(reference: str, credentials: Mapping[str, str]) -> Step:
     """Return the step that pulls an image. `credentials` has the header for each registry."""
-    name, _at, digest = reference.partition("@")
-    query = {"fromImage": repository(name), "tag": digest or familiar(name).rpartition(":")[2]}
-    call = Call("POST", "/images/create", query, auth=credentials.get(registry_of(name), ""))
+    image = ImageName.parse(reference)
+    query = {"fromImage": image.repository, "tag": image.digest or image.tag.rpartition(":")[2]}
+    call = Call("POST", "/images/create", query, auth=credentials.get(registry_of(image.name), ""))
     return Step("pull", reference, f"pull {reference}", call, stage=1)
 
 
 def _tag(image: Image) -> Step:
     name, _colon, tag = image.reference.rpartition(":")
-    call = Call("POST", f"/images/{familiar(image.name)}/tag", {"repo": name, "tag": tag})
+    call = Call("POST", f"/images/{ImageName(image.name).tag}/tag", {"repo": name, "tag": tag})
     return Step("tag", image.reference, f"tag {image.name} as {image.reference}", call)
 
 
@@ -121,16 +124,16 @@ def old_images(found: Images, images: Sequence[Image], used: Collection[str]) ->
     """
     kept = {listed_as(name) for name in used}
     kept.update(listed_as(name) for image in images for name in (image.name, image.reference))
-    requested = {repository(image.name.partition("@")[0]): image for image in images}
+    requested = {ImageName.parse(image.name).repository: image for image in images}
     for identity in dict.fromkeys(found.ids.values()):
         names = [name for name, image_id in found.ids.items() if image_id == identity]
         if identity in found.used or kept & {*names}:
             continue
-        digests = tuple(name for name in names if "@" in name)
+        digests = tuple(name for name in names if ImageName.parse(name).digest)
         # without its last tag, Docker removes the image with its digests
-        tags = [name for name in names if "@" not in name]
+        tags = [name for name in names if name not in digests]
         for name in tags or names:
-            image = requested.get(repository(name.partition("@")[0]))
+            image = requested.get(ImageName.parse(name).repository)
             if not image:
                 continue
             if image.copied and _deployed(names, identity, image, found):
@@ -145,7 +148,7 @@ def _deployed(names: Sequence[str], identity: str, image: Image, found: Images) 
     The two image stores of Docker give an image different IDs. A host with another ID than the source has only copies.
     """
     endings = [match[1] for match in map(DEPLOYED.search, names) if match]
-    only_copies = bool(image.id) and found.ids.get(familiar(image.name), image.id) != image.id
+    only_copies = bool(image.id) and found.ids.get(ImageName(image.name).tag, image.id) != image.id
     return any(only_copies or identity.rpartition(":")[2].startswith(ending) for ending in endings)
 
 

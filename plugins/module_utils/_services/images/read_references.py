@@ -11,12 +11,13 @@ from itertools import zip_longest
 from typing import Any, Callable
 
 from ..._base.core.errors import OptionErrors
+from ..._base.core.image_name import ImageName
 from ..._base.core.table import dig
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import list_nodes
 from ..registries.image_references import reference
 from ..registries.registry import credentials
-from ..spec.image_names import familiar
+from ..spec.image_names import image_name_of
 from ..spec.scheduling import Candidates
 from .read import read_digests
 
@@ -33,11 +34,12 @@ def read_references(engine: Engine, options: Mapping[str, Any], warn: Callable[[
     of_specs = [dig(service, (spec, *IMAGE)) for service in services for spec in ("PreviousSpec", "Spec")]
     used = [str(name) for name in of_specs if name]
     candidates = Candidates(list_nodes(engine) if control else ())
-    tags = [image["name"] for image in options["images"] if options["digests"] and not image["copied"] and "@" not in image["name"]]
+    names = [image["name"] for image in options["images"] if options["digests"] and not image["copied"]]
+    tags = [name for name in names if not ImageName.parse(name).digest]
     digests, failures = read_digests(engine, tags, credentials(options["registries"]))
-    current = [str(dig(service, ("Spec", *IMAGE))) for service in services]
-    pinned = {familiar(name.partition("@")[0]) for name in current if "@" in name}
-    kept = [name for name in failures if familiar(name) in pinned]
+    current = [image_name_of(service["Spec"]) for service in services]
+    pinned = {image.tag for image in current if image.digest}
+    kept = [name for name in failures if ImageName(name).tag in pinned]
     for name, error in failures.items():
         warn(f"image {name}: its digest is unknown, so {KEEP if name in kept else DIFFER}. {error}")
     images = []

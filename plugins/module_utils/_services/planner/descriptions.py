@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 
 from ..._base.core.constraint import named_node
+from ..._base.core.image_name import ImageName
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Difference, Document, dig
 from ..._base.core.wording import describe_change
@@ -39,7 +40,7 @@ def describe(item: Item, nodes: Sequence[Item]) -> str:
     if SCHEDULE_LABEL in (values.get("labels") or {}):
         counts["replicated-job"] = f"job with the schedule {values['labels'][SCHEDULE_LABEL]}"
         counts["replicated-job"] += " (paused)" if values.get("max_concurrent") == 0 else ""
-    parts = [str(values["image"])] if values.get("image") else []
+    parts = [ImageName.parse(values["image"]).name] if values.get("image") else []
     parts.append(counts.get(values.get("mode", ""), f"{replicas} replica" + ("" if replicas == 1 else "s")))
     if values.get("networks"):
         parts.append("networks " + " ".join(entry["name"] for entry in values["networks"]))

@@ -16,7 +16,8 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..spec.image_names import ID_LENGTH, Json, familiar, repository
+from ..._base.core.image_name import ImageName
+from ..spec.image_names import ID_LENGTH, Json
 
 
 def requested_images(services: Iterable[Mapping[str, Any]], copied: Sequence[str], source: Iterable[str]) -> list[Json]:
@@ -31,9 +32,10 @@ def requested_images(services: Iterable[Mapping[str, Any]], copied: Sequence[str
         name = str(service.get("image") or "")
         if not name or service.get("state") == "absent":
             continue
-        spellings = (familiar(name), repository(name)) if copied and "@" not in name else ()
+        parsed = ImageName.parse(name)
+        spellings = () if parsed.digest else (parsed.tag, parsed.repository)
         copy = any(fnmatchcase(spelling, pattern) for pattern in copied for spelling in spellings)
-        known = {"name": name, "copied": copy, "id": ids.get(familiar(name), "") if copy else ""}
+        known = {"name": name, "copied": copy, "id": ids.get(parsed.tag, "") if copy else ""}
         image = found.setdefault(name, {**known, "constraints": [], "platforms": []})
         for option in ("constraints", "platforms"):
             image[option].append([*((service.get("placement") or {}).get(option) or ())])
@@ -49,8 +51,8 @@ def reference(image: Mapping[str, Any], digests: Mapping[str, str], current: Seq
     """
     name = str(image["name"])
     if not image["copied"]:
-        return f"{familiar(name)}@{digests[name]}" if name in digests else name
-    prefix = f"{familiar(name)}-"
+        return f"{ImageName(name).tag}@{digests[name]}" if name in digests else name
+    prefix = f"{ImageName(name).tag}-"
     if image["id"]:
         return prefix + str(image["id"]).rpartition(":")[2][:ID_LENGTH]
     used = [candidate for candidate in current if re.fullmatch(f"{re.escape(prefix)}[0-9a-f]{{{ID_LENGTH}}}", candidate)]

@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from enum import Enum
 
 from ..._base.core.errors import EngineError, about
+from ..._base.core.image_name import ImageName
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document
 from ..._base.core.wording import list_names
-from ..spec.image_names import HUB, familiar, registry_of
+from ..spec.image_names import HUB, registry_of
 
 WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry"
 # The Engine returns some answers of a registry as HTTP 500, with their text.
@@ -130,7 +131,7 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
             return ""
         return f"image {pull.image}: {pull.registry} did not answer, so the plan could not test the pull ({answer.error})."
     # Docker Hub denies each name that does not exist, such as that of a local build
-    local_name = pull.registry == HUB and "/" not in familiar(pull.image) and "denied:" in answer.error
+    local_name = pull.registry == HUB and "/" not in ImageName(pull.image).tag and "denied:" in answer.error
     logs_in = pull.has_login and answer.reply is Reply.DENIED and not local_name
     if answer.reply is Reply.MISSING or local_name:
         reason = f"{pull.registry} does not have the image {pull.image} ({answer.error})"

@@ -10,19 +10,22 @@ import json
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
+from typing import Any
 
 from ..._base.core.errors import EngineError, EngineUnreachable
-from ..._base.core.item import Item
+from ..._base.core.image_name import ImageName
+from ..._base.core.item import Item, grouped
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.reconcile import PARALLEL_STEPS
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
-from ..spec.image_names import HUB, familiar, image_of, registry_of, repository
+from ..spec.image_names import HUB, image_of, registry_of
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, same_template
 from .builds import deployed_digest
 from .logins import Logins
+from .lost_builds import LostBuild
 from .pulls import (
     Answer,
     Copies,
@@ -59,19 +62,42 @@ class PullTests:
             self._answers.update(zip(unasked, pool.map(self._read_answer, unasked)))
         # the registry need not be asked again for the build that it has just named
         for image in unasked:
-            if self._answers[image].digest and "@" not in image:
-                self._answers[f"{familiar(image)}@{self._answers[image].digest}"] = self._answers[image]
+            name, digest = ImageName.parse(image), self._answers[image].digest
+            if digest and not name.digest:
+                self._answers[str(name.with_digest(digest))] = self._answers[image]
         return self._answers
 
-    def digests(self, tags: Collection[str]) -> dict[str, str]:
-        """Return the digest of each tag, which is empty if it is not known."""
-        self.answers(tags)
-        return {tag: self._reference(tag).partition("@")[2] for tag in tags}
+    def last_digest(self, tag: str) -> str:
+        """Return the last build of a tag in any task, if its registry does not name one. A node that has pulled a digest lacks the tag."""
+        if self.answers([tag])[tag].reply is Reply.FOUND:
+            return ""
+        images = [_image_of_task(task) for task in sorted(self._started, key=lambda task: str(task.get("CreatedAt")))]
+        digests = [image.digest for image in images if image.digest and image.tag == tag]
+        return digests[-1] if digests and not self._is_here(tag) else ""
 
-    def test(
-        self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item]
-    ) -> tuple[list[Problem], list[str]]:
-        """Return the problems and warnings about the images of these entries. The steps lead to the `planned` services."""
+    def lost_build(self, image: ImageName, values: Mapping[str, Any], without: Collection[str] = ()) -> LostBuild | None:
+        """Return a build that the registry no longer has, if a node for a service with these values lacks it, `without` these IDs."""
+        if not image.digest:
+            return None
+        nodes = [node for node in self._read_nodes().active(values) if node.id not in without]
+        holders = self._nodes_with(str(image))
+        lacking = sorted(node_name(node) for node in nodes if node.id not in holders)
+        if not lacking or self.answers([str(image)])[str(image)].reply is not Reply.MISSING:
+            return None
+        having = sorted(node_name(node) for node in nodes if node.id in holders)
+        newest = self.answers([image.tag])[image.tag].digest if image.has_tag else ""
+        return LostBuild(image, lacking, having, newest)
+
+    def is_known(self, image: str) -> bool:
+        """Return whether a node has an image, so that its name is no typo."""
+        return bool(self._nodes_with(image))
+
+    def runs(self, service_id: str) -> bool:
+        """Return whether a service has a task to lose."""
+        return any(task.get("ServiceID") == service_id and is_running(task) for task in self._tasks)
+
+    def pulls(self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item]) -> list[Pull]:
+        """Return the images of those entries that get new tasks or credentials. The steps lead to the `planned` services."""
         before = {service.name: service for service in current}
         after = {service.name: service for service in planned}
         specs = {step.item: step.call.body for step in steps if step.action in ("create", "update")}
@@ -94,20 +120,7 @@ class PullTests:
             )
             if replaces_tasks or pull.replaces_login:
                 pulls.append(pull)
-        return self._judge(pulls, after)
-
-    def _reference(self, image: str) -> str:
-        """Return an image with the digest of its tag, if that is known."""
-        answer = self._answers[image]
-        if "@" in image:
-            return image
-        if answer.reply is Reply.FOUND:
-            return f"{familiar(image)}@{answer.digest}" if answer.digest else image
-        # a node that has pulled a digest does not know the tag
-        earlier = [task for task in self._started if _image_of_task(task).startswith(f"{familiar(image)}@")]
-        if not earlier or self._is_here(image):
-            return image
-        return _image_of_task(max(earlier, key=lambda task: str(task.get("CreatedAt"))))
+        return pulls
 
     def _moves(self, before: Item, after: Item) -> bool:
         """Return whether new constraints send a running task to another node."""
@@ -116,7 +129,7 @@ class PullTests:
         suitable = {node.id for node in self._read_nodes().suitable(after.values)}
         return any(task.get("ServiceID") == before.id and is_running(task) and task["NodeID"] not in suitable for task in self._tasks)
 
-    def _judge(self, pulls: Sequence[Pull], services: dict[str, Item]) -> tuple[list[Problem], list[str]]:
+    def judge(self, pulls: Sequence[Pull], services: Mapping[str, Item]) -> tuple[list[Problem], list[str]]:
         """Return at most one problem and one warning for each image, since services often share one."""
         self.answers(pull.image for pull in pulls)
         problems: dict[str, Problem] = {}
@@ -147,11 +160,11 @@ class PullTests:
     def _is_emulated(self, pull: Pull, service: Item, answer: Answer) -> bool:
         """Return whether a task already runs an image with these architectures on a node of another one."""
         tasks = [task for task in self._tasks if task.get("ServiceID") == service.id and is_running(task)]
-        nodes = {task["NodeID"] for task in tasks if _image_of_task(task) == pull.old_image}
+        nodes = {task["NodeID"] for task in tasks if str(_image_of_task(task)) == pull.old_image}
         if not any(target.has_image and not target.can_run(answer) for target in self._targets(service, nodes)):
             return False
         # the tag can have moved to the new build
-        old = f"{pull.old_image.partition('@')[0]}@{pull.old_digest}" if pull.old_digest else pull.old_image
+        old = str(ImageName(ImageName.parse(pull.old_image).name, pull.old_digest))
         self.answers([old])
         return self._answers[old].architectures == answer.architectures
 
@@ -165,9 +178,8 @@ class PullTests:
 
     def _nodes_with(self, image: str) -> set[str]:
         """Return the IDs of the nodes that are known to have an image."""
-        reference = self._reference(image)
-        nodes = {str(task.get("NodeID")) for task in self._started if _image_of_task(task) == reference}
-        return {*nodes, self._here} if self._is_here(reference) else nodes
+        nodes = self._holders.get(ImageName.parse(image).key, set())
+        return {*nodes, self._here} if self._is_here(image) else nodes
 
     def _read_answer(self, image: str) -> Answer:
         registry = registry_of(image)
@@ -190,7 +202,7 @@ class PullTests:
 
     def _may_be_loaded(self, pull: Pull, service: Item) -> bool:
         """Return whether the tasks can get an image that the registry refuses. A manager cannot see the images of other nodes."""
-        is_next_release = repository(pull.old_image.partition("@")[0]) == repository(pull.image.partition("@")[0])
+        is_next_release = ImageName.parse(pull.old_image).repository == ImageName.parse(pull.image).repository
         if is_next_release and self._came_from_registry(pull):
             return False
         is_denied = self._answers[pull.image].reply is Reply.DENIED
@@ -228,6 +240,12 @@ class PullTests:
     def _started(self) -> Sequence[Document]:
         return [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
 
+    @cached_property
+    def _holders(self) -> Mapping[str, set[str]]:
+        """The IDs of the nodes on which a task has started, by the key of its image."""
+        pairs = grouped((_image_of_task(task).key, str(task.get("NodeID"))) for task in self._started)
+        return {key: set(nodes) for key, nodes in pairs.items()}
 
-def _image_of_task(task: Document) -> str:
-    return str(dig(task, ("Spec", "ContainerSpec", "Image")) or "")
+
+def _image_of_task(task: Document) -> ImageName:
+    return ImageName.parse(str(dig(task, ("Spec", "ContainerSpec", "Image")) or ""))

@@ -91,10 +91,10 @@ def _write_records(run: Rollout) -> None:
 
 
 def _labeled(run: Rollout, step: Step) -> Step:
-    """Return a step that creates or updates a service with our labels, such as the digest of its image."""
+    """Return a step that creates or updates a service with the labels that follow from its record."""
     if step.action not in ("create", "update") or not step.name:
         return step
-    return run.images.with_digest(run.history.labeled(step))
+    return run.history.labeled(step)
 
 
 def _note_applied(run: Rollout, step: Step) -> None:

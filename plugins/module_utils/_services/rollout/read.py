@@ -10,7 +10,7 @@ import secrets
 from dataclasses import replace
 
 from ..._networks.definitions.capacity import with_planned_subnets
-from ..planner.model import Services
+from ..planner.model import RequestedServices, Services
 from ..planner.plan import find_removed
 from ..progress.read import ServiceList
 from ..releases.read_history import Records
@@ -26,7 +26,7 @@ def read_swarm(run: Rollout) -> Services:
     run.read_at = run.now()
     run.listed = ServiceList(run.engine)
     run.records = Records(run.engine, run.listed, run.clock)
-    run.requested, services = run.history.read(run.listed, run.records, run.requested)
+    run.requested, services = run.history.read(run.listed, run.records, run.images.as_written(run.requested))
     run.broken = services.broken
     services = replace(services, spaces=with_planned_subnets(services.spaces, run.context.subnets))
     former = {item.name: item for item in services.items if item.name in run.requested.recreate}
@@ -42,15 +42,24 @@ def read_swarm(run: Rollout) -> Services:
     removed, _unlisted = find_removed(run.requested, services)
     settles = bool(run.state.updated or run.state.created or run.state.removed)
     services = replace(services, data=run.data.read(run.listed.documents, run.listed.tasks, [*present, *removed], settles))
-    run.requested = run.images.with_releases(run.requested, services)
     run.verification.read(run.records)
     run.must_stay = run.verification.needs_memory()
     stuck = run.listed.stuck(run.of_entries(services), run.clock)
     services = replace(services, stuck=stuck, unverified=run.verification.recorded)
     if not (run.watch and run.watch.applied):
         services = replace(services, stale=run.listed.stale(defined, run.announced))
-    run.requested = run.history.with_reruns(run.requested, services)
+    run.requested = _with_builds(run, services)
+    services = run.images.with_configs(services)
     # a run without steps plans again during its wait
     if run.others.has_looked:
         run.look_for_others(services)
     return services
+
+
+def _with_builds(run: Rollout, found: Services) -> RequestedServices:
+    """Return the request with its builds. A new build can run a job again, which then gets the release of the services."""
+    suspects = run.progress([*found.worked]) if run.images.asks else ()
+    failing = {service.name for service in suspects if service.stopped or (service.failed and not service.done)}
+    chosen = run.images.with_builds(run.requested, found, failing)
+    with_reruns = run.history.with_reruns(chosen, found)
+    return chosen if with_reruns is chosen else run.images.with_builds(with_reruns, found, failing)

@@ -6,17 +6,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from typing import Any
 
 from ..._base.core.context import ServicesContext
+from ..._base.core.image_name import ImageName
 from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Step
-from ..._base.core.table import Document
+from ..._base.core.plan import Plan, Problem
+from ..._base.core.stack import stack_of
 from ..planner.model import RequestedServices, Services
-from ..registries.builds import Build, Decision, decide, find_groups, judge_newest, tag_of, with_image
+from ..planner.plan import plan_services
+from ..planner.tag_users import find_tag_users, is_database, tag_of
+from ..registries.builds import Choice, TagUser, choose
+from ..registries.lost_builds import LostBuild
 from ..registries.read_pulls import PullTests
 from ..spec.image_names import image_of
 from ..spec.tasks import same_template
@@ -25,85 +29,150 @@ WRITES = ("create", "update")
 
 
 class Images:
-    """The images of the entries. A deploy follows their tags, and so does a forced update."""
+    """Gives the entries their builds before the planner sees them, and tests the images of its plan."""
 
     def __init__(
         self, entries: Sequence[Mapping[str, Any]], context: ServicesContext, has_applied: bool, pulls: Callable[[], PullTests]
     ) -> None:
         self.asks = not has_applied
-        self._digests: dict[str, str] = {}
-        """For each service whose step has only a tag, and starts tasks."""
         self._pulls = cache(pulls)
-        self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
-        present = [entry for entry in entries if entry["state"] == "present" and entry["name"] not in self._untested]
-        self._tagged = {entry["name"] for entry in present if entry["image"] and "@" not in entry["image"]}
-        self._following = {entry["name"] for entry in entries if context.compare_tags or entry["force"]}
+        # the entries of restart and rollback have no image
+        self._following = {entry["name"] for entry in entries if entry["image"] and (context.compare_tags or entry["force"])}
         # a wave sees only a part of its stack, and a tag can move between two waves
-        self._of_all_waves = {name: Build(*build) for name, build in context.builds.items()}
-        self._decision = Decision()
+        self._of_all_waves = context.builds
+        self._choices: dict[TagUser, Choice] = {}
+        self._replaced: dict[str, tuple[Item, Item]] = {}
+        """Each entry that has got a digest, without and with it."""
+        self._draft: tuple[RequestedServices, Services, Plan[Services]] | None = None
 
     @property
-    def builds(self) -> dict[str, Build]:
-        """What the tested plan has decided, by service."""
-        return {**{name: Build(digest) for name, digest in self._digests.items()}, **self._decision.builds}
+    def builds(self) -> dict[str, str]:
+        """The digest that each entry with a tag has got, which can be empty."""
+        return {user.name: choice.digest for user, choice in self._choices.items()}
 
-    def with_releases(self, requested: RequestedServices, found: Services) -> RequestedServices:
-        """Decide the builds, and return the request with the digest of each one that is a release."""
+    def as_written(self, requested: RequestedServices) -> RequestedServices:
+        """Return the request without the chosen digests, as long as the choice can change."""
+        if not (self.asks and self._replaced):
+            return requested
+        items = []
+        for item in requested.items:
+            written, chosen = self._replaced.get(item.name, (item, item))
+            items.append(written if item is chosen else item)
+        return replace(requested, items=tuple(items))
+
+    def with_builds(self, requested: RequestedServices, found: Services, failing: Collection[str]) -> RequestedServices:
+        """Return the request in which each entry that needs another build has its digest."""
         if not self.asks:
             return requested
+        requested = self.as_written(requested)
         if self._of_all_waves:
-            self._decision = Decision(self._of_all_waves)
+            tags = {entry.name: tag for entry in requested.items if (tag := tag_of(entry))}
+            images = {name: tag.with_digest(self._of_all_waves[name]) for name, tag in tags.items() if self._of_all_waves.get(name)}
         else:
-            groups = find_groups(requested.items, found.items, self._tagged, self._following, found.data.storage)
-            self._decision = decide(groups, self._pulls().answers(group.tag for group in groups if group.asks))
-        return replace(requested, items=tuple(map(self._released, requested.items)))
+            users = self._with_new_tasks(find_tag_users(requested, found, self._following, failing), requested, found)
+            self._choices = self._choose(users, found)
+            images = {user.name: user.image.with_digest(choice.digest) for user, choice in self._choices.items() if choice.digest}
+        self._replaced = {entry.name: (entry, _with_image(entry, images[entry.name])) for entry in requested.items if entry.name in images}
+        if not images:
+            return requested
+        return replace(requested, items=tuple(self._replaced[item.name][1] if item.name in images else item for item in requested.items))
 
-    def _released(self, entry: Item) -> Item:
-        build = self._decision.builds.get(entry.name)
-        if not (build and build.is_release):
-            return entry
-        return replace(entry, values={**entry.values, "image": f"{tag_of(entry.values['image'])}@{build.digest}"})
+    def with_configs(self, found: Services) -> Services:
+        """Return the state in which a chosen build has the Config of its tag, as long as this node has only that one."""
+        configs = found.data.images
+        tags = {chosen.values["image"]: entry.values.get("image", "") for entry, chosen in self._replaced.values()}
+        known = {image: configs[tag] for image, tag in tags.items() if tag in configs}
+        return replace(found, data=replace(found.data, images={**known, **configs})) if known else found
+
+    def planned(self, requested: RequestedServices, found: Services, assumed: bool = False) -> Plan[Services]:
+        """Return the result of the planner. The choice can have needed the same one."""
+        if not (self._draft and self._draft[0] is requested and self._draft[1] is found):
+            self._draft = requested, found, plan_services(requested, found, assumed)
+        return self._draft[2]
+
+    def _with_new_tasks(self, users: Sequence[TagUser], requested: RequestedServices, found: Services) -> list[TagUser]:
+        """Note which services with only a tag get new tasks anyway. A digest alone is no reason to replace them."""
+        open_names = {user.name for user in users if user.has_tag and not user.deployed}
+        if not open_names:
+            return list(users)
+        before = {item.name: item.document["Spec"] for item in found.items}
+        steps = [step for step in self.planned(requested, found).steps if step.action in WRITES and step.name in open_names]
+        starting = {step.name for step in steps if step.action == "create" or not same_template(before[step.name], step.call.body)}
+        return [replace(user, starts_tasks=user.name in starting) if user.name in open_names else user for user in users]
+
+    def _choose(self, users: Sequence[TagUser], found: Services) -> dict[TagUser, Choice]:
+        services = {service.name: service for service in found.items}
+        users = [self._without_lost_build(user, services.get(user.name)) for user in users]
+        if not any(user.asks for user in users):
+            return {user: choose(user, None) for user in users}
+        pulls = self._pulls()
+        answers = pulls.answers(user.image.tag for user in users if user.asks)
+        choices = {}
+        for user in users:
+            answer = answers[user.image.tag] if user.asks else None
+            on_nodes = pulls.last_digest(user.image.tag) if answer and user.starts_tasks and not user.deployed else ""
+            choices[user] = choose(user, answer, on_nodes)
+        return choices
+
+    def _without_lost_build(self, user: TagUser, service: Item | None) -> TagUser:
+        """Forget an earlier build that a node can no longer get, since the run would have to refuse the return to it."""
+        if service is None or user.wants_newest or user.worked in ("", user.deployed):
+            return user
+        is_lost = self._pulls().lost_build(user.image.with_digest(user.worked), service.values)
+        return replace(user, worked=user.deployed) if is_lost else user
 
     def tested(self, requested: RequestedServices, plan: Plan[Services]) -> Plan[Services]:
-        """Return the plan with the builds of its new tasks, and with what the registries say about its images and credentials."""
+        """Return the plan with what the registries say about its images and credentials."""
         if not self.asks or plan.problems:
             return plan
-        entries = {item.name: item for item in requested.items if item.state == "present" and item.name not in self._untested}
-        before = {item.name: item.document["Spec"] for item in plan.before.items}
-        specs = {step.name: step.call.body for step in plan.steps if step.action in WRITES and step.name in entries}
-        starting = {name: spec for name, spec in specs.items() if name not in before or not same_template(before[name], spec)}
-        digests = self._read_digests({name: spec for name, spec in starting.items() if "@" not in image_of(spec)}, entries)
-        self._digests = {name: digest for name, digest in digests.items() if digest}
-        unclear = [problem for name, problem in self._decision.problems.items() if name in starting]
-        judged = (
-            judge_newest(group, name, self._digests[name]) for name, group in self._decision.unproven.items() if name in self._digests
-        )
-        if refusals := tuple(dict.fromkeys([*unclear, *filter(None, judged)])):
+        if refusals := tuple(choice.refusal for choice in self._choices.values() if choice.refusal):
             return replace(plan, problems=refusals)
-        steps = [self.with_digest(step) for step in plan.steps]
-        problems, warnings = self._pulls().test([*entries.values()], steps, plan.before.items, plan.after.items)
-        # a build that was not known is so from now on
-        known = {name for name in self._digests if "@" not in image_of(before.get(name, {}))}
-        warnings += [warning for name, warning in self._decision.warnings.items() if warning and name not in known]
-        shown = tuple(self._shown(step, image_of(before.get(step.name, {}))) for step in plan.steps)
-        return replace(plan, steps=shown, problems=tuple(problems), warnings=(*plan.warnings, *warnings))
+        problems, warnings = self._test_pulls(requested, plan)
+        written = {step.name for step in plan.steps if step.action in WRITES}
+        stacks = {stack_of(item.document) for item in plan.after.items if item.name in written} - {""}
+        faults = []
+        for user, choice in self._choices.items():
+            if choice.doubt and (user.name in written or user.stack in stacks):
+                warnings.append(str(choice.doubt))
+            elif choice.doubt:
+                faults.append(choice.doubt)
+        notes = tuple(choice.note for choice in self._choices.values() if choice.note)
+        plan = replace(plan, faults=(*plan.faults, *faults), notes=(*plan.notes, *notes))
+        return replace(plan, problems=tuple(problems), warnings=(*plan.warnings, *warnings))
 
-    def _read_digests(self, specs: Mapping[str, Document], entries: Mapping[str, Item]) -> dict[str, str]:
-        """Return the digest for each of these specs, which start tasks and have only a tag. It is empty if none is known."""
-        digests = {name: build.digest for name, build in self._decision.builds.items() if name in specs}
-        tags = {name: image_of(spec) for name, spec in specs.items() if name not in digests and "image" in entries[name].values}
-        newest = self._pulls().digests(tags.values())
-        return {**digests, **{name: newest[tag] for name, tag in tags.items()}}
+    def _test_pulls(self, requested: RequestedServices, plan: Plan[Services]) -> tuple[list[Problem], list[str]]:
+        """Return the problems and the warnings about the images of new tasks."""
+        tests = self._pulls()
+        entries = {item.name: item for item in requested.items if item.state == "present" and item.name not in requested.untested}
+        before = {service.name: service for service in plan.before.items}
+        after = {service.name: service for service in plan.after.items}
+        pulls = tests.pulls([*entries.values()], plan.steps, plan.before.items, plan.after.items)
+        starting = {pull.service: pull.image for pull in pulls if pull.starts_tasks}
+        for name in entries.keys() & before.keys() & after.keys():
+            if (after[name].values["replicas"] or 0) > (before[name].values["replicas"] or 0):
+                starting.setdefault(name, before[name].values["image"])
+        lost = {name: build for name, image in sorted(starting.items()) if (build := self._lost(image, before.get(name), after[name]))}
+        problems, warnings = tests.judge([pull for pull in pulls if pull.service not in lost], after)
+        for name, build in lost.items():
+            written = self._replaced[name][0] if name in self._replaced else entries[name]
+            has_digest = "image" in written.values and not tag_of(written) and not requested.rolls_back
+            needs_digest = has_digest or is_database(written, before.get(name), plan.before)
+            problem = build.problem(written.where, after[name].document, needs_digest, requested.rolls_back)
+            # a service that is down has nothing to lose, and Docker also tries the nodes that have the build
+            if build.having and name in before and not tests.runs(before[name].id):
+                warnings.append(str(problem))
+            else:
+                problems.append(problem)
+        return problems, warnings
 
-    def _shown(self, step: Step, old_image: str) -> Step:
-        """Return a step with the build that it gives to a service which keeps its tag. The planner sees no change in that."""
-        if step.action != "update" or step.name not in self._digests or tag_of(old_image) != tag_of(image_of(step.call.body)):
-            return step
-        return replace(step, description=f"{step.description}; its image gets the digest {self._digests[step.name]}")
+    def _lost(self, image: str, current: Item | None, planned: Item) -> LostBuild | None:
+        """Return the build of new tasks if it is lost. One that the swarm has never had is only a wrong name."""
+        specs = [current.document.get(key) or {} for key in ("Spec", "PreviousSpec")] if current else []
+        name = ImageName.parse(image)
+        if name.digest and (image in map(image_of, specs) or self._pulls().is_known(image)):
+            return self._pulls().lost_build(name, planned.values)
+        return None
 
-    def with_digest(self, step: Step) -> Step:
-        """Return a step that writes a service, with the digest of its build."""
-        if step.action not in WRITES or step.name not in self._digests:
-            return step
-        reference = f"{tag_of(image_of(step.call.body))}@{self._digests[step.name]}"
-        return replace(step, call=replace(step.call, body=with_image(step.call.body, reference)))
+
+def _with_image(entry: Item, image: ImageName) -> Item:
+    return replace(entry, values={**entry.values, "image": str(image)})

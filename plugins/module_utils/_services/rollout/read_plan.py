@@ -13,7 +13,6 @@ from ..._base.core.table import dig
 from ..endpoints.taken_ports import with_taken_ports
 from ..planner.model import Services
 from ..planner.old_objects import ContentRemoval
-from ..planner.plan import plan_services
 from ..progress.stuck import with_overdue
 from ..registries.logins import NewCredentials
 from ..releases.on_failure import ROLLBACKS, found_paused, requested_rollbacks
@@ -23,7 +22,7 @@ from .work import Rollout
 
 def plan_run(run: Rollout, found: Services) -> Plan[Services]:
     """Return the plan of the services, followed by the rollbacks and the checks of this run."""
-    plan = run.with_assumption(plan_services(run.requested, found, run.assumed))
+    plan = run.with_assumption(run.images.planned(run.requested, found, run.assumed))
     if not run.assumed:
         mixed = mixed_releases(plan, run.on_failure, run.requested.stacks, run.records.comparable)
         plan = run.cutovers.planned(replace(plan, problems=(*plan.problems, *mixed)), run.listed)

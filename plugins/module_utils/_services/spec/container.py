@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.records import Entry, Records
 from ..._base.core.stack import labels_row
 from ..._base.core.table import Json, Kind, Row, Table, Unfit, dig, nested
@@ -35,7 +36,6 @@ from ..._base.core.values import (
     words,
 )
 from . import references
-from .image_names import familiar
 from .mounts import MOUNTS
 
 SECOND = 10**9
@@ -47,8 +47,8 @@ MILLISECOND = 10**6
 
 def _same_image(requested: str, found: Any) -> bool:
     """Return whether two images are the same. If the user does not set a digest, it is not compared, since clients add one."""
-    (name, _at, digest), (current, _at, current_digest) = requested.partition("@"), str(found).partition("@")
-    return familiar(name) == familiar(current) and digest in ("", current_digest)
+    image, current = ImageName.parse(requested), ImageName.parse(str(found))
+    return image.tag == current.tag and image.digest in ("", current.digest)
 
 
 _PART = r"[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*"

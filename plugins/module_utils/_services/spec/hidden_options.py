@@ -15,6 +15,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core import table
+from ..._base.core.image_name import ImageName
 from ..._base.core.item import OUR_LABELS
 from ..._base.core.private import hide
 from ..._base.core.sensitive import (
@@ -76,7 +77,7 @@ def _fields(row: Row, value: Any) -> dict[str, list[str]]:
     shown = hide({option: row.kind.show(value)})
     if option == "image":
         # messages leave out the digest
-        return {WHOLE: [shown[option].partition("@")[0]]}
+        return {WHOLE: [ImageName.parse(shown[option]).name]}
     entries = shown[option] if isinstance(shown[option], LISTS) else [shown[option]]
     if option == HOSTS or not all(isinstance(entry, Mapping) for entry in entries):
         return {WHOLE: list(texts_in(shown))}

@@ -2,13 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The parts of the name of an image: its registry, its repository and its tag."""
+"""The images of services, and their registries."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.table import Document, dig
 
 HUB = "docker.io"
@@ -21,6 +22,10 @@ ID_LENGTH = 12
 def image_of(spec: Document) -> str:
     """Return the image in the spec of a service."""
     return str(dig(spec, ("TaskTemplate", "ContainerSpec", "Image")) or "")
+
+
+def image_name_of(spec: Document) -> ImageName:
+    return ImageName.parse(image_of(spec))
 
 
 def host(server: str) -> str:
@@ -37,21 +42,6 @@ def registry_of(image: str) -> str:
     return host(first) if named else HUB
 
 
-def familiar(name: str) -> str:
-    """Return an image without its digest in the form that the docker CLI writes: without the host name of Docker Hub, and with a tag."""
-    first, slash, rest = name.partition("/")
-    if slash and first in ("docker.io", "index.docker.io"):
-        name = rest
-    if name.startswith("library/") and name.count("/") == 1:
-        name = name.partition("/")[2]
-    return name if ":" in name.rpartition("/")[2] else f"{name}:latest"
-
-
-def repository(image: str) -> str:
-    """Return the name of an image without its tag."""
-    return familiar(image).rpartition(":")[0]
-
-
 def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[str, str]) -> list[Json]:
     """Return the services with the references of their images."""
     entries = []
@@ -61,7 +51,7 @@ def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[s
         if references.get(image) and references[image] != image:
             entry["image"] = str(references[image])
             # no registry has an image that is copied to the nodes
-            if entry["image"].startswith(f"{familiar(image)}-"):
+            if entry["image"].startswith(f"{ImageName(image).tag}-"):
                 entry["check_image"] = False
         entries.append(entry)
     return entries

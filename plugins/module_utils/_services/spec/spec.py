@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.item import Item, of_ours, owner_label
 from ..._base.core.table import Difference, Json, differences, read, write
 from ..._networks.definitions.access import TEAM_LABEL
@@ -88,7 +89,7 @@ def without_old_platforms(item: Item, current: Item) -> Item:
     Clients that resolve the digest of an image add its platforms to the service. Docker would run the new image only on these.
     """
     requested = {"image": item.values.get("image", current.values["image"])}
-    resolved = "@" in str(current.values["image"]) and current.values["placement.platforms"]
+    resolved = ImageName.parse(str(current.values["image"])).digest and current.values["placement.platforms"]
     if not resolved or "placement.platforms" in item.values or not differences(SERVICE, requested, current.values):
         return current
     platforms: dict[str, Any] = {"placement.platforms": ()}

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Container, Mapping
 from typing import Any
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import dig
@@ -89,8 +90,8 @@ def _is_routed(labels: Mapping[str, str]) -> bool:
 
 
 def _is_traefik(service: Item) -> bool:
-    image = str(service.values.get("image") or "").partition("@")[0]
-    return image.rpartition("/")[2].partition(":")[0] == "traefik"
+    image = ImageName.parse(str(service.values.get("image") or ""))
+    return image.repository.rpartition("/")[2] == "traefik"
 
 
 def _needs_network(service: Item) -> bool:

@@ -11,6 +11,7 @@ from ..._results.common import STACKS_PLAN
 from ..._results.objects import CONTENTS
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
+from ..registry_logins import registry_logins
 from .options import USERS
 
 
@@ -21,7 +22,7 @@ def _created(run: Run, kind: str) -> Json | None:
     if not kept or _has_nothing_to_do(_plan_of_deploy(run, kind)):
         return None
     later = sorted([*names(users), *_services_of_stacks(run)])
-    return {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout")}
+    return {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout"), **registry_logins(run)}
 
 
 def _plan_of_deploy(run: Run, kind: str) -> Json:

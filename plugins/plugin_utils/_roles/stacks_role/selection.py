@@ -113,7 +113,9 @@ class Selected(WithLastDeploy):
                 merged["env"] = {**entry.get("env", {}), **given["env"]}
             merged = self.with_last_deploy(merged, self.source("stacks_list"))
             if LAST_DEPLOY in merged:
-                merged[LAST_DEPLOY]["set"] += given.get("env", ())
+                last = merged[LAST_DEPLOY]
+                own = {name: entry.get("env", {}).get(name, "") for name in merged["keep_env"] if name not in last["set"]}
+                last.update(set=[*last["set"], *given.get("env", ())], overridden=own)
             overridden.append(merged)
         return overridden
 

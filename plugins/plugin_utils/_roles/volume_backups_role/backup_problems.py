@@ -6,11 +6,11 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
+from ....module_utils._base.core.image_name import ImageName
 from ....module_utils._base.core.similar import by_short_name, similar_name
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._services.local_data.data_steps import unmounted_volumes
 from ....module_utils._services.local_data.database_mounts import Files
-from ....module_utils._services.spec.image_names import repository
 from ....module_utils._services.spec.local_data import is_within
 from ..._model.run import Run
 from ..checks_role.answers import defined_services
@@ -101,7 +101,7 @@ def spec_of_entry(service: Document) -> Json:
 
 
 def _database_mistake(database: str, service: Document) -> str:
-    image = repository(service.get("image") or "").rpartition("/")[2]
+    image = ImageName.parse(service.get("image") or "").repository.rpartition("/")[2]
     suitable = DATABASE_OF_IMAGE.get(image, database)
     if suitable != database:
         fix = f"`database: {suitable}`" if suitable else _OWN_DUMP

@@ -11,7 +11,7 @@ steps:
         Mode: dnsrr
       TaskTemplate:
         ContainerSpec:
-          Image: meshwork-lab:1
+          Image: meshwork-lab:1@sha256:1
         Networks:
           - Target: back
       Mode:
@@ -28,7 +28,7 @@ steps:
         Mode: dnsrr
       TaskTemplate:
         ContainerSpec:
-          Image: meshwork-lab:1
+          Image: meshwork-lab:1@sha256:1
         Networks:
           - Target: back
         Placement:
@@ -42,7 +42,7 @@ after:
   a:
     mode: replicated
     replicas: 3
-    image: meshwork-lab:1
+    image: meshwork-lab:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     networks:
@@ -64,7 +64,7 @@ after:
   b:
     mode: replicated
     replicas: 2
-    image: meshwork-lab:1
+    image: meshwork-lab:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     networks:

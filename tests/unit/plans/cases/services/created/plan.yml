@@ -16,7 +16,7 @@ steps:
             PublishedPort: 8080
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
           Env:
             - A=1
             - B
@@ -54,7 +54,7 @@ steps:
             PublishedPort: 9100
       TaskTemplate:
         ContainerSpec:
-          Image: node-exporter:1
+          Image: node-exporter:1@sha256:1
       Mode:
         Global: {}
 gone: []
@@ -62,7 +62,7 @@ after:
   web:
     mode: replicated
     replicas: 3
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     env:
       A: '1'
       B: null
@@ -96,7 +96,7 @@ after:
       memory: 512M
   agent:
     mode: global
-    image: node-exporter:1
+    image: node-exporter:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     endpoint_mode: vip

@@ -12,7 +12,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
           Groups:
             - www
           TTY: true
@@ -130,7 +130,7 @@ after:
   web:
     mode: replicated
     replicas: 2
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     groups:
       - www
     tty: true

@@ -12,7 +12,7 @@ steps:
       TaskTemplate:
         ContainerSpec:
           Privileges: {}
-          Image: api:1
+          Image: api:1@sha256:1
         Resources: {}
         Placement: {}
       Mode:
@@ -22,7 +22,7 @@ after:
   shop_api:
     mode: replicated
     replicas: 1
-    image: api:1
+    image: api:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     labels:

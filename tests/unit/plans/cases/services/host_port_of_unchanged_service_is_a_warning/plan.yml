@@ -11,7 +11,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
       Mode:
         Replicated: {}
 warnings:
@@ -21,7 +21,7 @@ after:
   new:
     mode: replicated
     replicas: 1
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     read_only: false
     stop_grace_period: 10s
     endpoint_mode: vip

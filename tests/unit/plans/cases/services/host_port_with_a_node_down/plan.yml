@@ -16,7 +16,7 @@ steps:
             PublishedPort: 8080
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
       Mode:
         Replicated:
           Replicas: 2
@@ -28,7 +28,7 @@ after:
   web:
     mode: replicated
     replicas: 2
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     read_only: false
     stop_grace_period: 10s
     endpoint_mode: vip

@@ -12,7 +12,7 @@ steps:
         tier: '1'
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.28
+          Image: nginx:1.28@sha256:1
           Isolation: default
           Mounts:
             - Type: volume
@@ -47,7 +47,7 @@ after:
   web:
     mode: replicated
     replicas: 2
-    image: nginx:1.28
+    image: nginx:1.28@sha256:1
     read_only: false
     stop_grace_period: 10s
     mounts:

@@ -11,7 +11,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
           Healthcheck:
             Test:
               - NONE
@@ -30,7 +30,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
           Healthcheck:
             Test:
               - NONE
@@ -42,7 +42,7 @@ after:
     mode: replicated-job
     total_completions: 5
     max_concurrent: 2
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     read_only: false
     stop_grace_period: 10s
     healthcheck:
@@ -53,7 +53,7 @@ after:
       delay: 5s
   everywhere:
     mode: global-job
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     read_only: false
     stop_grace_period: 10s
     healthcheck:

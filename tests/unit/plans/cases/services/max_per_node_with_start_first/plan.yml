@@ -11,7 +11,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
         Placement:
           MaxReplicas: 1
       Mode:
@@ -29,7 +29,7 @@ after:
   web:
     mode: replicated
     replicas: 2
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     read_only: false
     stop_grace_period: 10s
     endpoint_mode: vip

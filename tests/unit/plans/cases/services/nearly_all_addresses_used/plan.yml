@@ -11,7 +11,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: meshwork-lab:1
+          Image: meshwork-lab:1@sha256:1
         Networks:
           - Target: back
       Mode:
@@ -22,7 +22,7 @@ after:
   a:
     mode: replicated
     replicas: 2
-    image: meshwork-lab:1
+    image: meshwork-lab:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     networks:

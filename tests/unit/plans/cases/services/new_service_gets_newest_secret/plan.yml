@@ -11,7 +11,7 @@ steps:
         Mode: vip
       TaskTemplate:
         ContainerSpec:
-          Image: shop:1
+          Image: shop:1@sha256:1
           Secrets:
             - File:
                 UID: '0'
@@ -27,7 +27,7 @@ after:
   api:
     mode: replicated
     replicas: 1
-    image: shop:1
+    image: shop:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     secrets:

@@ -11,7 +11,7 @@ steps:
       Labels: {}
       TaskTemplate:
         ContainerSpec:
-          Image: shop:2
+          Image: shop:2@sha256:1
           Secrets:
             - SecretName: db-2
               File:
@@ -33,7 +33,7 @@ after:
   api:
     mode: replicated
     replicas: 2
-    image: shop:2
+    image: shop:2@sha256:1
     read_only: false
     stop_grace_period: 10s
     secrets:

@@ -41,7 +41,7 @@ steps:
             PublishedPort: 8080
       TaskTemplate:
         ContainerSpec:
-          Image: nginx:1.27
+          Image: nginx:1.27@sha256:1
       Mode:
         Replicated: {}
 gone: []
@@ -73,7 +73,7 @@ after:
   next:
     mode: replicated
     replicas: 1
-    image: nginx:1.27
+    image: nginx:1.27@sha256:1
     read_only: false
     stop_grace_period: 10s
     endpoint_mode: vip

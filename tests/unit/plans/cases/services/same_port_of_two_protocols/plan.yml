@@ -20,7 +20,7 @@ steps:
             PublishedPort: 53
       TaskTemplate:
         ContainerSpec:
-          Image: coredns:1
+          Image: coredns:1@sha256:1
       Mode:
         Replicated: {}
 gone: []
@@ -28,7 +28,7 @@ after:
   dns:
     mode: replicated
     replicas: 1
-    image: coredns:1
+    image: coredns:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     endpoint_mode: vip

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service api: secret db -> db-2; its image gets the digest sha256:1'
+    description: 'update service api: image from ''shop:1'' to ''shop:1@sha256:1'', secret db -> db-2'
     call: POST /services/apiid/update
     query:
       version: 40
@@ -10,7 +10,7 @@ steps:
       Labels: {}
       TaskTemplate:
         ContainerSpec:
-          Image: shop:1
+          Image: shop:1@sha256:1
           Secrets:
             - SecretName: db-2
               File:
@@ -32,7 +32,7 @@ after:
   api:
     mode: replicated
     replicas: 2
-    image: shop:1
+    image: shop:1@sha256:1
     read_only: false
     stop_grace_period: 10s
     secrets:

@@ -13,7 +13,7 @@ steps:
         tier: '1'
       TaskTemplate:
         ContainerSpec:
-          Image: httpd:2
+          Image: httpd:2@sha256:1
           Isolation: default
           Mounts:
             - Type: volume
@@ -46,7 +46,7 @@ after:
   shop_web:
     mode: replicated
     replicas: 2
-    image: httpd:2
+    image: httpd:2@sha256:1
     container_labels:
       com.docker.stack.namespace: shop
     read_only: false

@@ -1,0 +1,145 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A build that its registry has deleted stops no task."""
+
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import OPEN_ENGINE
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_builds, read_swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.read_swarm import read_impact
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.status import Status, status_lines
+from fakes.engine import Json
+from fakes.module import Runner
+from fakes.refusal import Refusal
+from fakes.scheduling import SchedulingEngine
+from fakes.week import run_on_running
+
+TAG = "registry.example.org/notes:1"
+NOTES = {"name": "notes", "image": TAG, "secrets": [{"source": "token"}]}
+DEPLOY = "`ansible-playbook meshwork.swarm.service -e service=notes`"
+LOGIN = {"server": "registry.example.org", "username": "ci", "password": "planted-password"}
+
+
+class Notes:
+    """The service notes on node1. The other two nodes have never run it."""
+
+    def __init__(self, run: Runner) -> None:
+        self.run, self.engine = run, SchedulingEngine.with_three_nodes()
+        self.registry = self.engine.distribution
+        self.registry.builds[TAG] = "one"
+        assert not self.rotate("first")["failed"] and not self.deploy()["failed"]
+        self.first = self.image()
+
+    def deploy(self, follows: bool = False, **changes: object) -> Json:
+        options = {"services": [{**NOTES, **changes}], "wait_timeout": 20, "_compare_tags": follows}
+        return self.run("services", self.engine, options)
+
+    def rotate(self, content: str, **options: object) -> Json:
+        return self.run("secrets", self.engine, {"secrets": [{"name": "token", "content": content}], **options})
+
+    def image(self) -> str:
+        (service,) = self.engine.get("/services")
+        return str(service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"])
+
+    def clean_up(self) -> None:
+        self.registry.builds[TAG] = "two"
+        self.registry.missing.add(self.first)
+
+    def set_nodes(self, availability: str, *names: str, **options: object) -> Json:
+        return self.run("nodes", self.engine, {"nodes": [{"name": name, "availability": availability} for name in names], **options})
+
+
+@pytest.fixture
+def notes(run_module: Runner) -> Notes:
+    return Notes(run_module)
+
+
+WAYS = {
+    "update": lambda notes: notes.deploy(env={"VERSION": "3"}),
+    "move": lambda notes: notes.deploy(placement={"constraints": ["node.hostname == node3"]}),
+    "scale": lambda notes: notes.run("services", notes.engine, {"services": [{"name": "notes", "replicas": 3}]}),
+    "restart": lambda notes: run_on_running(notes.run, notes.engine, "restart", "service", "notes"),
+    "secret": lambda notes: notes.rotate("second"),
+}
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_new_tasks_are_refused_and_the_advised_deploy_gets_through(notes: Notes, way: str) -> None:
+    notes.clean_up()
+    starts = len(notes.engine.starts)
+    result = WAYS[way](notes)
+    assert result["failed"] and "node3" in result["msg"] and DEPLOY in result["msg"]
+    assert len(notes.engine.starts) == starts
+    assert not notes.deploy(follows=True)["failed"] and notes.image() != notes.first
+    assert not WAYS[way](notes)["failed"]
+
+
+@pytest.mark.parametrize("way", ["update", "scale", "restart", "secret"])
+@pytest.mark.parametrize("case", ["only the tag has moved", "the registry is down", "no other node takes tasks"])
+def test_a_build_that_is_not_known_to_be_missing_is_no_obstacle(notes: Notes, way: str, case: str) -> None:
+    notes.registry.builds[TAG] = "two"
+    if case == "the registry is down":
+        notes.registry.error = Refusal(500, "connection refused")
+    if case == "no other node takes tasks":
+        notes.clean_up()
+        notes.set_nodes("pause", "node2", "node3")
+    assert not WAYS[way](notes)["failed"] and notes.image() == notes.first
+
+
+def test_an_unchanged_run_asks_no_registry(notes: Notes) -> None:
+    notes.clean_up()
+    notes.registry.asked.clear()
+    assert not notes.deploy()["changed"] and not notes.rotate("first")["changed"]
+    assert notes.registry.asked == []
+
+
+def test_the_rotation_asks_with_the_logins_of_the_inventory(notes: Notes) -> None:
+    notes.clean_up()
+    notes.registry.passwords = {LOGIN["password"]}
+    result = notes.rotate("second", _registries=[LOGIN])
+    assert DEPLOY in result["msg"] and "planted" not in str(result)
+
+
+def test_the_refusal_of_a_rollback_first_names_a_way_to_the_earlier_build(notes: Notes) -> None:
+    notes.clean_up()
+    notes.deploy(follows=True)
+    message = run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["msg"]
+    assert message.index("set the availability of node2") < message.index(DEPLOY)
+    notes.set_nodes("pause", "node2", "node3")
+    assert not run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["failed"]
+    assert notes.image() == notes.first
+
+
+def test_a_service_that_is_down_returns_to_a_lost_build(notes: Notes) -> None:
+    notes.clean_up()
+    notes.engine.managed().failing["registry.example.org/notes:2"] = 1
+    assert notes.deploy(image="registry.example.org/notes:2")["failed"]
+    assert not run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["failed"]
+    assert notes.image() == notes.first
+
+
+@pytest.mark.parametrize(("node", "is_allowed"), [("node1", False), ("node1", True), ("node2", False)])
+def test_the_drain_of_a_reboot_is_an_interruption_if_it_moves_a_task(notes: Notes, node: str, is_allowed: bool) -> None:
+    notes.clean_up()
+    (node_id,) = [each["ID"] for each in notes.engine.get("/nodes") if each["Description"]["Hostname"] == node]
+    params = {"batches": [[node_id]], "away": "restart", "resumed": [], "undrained": [], "storage": {}, "allow_interruption": is_allowed}
+    result = read_impact(SimpleNamespace(params={**params, "docker_host": "tcp://127.0.0.1:9", "timeout": 1, OPEN_ENGINE: notes.engine}))
+    assert (DEPLOY in str(result["problems"])) == (node == "node1" and not is_allowed)
+    assert ("no longer has its build" in str(result["downtimes"])) == is_allowed
+
+
+def test_status_shows_a_moved_tag_and_a_lost_build(notes: Notes) -> None:
+    def line() -> tuple[str, str]:
+        builds = read_builds(notes.engine, {"builds": ["notes"]})
+        status = Status({"node1": {"clock": 0, "swarm": read_swarm(notes.engine)}}, "node1", builds=builds)
+        text, color = status_lines(status)[-1]
+        return text.partition(" (")[2], color
+
+    assert line() == ("", "")
+    notes.registry.builds[TAG] = "two"
+    assert line() == ("the tag has moved)", "")
+    notes.clean_up()
+    assert line() == ("the tag has moved; the registry has lost this build; new tasks can fail on node2, node3)", "red")
