@@ -65,7 +65,7 @@ class ActionModule(ActionBase):
         edge_lines, edge_warnings = announce(run, plan, hosts_in_limit(self._task))
         warnings = tuple(map(censored_message, (*plan.warnings, *edge_warnings)))
         plan = replace(plan, warnings=warnings, problems=tuple(map(censored_message, plan.problems)))
-        plan = replace(plan, faults=tuple(map(censored_message, plan.faults)))
+        plan = replace(plan, faults=tuple(map(censored_message, plan.faults)), notes=tuple(map(censored_message, plan.notes)))
         diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
         # Ansible shows a diff only for a task that has changed something
         _show(run, plan, [] if checking else diffs, edge_lines)
@@ -97,7 +97,7 @@ class ActionModule(ActionBase):
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
         files = {"_includes": includes, SHARED: shared_files(run, includes)}
-        kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals]}
+        kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals], "_notes": [*plan.notes]}
         return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **kept}
 
     def _with_scope(self, run: Run, plan: SitePlan) -> SitePlan:

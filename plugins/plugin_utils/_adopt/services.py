@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.image_name import ImageName
 from ...module_utils._base.core.item import Item
 from ...module_utils._base.core.stack import IMAGE_LABEL
 from ...module_utils._base.core.table import Json, differences, parse, write
@@ -37,11 +38,11 @@ def service_options(current: Item, found: Services, notes: list[str]) -> Json:
     if runtime != "container":
         notes.append(f"{where}: the inventory has no form for the runtime {runtime}. The service has no entry, and stays as it is.")
         return {}
-    name, at, digest = str(values["image"]).partition("@")
-    if at:
+    image = ImageName.parse(str(values["image"]))
+    if image.digest:
         # the docker CLI adds the digest of a tag, and the platforms of this image. The label of a stack has what its author wrote
-        chosen = ":" not in name.rpartition("/")[2] or values["labels"].get(IMAGE_LABEL, "").endswith(f"@{digest}")
-        values.update({"image": values["image"] if chosen else name, "placement.platforms": ()})
+        chosen = not image.has_tag or ImageName.parse(values["labels"].get(IMAGE_LABEL, "")).digest == image.digest
+        values.update({"image": values["image"] if chosen else image.name, "placement.platforms": ()})
     if schedule_of(current.document):
         # its timers set this number
         values["total_completions"] = values["max_concurrent"]

@@ -46,10 +46,10 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
         if texts:
             lines += [BLANK, (title, color)]
             lines += [(line, "") for text in texts for line in wrapped(text, WIDTH, "  - ")]
-    if plan.unlisted:
-        if lines:
-            lines.append(BLANK)
-        lines.append((unlisted_text(plan), "cyan"))
+    notes = [*plan.notes, unlisted_text(plan)] if plan.unlisted else plan.notes
+    if notes and lines:
+        lines.append(BLANK)
+    lines += [(note, "cyan") for note in notes]
     if lines:
         lines.append(BLANK)
     lines.append((summary(plan, details), ""))

@@ -33,6 +33,7 @@ class Context:
     unlisted: Sequence[str] = ()  # the kinds in which a plan looks for objects without an entry
     requires_answer: bool = False  # a published port that is dead fails the run
     returns_effects: bool = False  # as a plan does
+    registries: Sequence[Values] = field(default=(), repr=False)  # to ask for the builds of services that the module does not define
 
     @classmethod
     def of(cls: type[Family], options: Values) -> Family:

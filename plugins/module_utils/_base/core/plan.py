@@ -125,6 +125,8 @@ class Plan(Generic[State]):
     problems: tuple[Problem, ...] = ()
     warnings: tuple[str, ...] = ()
     faults: tuple[Problem, ...] = ()
+    notes: tuple[str, ...] = ()
+    """What the run keeps on purpose, although users can expect a change."""
 
     @property
     def changed(self) -> bool:

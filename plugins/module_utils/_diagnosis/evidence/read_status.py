@@ -31,12 +31,19 @@ from .read_backups import read_backups
 
 def options() -> Json:
     """Return the argument spec."""
-    return {"docker_host": {"type": "str", "default": SOCKET}, "timeout": {"type": "int", "default": 20}}
+    return {
+        "docker_host": {"type": "str", "default": SOCKET},
+        "timeout": {"type": "int", "default": 20},
+        "builds": {"type": "list", "elements": "str"},
+    }
 
 
 def read_status(module: Any) -> Json:
     """Return the values of the module. An Engine that does not answer is a result, and no failure."""
     host = module.params["docker_host"]
+    if module.params["builds"]:
+        with closing(PlainEngine(host, lambda: unix_socket(host, module.params["timeout"]))) as engine:
+            return {"builds": read_builds(engine, module.params)}
     status: Json = {"clock": time.time(), "is_root": os.geteuid() == 0, "error": ""}
     running: set[str] = set()
     try:
@@ -52,6 +59,14 @@ def read_status(module: Any) -> Json:
     if status["is_root"]:
         status["backups"] = read_backups(status["clock"], running, asks_repository=False)
     return {"status": status}
+
+
+def read_builds(engine: Engine, params: Document) -> Json:
+    """Return what the registries say about the services in the option `builds`. Only one manager asks."""
+    from ..._services.registries.read_builds import RunningBuilds
+
+    services = [service for service in engine.get("/services") or () if service["Spec"]["Name"] in params["builds"]]
+    return RunningBuilds(engine, params, list_nodes(engine), engine.get("/info")["Swarm"]["NodeID"]).states(services)
 
 
 def read_swarm(engine: Engine) -> Json:

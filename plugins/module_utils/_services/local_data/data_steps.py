@@ -16,7 +16,7 @@ from ..._base.core.table import Document, dig
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.auto_pin import with_pin_of
-from ..spec.image_names import image_of
+from ..spec.image_names import image_name_of, image_of
 from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, Storage, is_pinned, mounts_of, written_data
 from ..spec.model import is_job
 from .data_change import Change, requested_tasks
@@ -146,7 +146,7 @@ def _reverts(service: Document, after: Document) -> bool:
     """
     failed = dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK
     previous, current = service.get("PreviousSpec") or {}, service["Spec"]
-    same_tag = image_of(after).partition("@")[0] == image_of(previous).partition("@")[0]
+    same_tag = image_name_of(after).tag == image_name_of(previous).tag
     return failed and same_tag and image_of(after) != image_of(current) and mounts_of(after) == mounts_of(previous)
 
 

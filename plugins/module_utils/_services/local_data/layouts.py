@@ -11,8 +11,9 @@ import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.table import Document
-from ..spec.image_names import familiar, registry_of
+from ..spec.image_names import registry_of
 
 POSTGRES_HOME = "/var/lib/postgresql"
 FOLDER_FOR_EACH_VERSION = 18
@@ -89,13 +90,13 @@ def variables(env: Iterable[str]) -> dict[str, str]:
 
 def name_and_tag(image: str) -> tuple[str, str]:
     """Return the last part of the name of an image, and its tag."""
-    name, _colon, tag = posixpath.basename(image.partition("@")[0]).partition(":")
+    name, _colon, tag = posixpath.basename(ImageName.parse(image).name).partition(":")
     return name, tag or "latest"
 
 
 def is_newest_postgres(image: str) -> bool:
     """Return whether a tag of the official image follows each new major version."""
-    return bool(re.fullmatch("postgres:(latest|alpine|trixie|bookworm)", familiar(image.partition("@")[0])))
+    return bool(re.fullmatch("postgres:(latest|alpine|trixie|bookworm)", ImageName.parse(image).tag))
 
 
 def _by_name(image: str, targets: Collection[str]) -> Layout:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Verdict, Wait
 from ..._base.core.stack import stack_problems
@@ -20,7 +21,6 @@ from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries, with_schedules
 from ..local_data.pinning import KEEPS_TASKS, Pins
 from ..registries.logins import Logins, NewCredentials, registry_for
-from ..spec.image_names import familiar
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.references import fill_in_ids, with_names
 from ..spec.schedule import has_running_run
@@ -209,10 +209,10 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
 
 def _without_tag(item: Item, current: Item) -> Item:
     """Return a service with a digest so that it differs from an entry with only its tag. A node finds a loaded image only by the tag."""
-    tag, at, digest = current.values["image"].partition("@")
-    if not digest or familiar(item.values.get("image", "")) != familiar(tag):
+    stored, requested = ImageName.parse(current.values["image"]), ImageName.parse(item.values.get("image", ""))
+    if not stored.digest or requested.digest or requested.tag != stored.tag:
         return current
-    return replace(current, values={**current.values, "image": at + digest})
+    return replace(current, values={**current.values, "image": stored.digest})
 
 
 def _check_foreign_digest(item: Item, current: Item, changes: Sequence[Difference]) -> list[Problem]:

@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
+from ..._base.core.image_name import ImageName
 from ..._base.core.table import Document, Json
-from ..spec.image_names import familiar
 from .fingerprints import release_options
 from .model import Services
 
@@ -21,7 +21,7 @@ def is_return(found: Services, name: str, spec: Document) -> bool:
 def _as_written(spec: Document) -> Json:
     """Return a release without what a run chooses: the build of its tag, and the objects of its secrets and configs."""
     options = release_options(spec)
-    options["image"] = familiar(options.get("image", "").partition("@")[0])
+    options["image"] = ImageName.parse(options.get("image", "")).tag
     for kind in ("secrets", "configs"):
         options[kind] = [file["target"] for file in options.get(kind, ())]
     return options

@@ -92,11 +92,12 @@ class Recording:
         problems: list[Problem] = []
         for name in [item.name for item in found.items if item.name in self._deploys]:
             problems += self._overruled(name, updates.get(name))
-            new_values = "" if name in changing else self._new_values(name)
+            new_values = "" if name in changing else self._new_values(name) or self._new_defaults(name)
             if new_values:
                 description = f"check service {name}: it already has {new_values}, which keep_env now keeps"
                 steps.append(Step(CHECK, f"service {name}", description, Wait(f"service {name} runs"), name=name))
         problems = [*dict.fromkeys(problems), *plan.problems]
+        plan = replace(plan, notes=(*plan.notes, *dict.fromkeys(note for deploy in self._deploys.values() for note in deploy.notes)))
         return self._rollback.explained(replace(plan, steps=tuple(steps), problems=tuple(problems)))
 
     def _new_values(self, name: str) -> str:
@@ -105,7 +106,15 @@ class Recording:
         used = deploy.used_by(name)
         recorded = self._records.of_service(name).state(name).values if used else {}
         new = [variable for variable in used if recorded.get(variable) not in (None, deploy.values[variable])]
-        return ", ".join(f"{variable}={deploy.values[variable]}" for variable in new)
+        return ", ".join(map(deploy.shown, new))
+
+    def _new_defaults(self, name: str) -> str:
+        """Describe the variables of a service whose value in the inventory has changed."""
+        deploy = self._deploys[name]
+        used = deploy.used_by(name)
+        recorded = self._records.of_service(name).state(name).defaults if used else {}
+        new = [variable for variable in used if recorded.get(variable) not in (None, deploy.defaults.get(variable))]
+        return ", ".join(map(deploy.shown, new))
 
     def _overruled(self, name: str, planned: Document | None) -> Iterator[Problem]:
         """Yield the changes of others that a variable which the run has not set would undo."""
@@ -128,10 +137,11 @@ class Recording:
             overruled = ", ".join(sorted(affected))
             # another deploy can have ended while this run waited in the queue
             if kept[variable] != deploy.values[variable]:
-                reason = f"its last deploy has set {variable} to {kept[variable]}, and this run would undo that"
+                value = kept[variable] if variable in deploy.public else "another value"
+                reason = f"its last deploy has set {variable} to {value}, and this run would undo that"
                 yield Problem(subject, reason, "run the playbook again, or set the variable in the run")
             elif overruled:
-                reason = f"another client has changed its {overruled}, and the kept {variable}={kept[variable]} would undo that"
+                reason = f"another client has changed its {overruled}, and the kept {deploy.shown(variable)} would undo that"
                 yield Problem(f"service {name}", reason, f"set {variable} in the environment of the run, to the value that you want")
 
     def labeled(self, step: Step) -> Step:
@@ -215,7 +225,8 @@ class Recording:
         )
         is_next_wave = history.record.is_open and not set(steps).isdisjoint(self._deploys)
         if not (created or removed or is_next_wave or any(self._is_release(history, name, specs[name]) for name in specs)):
-            return history.record
+            has_new_defaults = any(self._new_defaults(name) for name in history.services if name in self._deploys)
+            return history.with_defaults(self._deploys) if has_new_defaults else history.record
         of_stack = next((self._deploys[name] for name in specs if name in self._deploys), None)
         history = history.begun(bool(self._context.roll_back) or history.is_unfinished(steps, self._is_running), of_stack)
         members = {name: history.deployed(name, spec, self._deploys.get(name), name in created) for name, spec in specs.items()}

@@ -29,7 +29,7 @@ from ..spec.completion import is_periodic
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from ..spec.schedule import schedule_of
-from .history import History
+from .history import History, State
 
 DEPLOY_AGAIN = "deploy the earlier release with the playbook stack or service, and set its variables of keep_env"
 
@@ -212,8 +212,8 @@ def _inventory_advice(history: History, name: str, target: Document, options: tu
     member = history.member(name)
     changed = differing(places(release_options(target)), places(release_options(history.spec(name))))
     changed = [place for place in changed if place.startswith(options)]
-    # the variables of `keep_env` return with the service
-    if member.before and member.before.values != member.after.values:
+    # the variables of `keep_env` return with the service, unless the inventory has set them
+    if member.before and member.before.values != member.after.values and not _has_new_default(member.before, member.after):
         changed = [place for place in changed if place not in member.after.places]
     shown = dict.fromkeys("hosts" if place.startswith("hosts.") else place for place in changed)  # a hostname can be a secret
     needed = [f"image {image_of(target)!r}" if place == "image" else f"the earlier {place}" for place in shown]
@@ -222,6 +222,10 @@ def _inventory_advice(history: History, name: str, target: Document, options: tu
     return [
         f"service {name}: the next site or deploy undoes this rollback, unless the inventory or the Compose file has {', '.join(needed)}."
     ]
+
+
+def _has_new_default(before: State, after: State) -> bool:
+    return any(after.defaults.get(variable, value) != value for variable, value in before.defaults.items())
 
 
 def with_old_contents(found: Services) -> Services:

@@ -16,6 +16,7 @@ from functools import cached_property
 from itertools import chain
 from typing import Any
 
+from ..._base.core.private import HIDDEN
 from ..._base.core.table import Document
 from ..planner.fingerprints import Earlier, changed_options, patch_to, patched, places, release_options
 from .unverified import Unverified, is_older, is_unfinished
@@ -34,6 +35,19 @@ class Deploy:
     """The variables that the run has not set."""
     rerun: Mapping[str, Any] = field(default_factory=dict)
     """Of a job whose release was rolled back: the options that it gets if it must run again anyway."""
+    defaults: Mapping[str, str] = field(default_factory=dict)
+    """The values that the inventory has itself, as far as they are known. A kept value lasts until this one changes."""
+    public: Sequence[str] = ()
+    """The variables that are part of an image or a number of replicas. The others can be secrets, as each value of `env`."""
+    notes: Sequence[str] = ()
+    """What the plan says about the values that the run keeps."""
+
+    def shown(self, variable: str) -> str:
+        return f"{variable}={self.values[variable]}" if variable in self.public else f"{variable}={HIDDEN}"
+
+    @property
+    def defaults_of_service(self) -> dict[str, str]:
+        return {variable: value for variable, value in self.defaults.items() if variable in self.places}
 
     def used_by(self, name: str) -> list[str]:
         """Return the variables that have this service among their `users`."""
@@ -48,6 +62,7 @@ class State:
     values: Mapping[str, str] = field(default_factory=dict)
     used: Sequence[str] = ()
     places: Mapping[str, str] = field(default_factory=dict)
+    defaults: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -80,6 +95,7 @@ class Record:
     is_open: bool = False
     is_rolled_back: bool = False
     time: str = ""
+    defaults_before: Mapping[str, str] = field(default_factory=dict)
 
 
 def parse_record(content: Document) -> Record:
@@ -160,13 +176,21 @@ class History:
     @cached_property
     def kept_values(self) -> dict[str, str]:
         """The variables of `keep_env`. A new value counts once all its users have it."""
+        return self._kept(lambda state: state.values, self.record.values_before)
+
+    @cached_property
+    def kept_defaults(self) -> dict[str, str]:
+        """The values that the inventory had when the `kept_values` were deployed. Versions before 3.0.0 recorded none."""
+        return self._kept(lambda state: state.defaults, self.record.defaults_before)
+
+    def _kept(self, values_of: Callable[[State], Mapping[str, str]], before: Mapping[str, str]) -> dict[str, str]:
         found: dict[str, set[str | None]] = {}
         for state in map(self.state, self.services):
             for variable in state.used:
-                found.setdefault(variable, set()).add(state.values.get(variable))
+                found.setdefault(variable, set()).add(values_of(state).get(variable))
         kept = {}
         for variable, values in found.items():
-            value = values.pop() if len(values) == 1 else self.record.values_before.get(variable)
+            value = values.pop() if len(values) == 1 else before.get(variable)
             if value is not None:
                 kept[variable] = value
         return kept
@@ -223,11 +247,21 @@ class History:
                 members[name] = replace(members[name], is_closed=True)
         return replace(self.record, services=members)
 
+    def with_defaults(self, deploys: Mapping[str, Deploy]) -> Record:
+        """Return the record after the inventory has got values that already run. That is no release, so the way back stays."""
+        members = dict(self.record.services)
+        for name in set(deploys).intersection(members, self.services):
+            member, state = members[name], self.state(name)
+            noted = replace(state, defaults=deploys[name].defaults_of_service)
+            states: dict[str, Any] = {key: noted for key in ("after", "before", "attempt") if getattr(member, key) is state}
+            members[name] = replace(member, **states)
+        return replace(self.record, services=members)
+
     def begun(self, continues: bool, deploy: Deploy | None) -> History:
         """Return the history at the start of a deploy, which accepts each service as it is."""
         record = self.record
         if not continues:
-            record = Record(values_before=self.kept_values, unverified=record.unverified)
+            record = Record(values_before=self.kept_values, defaults_before=self.kept_defaults, unverified=record.unverified)
         members = dict(record.services)
         for name in self.services:
             state = self.state(name)
@@ -250,7 +284,7 @@ class History:
             inserted = places(release_options(spec))
             digests = {place: self.digest(inserted.get(place)) for paths in deploy.places.values() for place in paths}
             values = {variable: deploy.values[variable] for variable in deploy.places}
-            after = State(after.fingerprints, values, deploy.used_by(name), digests)
+            after = State(after.fingerprints, values, deploy.used_by(name), digests, deploy.defaults_of_service)
         if is_new:
             return DeployedService(after, is_created=True)
         if self.runs(name, after):

@@ -83,5 +83,4 @@ def for_later_tasks(run: Rollout) -> dict[str, Any]:
     unverified = run.verification.unverified()
     periodic = [name for name, service in run.listed.by_name.items() if is_periodic(service["Spec"])]
     unproved = {name: record.before for name, record in unverified.items()}
-    builds = {name: [*build] for name, build in run.images.builds.items()}
-    return {"awaited": awaited, "periodic": periodic, "unproved": unproved, "_builds": builds}
+    return {"awaited": awaited, "periodic": periodic, "unproved": unproved, "_builds": run.images.builds}

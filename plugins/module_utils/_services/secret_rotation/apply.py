@@ -20,9 +20,12 @@ from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import Question
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
+from ..._cluster.nodes.read import list_nodes
+from ..local_data.database_mounts import database_mounts
 from ..planner.old_objects import ContentRemoval
 from ..progress.read import ServiceList
 from ..progress.service_progress import Progress, unfinished
+from ..registries.read_builds import RunningBuilds
 from ..secrets.digest import SALT_BYTES
 from ..secrets.model import (
     DIGEST_LABEL,
@@ -38,6 +41,7 @@ from ..secrets.model import (
     show_content,
 )
 from ..secrets.use import IN_PROGRESS, previous_users, with_successors
+from ..spec.image_names import image_name_of
 from ..spec.model import is_job
 from ..spec.schedule import has_running_run
 from ..spec.writes import write_service
@@ -97,6 +101,7 @@ class ContentsWork(ManagerWork[Contents]):
         self._ids: dict[str, str] = {}
         self._same: dict[str, bool] = {}
         self._sent = SentUpdates(self, module)
+        self._params = module.params
         super().__init__(module, family.plural)
         for item in items:
             check_api(family.table, item.values, self.engine.api, item.where)
@@ -124,6 +129,20 @@ class ContentsWork(ManagerWork[Contents]):
         moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
         updated = [(old, new["Spec"]) for old, new in zip(found.services, plan.after.services) if old["ID"] in moved]
         return self.with_assumption(with_verdicts(self.engine, plan, updated))
+
+    def examine(self, plan: Plan[Contents]) -> Plan[Contents]:
+        """Refuse to stop a task whose successor can lack its image."""
+        moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
+        services = [service for service in plan.before.services if service["ID"] in moved and image_name_of(service["Spec"]).digest]
+        if plan.problems or not services:
+            return plan
+        builds = RunningBuilds(self.engine, self._params, list_nodes(self.engine), self.here)
+        running = {service["Spec"]["Name"]: service for service in services if builds.tests.runs(service["ID"])}
+        problems = [
+            build.problem(f"service {name}", running[name], needs_digest=bool(database_mounts(running[name]["Spec"])))
+            for name, build in builds.lost(running.values()).items()
+        ]
+        return replace(plan, problems=tuple(problems))
 
     def apply(self, step: Step) -> None:
         """Apply a step. Raises EngineError."""

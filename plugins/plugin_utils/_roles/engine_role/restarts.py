@@ -15,6 +15,7 @@ from ..._model.run import Run
 from ..._results.common import SITE_DRAINS, SITE_HOST_PLAN
 from ..cluster_role.tasks import joins, must_restart
 from ..maintenance_role.unlock_key import unsaved_key_problems
+from ..registry_logins import registry_logins
 from .host_updates import pending_version, update_warnings
 from .joining_engines import newer_engine_messages, version_at_join
 
@@ -59,7 +60,9 @@ def planned_drains(run: Run) -> Json | None:
     batches = [[run.info_of(name)["membership"]["node_id"]] for name in dict.fromkeys(hosts)]
     saved = [name for name, results in _planned(run, "engine").items() if results.get("saved_availability")]
     resumed = [run.info_of(name)["membership"]["node_id"] for name in saved]
-    return {"batches": batches, "resumed": resumed} if batches and run.live_manager else None
+    if not (batches and run.live_manager):
+        return None
+    return {"batches": batches, "resumed": resumed, "allow_interruption": bool(run.own.engine_allow_interruption), **registry_logins(run)}
 
 
 def planned_restarts(run: Run) -> Json:
