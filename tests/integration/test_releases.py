@@ -136,5 +136,5 @@ def test_failed_migration_runs_once(shop: Shop) -> None:
 def test_renamed_service_is_pointed_to_prune(shop: Shop) -> None:
     (shop.folder / "compose.yml").write_text(COMPOSE.replace("  web:", "  front:"))
     assert_problem(
-        shop.deploy("2", stack_options={"prune": False}), "release_web is no longer in the files of stack release. Set `prune: true`"
+        shop.deploy("2", stack_options={"prune": False}), "release_web is no longer in the files of stack release. Remove it with"
     )

@@ -47,6 +47,10 @@ def with_stack_options(services: Sequence[Mapping[str, Any]], entry: Mapping[str
         for name in entry.get(option) or ():
             if name not in names:
                 raise InvalidOption(f"stack {entry['name']}: {option}", f"services of its active profiles: {', '.join(names)}", name)
+    for name in entry.get("pinned") or ():
+        if name in (entry.get("unpinned") or ()):
+            fix = "The service is in `pinned`, too. Remove it from one of the two lists"
+            raise InvalidOption(f"stack {entry['name']}: unpinned", "services that Docker may move", name, fix)
     pins = {**dict.fromkeys(entry.get("unpinned") or (), False), **dict.fromkeys(entry.get("pinned") or (), True)}
     shared = {option: entry[option] for option in DEPLOY_OPTIONS if entry.get(option) is not None}
     completed = []

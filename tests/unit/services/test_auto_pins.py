@@ -190,7 +190,6 @@ def test_a_database_that_the_docker_cli_has_stopped_starts_on_the_node_of_its_la
         {"mode": "global"},
         {"pinned": False},
         {"labels": {"meshwork.swarm.disposable": "wiki"}},
-        {"placement": {"constraints": ["node.role == manager"]}},
     ],
 )
 def test_other_services_get_no_pin(swarm, options):

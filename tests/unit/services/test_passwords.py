@@ -6,7 +6,7 @@
 
 import pytest
 
-from .test_data_rule import FREE_DB, Swarm
+from .test_data_rule import FREE_DB, PGDATA, Swarm, mount
 from .test_shared_volumes import POSTGRES, Stacks
 
 LABEL = "meshwork.swarm.password-changed"
@@ -76,3 +76,22 @@ def test_a_password_that_moves_between_a_secret_and_a_variable_needs_consent(swa
 def test_another_user_needs_consent(swarm, user, outcome):
     swarm.create(DB)
     assert swarm.deploy(DB | {"env": FROM_FILE | {"POSTGRES_USER": user}}).startswith(outcome)
+
+
+@pytest.mark.parametrize(
+    ("image", "before", "after", "outcome"),
+    [
+        ("mariadb:11", {"MYSQL_USER": "app", "MYSQL_PASSWORD": "same"}, {"MARIADB_USER": "app", "MARIADB_PASSWORD": "same"}, "silent"),
+        ("mariadb:11", {"MYSQL_ROOT_PASSWORD": "old"}, {"MARIADB_ROOT_PASSWORD": "new"}, "refused"),
+        ("mariadb:11", {"MARIADB_ROOT_PASSWORD_HASH": "*01"}, {"MARIADB_ROOT_PASSWORD_HASH": "*02"}, "refused"),
+        ("mariadb:11", {"MARIADB_PASSWORD": "same"}, {"MARIADB_PASSWORD": "same", "MYSQL_PASSWORD": "unused"}, "silent"),
+        ("mysql:8", {"MYSQL_PASSWORD": "same"}, {"MYSQL_PASSWORD": "same", "MARIADB_PASSWORD": "unused"}, "silent"),
+        ("postgres:17", {"MYSQL_PASSWORD": "old"}, {"MYSQL_PASSWORD": "new"}, "silent"),
+        ("mongo:8", {"MONGO_INITDB_ROOT_PASSWORD": "old"}, {"MONGO_INITDB_ROOT_PASSWORD": "new"}, "refused"),
+    ],
+)
+def test_only_the_credentials_that_the_server_reads_count(swarm, image, before, after, outcome):
+    folder = {"postgres:17": PGDATA, "mongo:8": "/data/db"}.get(image, "/var/lib/mysql")
+    entry = {"name": "db", "image": image, "exact": True, **mount("db", folder)}
+    assert swarm.deploy(entry | {"env": before}) == "silent"
+    assert swarm.deploy(entry | {"env": after}).startswith(outcome)

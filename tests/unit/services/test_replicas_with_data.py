@@ -70,7 +70,7 @@ def test_each_number_of_replicas_in_each_state(swarm, state, replicas, expected,
     reach(swarm, state, entry)
     run = (entry if way == "deploy" else {"name": "db"}) | {"replicas": replicas}
     if expected == AS_NEW:
-        expected = ("", "") if kind == "folder" else "each of its 3 tasks on another node"
+        expected = "each of its 3 tasks on another node"
     outcome = swarm.deploy(run)
     if isinstance(expected, str):
         assert outcome.startswith("refused") and expected in outcome, outcome
@@ -111,7 +111,9 @@ def test_scale_knows_that_several_replicas_refuse_the_pin(swarm):
 
 def test_several_replicas_start_on_the_node_of_their_restore(swarm):
     swarm.create(FOLDER | {"replicas": 0, "labels": {"meshwork.swarm.awaits-restore": '{"replicas": 3}'}})
-    assert (swarm.deploy(FOLDER | {"replicas": 3, "labels": {}}), pin(swarm), labeled(swarm)) == ("silent", "node2", "node2")
+    assert TOGETHER in swarm.deploy(FOLDER | {"replicas": 3, "labels": {}})
+    entry = FOLDER | {"replicas": 3, "labels": {}, "pinned": True}
+    assert (swarm.deploy(entry), labeled(swarm), {start.hostname for start in swarm.engine.starts}) == ("silent", "node2", {"node2"})
 
 
 def test_a_constraint_for_one_run_names_the_node_of_a_stopped_service(swarm):

@@ -119,7 +119,7 @@ def test_a_port_that_has_moved_to_a_new_service_returns_after_its_removal(app):
     app.services["proxy"] = {**app.services["web"]}
     del app.services["web"]["ports"]
     succeeded(app.deploy())
-    assert "`docker service rm app_proxy`, or deploy the earlier release with `prune: true`" in refusal(app, app.rollback)
+    assert "`docker service rm app_proxy`, or deploy the files of the earlier release" in refusal(app, app.rollback)
     docker_cli.service_rm(app.engine, "app_proxy")
     succeeded(app.rollback())
     assert app.service("web")["Spec"]["EndpointSpec"]["Ports"][0]["PublishedPort"] == 8001

@@ -237,12 +237,12 @@ def test_migration_gets_one_attempt_and_a_completed_one_does_not_run_for_that(sh
     assert "It has stopped" in str(result["failures"]["shop_migrate"]) and shop.tags()["shop_web"] == "1"
 
 
-def test_renamed_service_is_pointed_to_prune(shop: Shop) -> None:
+def test_renamed_service_is_pointed_to_its_removal(shop: Shop) -> None:
     shop.deploy()
     shop.compose["services"] = {"front": WEB}
     shop.entry = {"prune": False}
     (problem,) = shop.plan().problems
-    assert "shop_web is no longer in the files of stack shop. Set `prune: true`" in problem
+    assert "shop_web is no longer in the files of stack shop. Remove it with `docker service rm shop_web`" in problem
     shop.entry = {}
     shop.deploy()
     assert list(shop.tags()) == ["shop_front"]

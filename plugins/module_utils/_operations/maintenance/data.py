@@ -17,7 +17,7 @@ from ..._base.core.table import write
 from ..._cluster.nodes.model import NODE, Nodes, node_name, ready
 from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import judge, with_order
-from ..._services.local_data.lost_data import anonymous_volume
+from ..._services.local_data.lost_data import loose_database
 from ..._services.local_data.risks import report
 from ..._services.progress.convergence import progress
 from ..._services.spec.auto_pin import has_auto_pin, released
@@ -134,7 +134,7 @@ def data_problems(
                 yield from _cannot_wait(service, nodes, node, kind)
             if service.name not in accepted and node.id in service.placed and ready(node):
                 # also on the same node, the next task gets a new anonymous volume
-                risks = anonymous_volume(Change(service.spec, service.spec, nodes, service.tasks, Storage()))
+                risks = loose_database(Change(service.spec, service.spec, nodes, service.tasks, Storage()))
                 yield from report((service.name, risk) for risk in risks if risk.certain).problems
 
 

@@ -16,7 +16,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import takes_tasks
 from ..._services.local_data.data_rule import must_stop_first
-from ..._services.spec.local_data import LocalData, Storage, local_data
+from ..._services.spec.local_data import LocalData, Storage, state_of
 from ..._services.spec.placement import matching_nodes
 from ..._services.spec.tasks import is_running, tasks_by_service
 from .hold import read_hold, released_spec
@@ -80,7 +80,7 @@ class Service:
     def data(self) -> tuple[LocalData, ...]:
         """Return the mounts that are local data on one of its nodes."""
         storages = self.storage or (Storage(),)
-        mounts = [mount for storage in storages for mount in local_data(self.spec, storage)]
+        mounts = [mount for storage in storages for mount in state_of(self.spec, storage)]
         return tuple(dict.fromkeys(mounts))
 
     @property

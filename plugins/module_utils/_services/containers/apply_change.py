@@ -13,7 +13,7 @@ from typing import Any
 
 from ..._base.core.errors import EngineError, InvalidEntry, NotReady, SwarmError, sentence
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Step
+from ..._base.core.plan import Call, Step, Verdict
 from ..._base.core.table import Json, differences, dig
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
@@ -77,6 +77,8 @@ class Changes:
 
     def apply(self, step: Step) -> None:
         """Apply a step whose call is a Change. Raises SwarmError, with the result of the rollback."""
+        if step.action == "replace" and step.verdict is not Verdict.JUDGED:
+            raise SwarmError(f"{step.item}: this step would recreate it without a check of its data. Please report this as a bug.")
         try:
             self._change(step.action, step.call)
         except SwarmError as error:

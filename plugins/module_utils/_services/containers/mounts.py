@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -20,7 +20,6 @@ from ..._base.core.records import Entries, Entry, Records
 from ..._base.core.table import Json, Row, Unfit, dig, nested
 from ..._base.core.values import TEXT, permissions, size
 from ..spec import mounts
-from ..spec.local_data import ABANDON_LABEL, LocalData, declares, is_within, written_data
 
 ANONYMOUS = re.compile("[0-9a-f]{64}")
 """The name that Docker gives to a volume without one."""
@@ -140,41 +139,16 @@ def keep_anonymous_volumes(document: Json, old: Mapping[str, Any]) -> None:
             host["Binds"].append(f"{name}:{target}" + (":ro" if mount.get("RW") is False else ""))
 
 
-def left_behind(document: Mapping[str, Any], old: Mapping[str, Any]) -> list[tuple[str, str]]:
-    """Return the anonymous volumes of the `old` container, each with a path whose data the new one does not see.
-
-    The new container does not mount the volume, or a new mount covers a folder in it.
-    """
-    host = document["HostConfig"]
-    sources = {mount.get("Source") for mount in host.get("Mounts") or ()}
-    sources.update(bind.partition(":")[0] for bind in host.get("Binds") or ())
-    mounted = _targets(old) | {mount.get("Destination") or "" for mount in old.get("Mounts") or ()}
-    found = []
-    for mount in _anonymous(old):
-        target = mount["Destination"]
-        inner = [path for path in mounted if path.startswith(f"{target}/")]
-        covered = [path for path in sorted(_targets(document) - mounted) if path.startswith(f"{target}/")]
-        inner_prefixes = tuple(f"{path}/" for path in inner)
-        paths = [path for path in covered if not path.startswith(inner_prefixes)]
-        if mount["Name"] not in sources:
-            paths = [target]
-        found += [(mount["Name"], path) for path in paths]
-    return found
-
-
-def unseen(document: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[tuple[str, LocalData]]:
-    """Yield each path at which the new container does not see what the `old` one has written to a named volume or a folder."""
-    labels = dig(document, ("Config", "Labels"))
-    before, after = ({"Labels": labels, "TaskTemplate": {"ContainerSpec": {"Mounts": _listed(each)}}} for each in (old, document))
-    places = {(posixpath.normpath(mount.get("Source") or ""), clean_path(mount["Target"])) for mount in _listed(document)}
-    added = [data for data in written_data(after) if data.has_state and clean_path(data.target) not in _targets(old)]
-    for data in written_data(before):
-        if not (data.has_state and data.source) or ANONYMOUS.fullmatch(data.source) or declares(after, ABANDON_LABEL, data):
-            continue
-        if (posixpath.normpath(data.source), clean_path(data.target)) in places:
-            yield from ((new.target, data) for new in added if is_within(new.target, data.target))
-        else:
-            yield data.target, data
+def all_mounts(document: Mapping[str, Any]) -> list[Json]:
+    """Return the mounts of a container with its anonymous volumes, as far as these have a name yet."""
+    binds = [bind for bind in dig(document, ("HostConfig", "Binds")) or () if ANONYMOUS.fullmatch(bind.partition(":")[0])]
+    mounts = {clean_path(mount["Target"]): mount for mount in (*_listed(document), *map(_from_bind, binds))}
+    for volume in _anonymous(document):
+        mounts[volume["Destination"]] = {"Type": "volume", "Source": volume["Name"], "ReadOnly": volume.get("RW") is False}
+    for target, mount in mounts.items():
+        source = mount.get("Source") or ""
+        mounts[target] = {**mount, "Target": target, "Source": clean_path(source) if source.startswith("/") else source}
+    return list(mounts.values())
 
 
 def _device(entry: Entry, place: str) -> Entry:

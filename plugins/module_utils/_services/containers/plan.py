@@ -21,11 +21,11 @@ from ..._networks.definitions.model import TASK_LABEL
 from ..._networks.definitions.traits import Traits
 from ..images.plan import listed_as, pull_step
 from ..spec.dead_ports import why_unbound
-from ..spec.local_data import ABANDON_LABEL
 from .boot import boot_steps
 from .conflicts import Needs
+from .data import given_up, judge_recreation
 from .model import CONTAINER
-from .mounts import left_behind, other_options, unseen
+from .mounts import other_options
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
 from .spec import new_container
 from .whole import Whole
@@ -124,7 +124,11 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     pulls = [pull_step(image, requested.credentials) for image in images if listed_as(image) not in found.images]
     ours = [item for item in after.values() if owned(_labels(item))]
     boot = boot_steps(found.unit, any(map(_starts_at_boot, ours)), not ours and not found.others_owned)
-    problems += [problem for step in steps if step.action == "replace" for problem in _lost_data(step.call.old, after[step.name])]
+    for index, step in enumerate(steps):
+        if step.action == "replace":
+            data = judge_recreation(step.call.old, after[step.name])
+            problems += data.problems
+            steps[index] = data.given_to(step)
     all_steps = (*pulls, *_in_order(steps, after), *boot)
     return Plan(found, replace(found, items=after), all_steps, tuple(problems), tuple(warnings))
 
@@ -169,23 +173,9 @@ def _plan_interrupted(entry: Item, new: Item, previous: Item, found: Containers)
     return [replace(first, description=description, impact=impact, call=replace(first.call, previous=previous)), *steps[1:]], result
 
 
-def _lost_data(old: Item, new: Item) -> Iterator[Problem]:
-    """Refuse a new container that would not see the data of the old one."""
-    abandoned = [path.strip() for path in _labels(new).get(ABANDON_LABEL, "").split(",")]
-    for name, path in left_behind(new.document, old.document):
-        if path not in abandoned:
-            reason = f"the data in {path} is in the anonymous volume {name}, and the new container would not see it"
-            fix = f"Mount this volume by its name. If you have copied the data or do not need it, set the label {ABANDON_LABEL}={path}"
-            yield Problem(new.where, reason, fix)
-    for path, data in unseen(new.document, old.document):
-        if path not in abandoned:
-            fix = f"Keep the mounts. If you have copied the data, or the program needs none there, set the label {ABANDON_LABEL}={path}"
-            yield Problem(new.where, f"the data in {path} is in {data}, and the new container would not see it there", fix)
-
-
 def _losses(old: Item, new: Item) -> Iterator[str]:
     """Yield what a recreated container does not get from the old one, although its entry does not show that."""
-    yield from (f"the data in {path} stays behind" for _name, path in left_behind(new.document, old.document))
+    yield from (f"the data in {path} stays behind" for path in given_up(old, new))
     kept = other_options(new.document)
     for target, words in other_options(old.document).items():
         if target not in kept and any(mount["target"] == target for mount in new.values["mounts"]):

@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig, read
 from ..._cluster.nodes.model import current_nodes, takes_tasks
 from ..spec.image_names import image_of
-from ..spec.local_data import LocalData, Storage
+from ..spec.local_data import LocalData, Storage, abandoned, names_mount
 from ..spec.model import SERVICE
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, last_created
@@ -52,6 +52,16 @@ class Change:
     """Whether the step returns to the image from before a failed update."""
     was_updated: bool = True
     """False if the service still has the spec of its creation."""
+    worked: Document | None = None
+    """The spec of the last release that worked, if the current one has not."""
+
+    @cached_property
+    def abandoned(self) -> list[str]:
+        """The mounts and the hostnames whose data the user gives up with this change."""
+        return abandoned(self.before or {}, self.after)
+
+    def abandons(self, data: LocalData) -> bool:
+        return names_mount(self.abandoned, data, self.after)
 
     @cached_property
     def old(self) -> Files:

@@ -11,18 +11,19 @@ refuses what the step would cause, and a label of the service accepts it.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from ..._base.core.table import Document
-from ..spec.local_data import Storage, mounts_of
+from ..spec.local_data import ABANDON_LABEL, Storage, label_entries, passing_mounts, written_data
 from ..spec.model import is_job
 from .data_change import Change
 from .database_mounts import Files
-from .lost_data import lost_data
+from .lost_data import anonymous_volumes, hidden_data, other_nodes, spread_data
 from .passwords import changed_passwords
 from .risks import DataReport, Risk, report
 from .writers import second_writers
 
-__all__ = ["can_have_data", "judge", "must_stop_first", "risks_of", "with_order"]
+__all__ = ["can_have_data", "judge", "must_stop_first", "risks_of", "risks_of_new_spec", "with_order"]
 
 
 def judge(*changes: Change, urgent: bool = False) -> DataReport:
@@ -33,7 +34,7 @@ def judge(*changes: Change, urgent: bool = False) -> DataReport:
 
 def can_have_data(spec: Document) -> bool:
     """Return whether the rule can find a risk in a step that replaces the tasks of this spec."""
-    return any(not mount.get("ReadOnly") for mount in mounts_of(spec)) or Files(spec).runs_server
+    return bool(written_data(spec) or passing_mounts(spec)) or Files(spec).runs_server
 
 
 def with_order(spec: Document, order: str) -> Document:
@@ -49,8 +50,32 @@ def must_stop_first(spec: Document) -> bool:
 
 def risks_of(change: Change) -> Iterator[Risk]:
     """Find the risks of one change."""
-    if not is_job({"Spec": change.after}):
-        yield from lost_data(change)
-        yield from second_writers(change)
-        if not change.never_started:
-            yield from changed_passwords(change)
+    if is_job({"Spec": change.after}):
+        return
+    of_tasks = [*anonymous_volumes(change), *other_nodes(change), *spread_data(change), *second_writers(change)]
+    yield from risks_of_new_spec(change)
+    yield from (_with_renewal(change, risk) for risk in of_tasks)
+
+
+def risks_of_new_spec(change: Change) -> Iterator[Risk]:
+    """Find what a program no longer sees or opens. This is the whole rule for a container, which stays on its host, and stops first.
+
+    After a release that has failed, the last one that worked is as good a reference as the current one.
+    """
+    risks = _differences(change)
+    if risks and change.worked:
+        since_worked = _differences(replace(change, before=change.worked, tasks=None, running_image=None, reverts=False))
+        risks = risks if since_worked else []
+    return (_with_renewal(change, risk) for risk in risks)
+
+
+def _differences(change: Change) -> list[Risk]:
+    return [*hidden_data(change), *changed_passwords(change)] if change.before and not change.never_started else []
+
+
+def _with_renewal(change: Change, risk: Risk) -> Risk:
+    """Return a risk that explains why the label that it asks for has not counted."""
+    old = [entry for entry in label_entries(change.after, ABANDON_LABEL) if entry not in change.abandoned]
+    if not old or ABANDON_LABEL not in risk.fix:
+        return risk
+    return replace(risk, fix=f"{risk.fix}. Its present value is from an earlier change. To use it again, add a comma and today's date")

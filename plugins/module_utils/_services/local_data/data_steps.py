@@ -17,14 +17,14 @@ from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.auto_pin import with_pin_of
 from ..spec.image_names import image_name_of, image_of
-from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, Storage, is_pinned, mounts_of, written_data
+from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, LocalData, Storage, is_pinned, mounts_of, state_of, written_data
 from ..spec.model import is_job
-from .data_change import Change, requested_tasks
+from .data_change import Change, requested_tasks, suitable_nodes
 from .data_rule import must_stop_first, risks_of, with_order
 from .database_mounts import Files
 from .homes import labeled_nodes
 from .layouts import name_and_tag
-from .lost_data import lost_data, misplaced_volume
+from .lost_data import anonymous_volumes, hidden_data, misplaced_volume, other_nodes, spread_data
 from .risks import DataReport, Risk, report
 from .writers import second_writers
 
@@ -60,6 +60,8 @@ class DataFacts:
     """The same for the containers that run on this manager, by service ID."""
     settles: bool = False
     """Whether the run has changed services, and waits for them."""
+    worked: Mapping[str, Document | None] = field(default_factory=dict)
+    """The last release that worked, by the name of each service whose current one has not."""
 
     def change(self, service: Item, before: Document, after: Document, nodes: Sequence[Item]) -> Change:
         """Return the change that replaces all tasks of a service."""
@@ -112,6 +114,7 @@ def judge_steps(
             running_image=running_image,
             reverts=bool(service and _reverts(service.document, after)),
             was_updated=bool(service and service.document.get("PreviousSpec")),
+            worked=facts.worked.get(entry.name),
         )
         if "mounts" in entry.values and not change.replaces_tasks and not is_job({"Spec": after}):
             flaws += [(entry.name, risk) for risk in misplaced_volume(change)]
@@ -135,7 +138,9 @@ def _risks_of_new_name(creation: Change, old: Item, facts: DataFacts) -> Iterato
     For the data, a new name is an update of the old service, whose tasks still run when the new ones start.
     """
     update = replace(creation, before=old.document["Spec"], tasks=facts.tasks.get(old.id, ()), replaces_all=True)
-    yield from lost_data(update)
+    if not update.never_started:
+        yield from hidden_data(update)
+    yield from (*anonymous_volumes(update), *other_nodes(update), *spread_data(update))
     yield from second_writers(creation)
 
 
@@ -211,6 +216,19 @@ def _replaces_all(service: Item, after: Document, logins: Logins) -> bool:
         return True
     new_placement = (template.get("Placement") or {}) != (after["TaskTemplate"].get("Placement") or {})
     return new_placement and logins.may_differ(registry_for(service, None), service)
+
+
+def left_data(removed: Document, remaining: Iterable[Document], nodes: Sequence[Item], storage: Storage) -> list[LocalData]:
+    """Return the local data of a removed service that no remaining one keeps in use on the same nodes."""
+    own = state_of(removed, storage)
+    homes = suitable_nodes(removed, nodes) if own else ()
+    sources = {data.source for data in own if "{{" not in data.source}
+    kept: set[str] = set()
+    for spec in remaining if sources else ():
+        shared = sources.intersection(data.source for data in state_of(spec, storage))
+        if shared and all(node in suitable_nodes(spec, nodes) for node in homes):
+            kept |= shared
+    return [data for data in own if data.source not in kept]
 
 
 def unmounted_volumes(spec: Document, volumes: Sequence[str]) -> list[str]:

@@ -18,7 +18,7 @@ from functools import cached_property
 from ..._base.core.table import Document, dig
 from ..spec.image_names import image_of
 from ..spec.local_data import LocalData, is_within, mounts_of, written_data
-from .layouts import DATA_FOLDERS, POSTGRES_HOME, SERVERS, Layout, layout_of, name_and_tag, variables
+from .layouts import DATA_FOLDERS, MONGO, MONGO_CONFIG, POSTGRES_HOME, SERVERS, Layout, layout_of, name_and_tag, variables
 
 _DATABASE_PATHS = (
     *DATA_FOLDERS,
@@ -168,6 +168,8 @@ class Files:
         # without its journal, Redis is usually a cache
         if self._name in ("redis", "valkey") and "--appendonly yes" in " ".join(self._command):
             return "/data"
+        if self.layout.folder == MONGO and "--configsvr" in self._command:
+            return MONGO_CONFIG
         return self.layout.folder or next((target for target in self._targets if target in DATA_FOLDERS), "")
 
     @property

@@ -16,8 +16,9 @@ from ..._cluster.nodes.model import hostname
 from ..spec.auto_pin import AUTO, NEVER, has_auto_pin
 from ..spec.local_data import (
     ABANDON_LABEL,
-    AWAITS_LABEL,
+    CONCURRENT_LABEL,
     SHARED_LABEL,
+    declares,
     label_entries,
     state_of,
 )
@@ -26,7 +27,6 @@ from ..spec.scheduling import Candidates
 from .data_change import one_task_per_node
 from .database_mounts import database_mounts
 from .homes import Homes, Subject
-from .sharing import names_one_node
 
 CONSTRAINTS = "placement.constraints"
 
@@ -35,9 +35,9 @@ class DefaultPins(Homes):
     """Decides whether a service without `pinned: true` has a pin. Pins then chooses its node."""
 
     def _needs_node(self, service: Subject) -> bool:
-        """Return whether Docker can start a task where the data of a service is not."""
+        """Return whether Docker can start a task where the data of a service is not. Another node can get a label or a role."""
         own = service.values[CONSTRAINTS]
-        if service.name not in self._users.by_name or any(map(named_node, own)) or names_one_node(own, self.nodes):
+        if service.name not in self._users.by_name or any(map(named_node, own)):
             return False
         state = state_of(service.spec, self.storage)
         if self._users.by_name[service.name].is_job:
@@ -51,29 +51,35 @@ class DefaultPins(Homes):
         is_database = bool(database_mounts(service.spec))
         if is_database and bound and has_auto_pin(service.before):
             homes = [hostname(node) for node in self.bound_copies(service, bound)] or [named_node(bound)]
-            if not set(homes) <= set(label_entries(service.spec, ABANDON_LABEL)):
+            if not set(homes) <= set(service.abandoned):
                 reason = f"`pinned: false` removes the pin of its database on {', '.join(homes)}. Docker can then start it empty elsewhere"
                 fix = f"Remove `pinned: false`, or its name from `unpinned`. To accept that, add the service label {ABANDON_LABEL}="
                 self.problems.append(Problem(service.item.where, reason, fix + ",".join(homes)))
                 return AUTO, bound
         if is_database and not bound and service.replicas == 1:
-            self.one_copy(service, self.copies(service))
+            # the history of its tasks still shows the copies that an earlier change has given up
+            copies, given_up = self.copies(service), label_entries(service.before, ABANDON_LABEL)
+            self.one_copy(service, [*copies[:1], *(node for node in copies[1:] if hostname(node) not in given_up)])
         self.remember(service.name, None)
         return NEVER, ""
 
     def _stay_together(self, service: Subject, bound: str) -> bool:
         """Return whether several replicas have the default pin. They follow a volume that they read, and get none for their own data."""
         state = state_of(service.spec, self.storage)
-        if one_task_per_node(service.spec) or any("{{" in data.source for data in state):
+        is_cluster = any(declares(service.spec, CONCURRENT_LABEL, data) for data in database_mounts(service.spec))
+        if is_cluster or one_task_per_node(service.spec) or any("{{" in data.source for data in state):
             return False
         if (bound or service.starts) and self._node_of_owners(service):
             return True
         has_data_there = bool(bound and state and service.current)
-        # a new service starts on the node of its restore
-        if has_data_there and service.replicas_before <= 1 and not label_entries(service.before, AWAITS_LABEL):
+        if has_data_there:
             reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
             fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
-            self.problems.append(Problem(service.item.where, reason, fix))
+            if service.replicas_before <= 1:
+                self.problems.append(Problem(service.item.where, reason, fix))
+            elif "image" in service.item.values and not self.rolls_back:
+                # another client has scaled it. That stops no `scale` and no rollback
+                self.faults.append(Problem(service.item.where, f"all its {service.replicas} replicas run on one node: {reason}", fix))
         return has_data_there
 
     def _follows_others(self, name: str) -> bool:

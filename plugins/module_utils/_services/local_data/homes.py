@@ -23,12 +23,12 @@ from ..._base.core.table import Document, Values, dig
 from ..._cluster.nodes.model import DATA_LABELS, current_nodes, has_rejoined, hostname, name_and_hostname, node_name
 from ..spec.auto_pin import has_auto_pin
 from ..spec.local_data import (
-    ABANDON_LABEL,
     AWAITS_LABEL,
     DISPOSABLE_LABEL,
     KEEP_LABEL,
     SHARED_LABEL,
     Storage,
+    abandoned,
     is_released,
     label_entries,
     local_data,
@@ -92,8 +92,12 @@ class Subject:
     def replicas_before(self) -> int:
         return _replicas(self.before) if self.current else 0
 
+    @property
+    def abandoned(self) -> list[str]:
+        return abandoned(self.before, self.spec)
+
     def abandons(self, node: Item) -> bool:
-        return hostname(node) in label_entries(self.spec, ABANDON_LABEL)
+        return hostname(node) in self.abandoned
 
 
 @dataclass

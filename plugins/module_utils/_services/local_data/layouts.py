@@ -20,6 +20,9 @@ FOLDER_FOR_EACH_VERSION = 18
 """From this version on, the VOLUME of PostgreSQL is POSTGRES_HOME, with a folder for each major version."""
 _POSTGRES = f"{POSTGRES_HOME}/data"
 _MYSQL = "/var/lib/mysql"
+MONGO = "/data/db"
+MONGO_CONFIG = "/data/configdb"
+"""The second VOLUME of the image, and the folder of a config server."""
 SERVERS = ("postgres", "mysqld", "mariadbd", "mongod")
 
 
@@ -42,7 +45,7 @@ _PRODUCTS = {
     "mysql-server": _Product(_MYSQL, "mysql"),
     "percona": _Product(_MYSQL),
     "percona-server": _Product(_MYSQL, "percona"),
-    "mongo": _Product("/data/db"),
+    "mongo": _Product(MONGO),
     "mongodb": _Product("/bitnami/mongodb/data", "bitnami", has_volume=False),
     "cassandra": _Product("/var/lib/cassandra"),
     "clickhouse-server": _Product("/var/lib/clickhouse", "clickhouse"),
@@ -118,7 +121,8 @@ def _by_name(image: str, targets: Collection[str]) -> Layout:
     if name == "influxdb":
         certain = certain and tag.startswith(("1.", "2"))
         folder = "/var/lib/influxdb" if tag.startswith("1.") else folder
-    return Layout(folder, (folder,) if product.has_volume else (), major, certain)
+    volumes = (MONGO, MONGO_CONFIG) if folder == MONGO else (folder,)
+    return Layout(folder, volumes if product.has_volume else (), major, certain)
 
 
 def _major(name: str, tag: str) -> str:

@@ -29,25 +29,22 @@ from ..spec.local_data import (
     label_entries,
     local_data,
     mounts_of,
+    passing_mounts,
     state_of,
     written_data,
 )
 from ..spec.placement import matching_nodes
-from .data_change import Change, is_global, one_task_per_node, suitable_nodes
+from .data_change import Change, is_global, one_task_per_node, requested_tasks, suitable_nodes
 from .database_mounts import Files
 from .homes import labeled_nodes
 from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
 from .risks import DATA, SOURCE, Risk, rescue
 
 
-def lost_data(change: Change) -> Iterator[Risk]:
-    """Find the data that the tasks do not see after a change, or after the next one."""
-    if change.before and not change.never_started:
-        yield from _other_mounts(change, change.before)
-        yield from _covered_folders(change.before, change.after)
-    yield from anonymous_volume(change)
-    yield from other_nodes(change)
-    yield from _spread(change)
+def hidden_data(change: Change) -> Iterator[Risk]:
+    """Find the files that the new spec takes out of sight."""
+    yield from _other_mounts(change, change.old.spec)
+    yield from _covered_folders(change)
 
 
 def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
@@ -59,7 +56,7 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
             continue
         # the label alone does not make a new version start: it also needs another place
         cannot_start = _new_major(change) and data in new.databases and (new.lacks_volume or new.opens_files_of(old, data))
-        if (declares(new.spec, ABANDON_LABEL, data) and not cannot_start) or declares(new.spec, DISPOSABLE_LABEL, data):
+        if (change.abandons(data) and not cannot_start) or declares(new.spec, DISPOSABLE_LABEL, data):
             continue
         if old.lacks_volume and old.folder_is_certain and data in databases:
             continue
@@ -70,7 +67,7 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
             yield from _other_database(change, data)
         elif moved and not change.belongs_to_server(data) and not _has_new_target(change, data):
             yield Risk(
-                f"the new tasks do not see the files that it has in {DATA} at {data.target}",
+                f"after this change, it does not see the files that it has in {DATA} at {data.target}",
                 f"The files stay where they are. If that is intended, add the service label {ABANDON_LABEL}={SOURCE}",
                 [data],
             )
@@ -154,13 +151,14 @@ def _ran_until_update(change: Change, data: LocalData) -> bool:
     return False
 
 
-def _covered_folders(before: Document, after: Document) -> Iterator[Risk]:
+def _covered_folders(change: Change) -> Iterator[Risk]:
     """Yield the risks of covered folders. A new mount inside of another one hides what is there. A read-only one usually adds a setting."""
+    before, after = change.old.spec, change.after
     old_targets = {mount.get("Target") for mount in mounts_of(before)}
     kept = [data for data in written_data(before) if data.has_state and data in written_data(after)]
-    for mount in written_data(after):
-        target = mount.target
-        if target in old_targets or not mount.has_state or target in label_entries(after, ABANDON_LABEL):
+    named = [data.target for data in written_data(after) if data.has_state]
+    for target in (*named, *passing_mounts(after, ("volume", "tmpfs"))):
+        if target in old_targets or target in change.abandoned:
             continue
         for data in kept:
             if is_within(target, data.target):
@@ -170,14 +168,33 @@ def _covered_folders(before: Document, after: Document) -> Iterator[Risk]:
                 )
 
 
-def anonymous_volume(change: Change) -> Iterator[Risk]:
+def anonymous_volumes(change: Change) -> Iterator[Risk]:
+    """Find the data that ends with its task, if the step replaces this task, or creates the mount for the next update to drop."""
+    yield from loose_database(change)
+    old, new = passing_mounts(change.old.spec), passing_mounts(change.after)
+    dropped = old if change.replaces_tasks and change.runs and not change.worked else []
+    known = [*old, *passing_mounts(change.worked or {})]
+    folders = [files.folder for files in (change.old, change.new) if files.lacks_volume]
+    for target in dict.fromkeys((*dropped, *(path for path in new if path not in known))):
+        if any(is_within(folder, target) for folder in folders) or target in label_entries(change.after, DISPOSABLE_LABEL):
+            continue
+        disposable = f"If its files may be lost, add the service label {DISPOSABLE_LABEL}={target}"
+        if target not in dropped:
+            yield Risk(f"{target} is an anonymous volume, so each update starts with an empty one", f"Give the volume a name. {disposable}")
+        elif target not in change.abandoned:
+            keep = f"To keep them, copy them into a named volume, mount that there, and add the label {ABANDON_LABEL}={target}"
+            yield Risk(f"its files in {target} are in an anonymous volume, and a new task gets an empty one", f"{disposable}. {keep}")
+
+
+def loose_database(change: Change) -> Iterator[Risk]:
     """Yield the risk of a database without a named volume, if the step creates it so, or replaces its task."""
-    loses = change.old.lacks_volume and change.replaces_tasks and not change.reverts
+    loses = change.old.lacks_volume and change.replaces_tasks and not change.reverts and not change.worked
     files = change.old if loses else change.new
-    is_new = change.new.lacks_volume and not change.old.lacks_volume and not change.old.databases
+    had_none = change.old.lacks_volume or Files(change.worked or {}).lacks_volume
+    is_new = change.new.lacks_volume and not had_none and not change.old.databases
     # a configuration file can send the database to another mount
-    is_lost = (loses or is_new) if files.folder_is_certain else loses and not files.misplaced
-    if is_lost and not _may_lose(change.after, files):
+    is_lost = (loses or is_new) and (files.folder_is_certain or not files.misplaced)
+    if is_lost and not _is_disposable(change.after, files) and not (loses and files.folder in change.abandoned):
         yield _without_volume(change, files, loses)
 
 
@@ -185,14 +202,13 @@ def misplaced_volume(change: Change) -> Iterator[Risk]:
     """Yield the risk of a database that already runs beside its volume."""
     files = change.new
     is_running_so = change.old.lacks_volume and change.tasks_after
-    if is_running_so and files.misplaced and files.folder_is_certain and not _may_lose(change.after, files):
+    if is_running_so and files.misplaced and files.folder_is_certain and not _is_disposable(change.after, files):
         yield _without_volume(change, files, loses=False)
 
 
-def _may_lose(spec: Document, files: Files) -> bool:
-    accepted = (*label_entries(spec, ABANDON_LABEL), *label_entries(spec, DISPOSABLE_LABEL))
-    is_disposable = files.misplaced and all(declares(spec, DISPOSABLE_LABEL, data) for data in files.misplaced)
-    return bool(is_disposable) or files.folder in accepted
+def _is_disposable(spec: Document, files: Files) -> bool:
+    by_mounts = files.misplaced and all(declares(spec, DISPOSABLE_LABEL, data) for data in files.misplaced)
+    return bool(by_mounts) or files.folder in label_entries(spec, DISPOSABLE_LABEL)
 
 
 def _without_volume(change: Change, files: Files, loses: bool) -> Risk:
@@ -210,7 +226,7 @@ def other_nodes(change: Change) -> Iterator[Risk]:
     """Find local data that stays behind, because new tasks must or can start on other nodes."""
     sources = {data.source for data in written_data(change.old.spec)}
     kept = [data for data in state_of(change.after, change.storage) if data.source in sources]
-    if not kept or _is_chosen(change):
+    if not kept or _is_chosen(change) or _returns_to_its_node(change):
         return
     if left := _nodes_left(change, change.old.spec):
         # a global service that only leaves some nodes starts nowhere without its data
@@ -218,6 +234,11 @@ def other_nodes(change: Change) -> Iterator[Risk]:
             yield _leaves_nodes(change, change.old.spec, kept, left)
     elif released := _released_nodes(change):
         yield _starts_anywhere(change, kept, released)
+
+
+def _returns_to_its_node(change: Change) -> bool:
+    """Return whether the service can run only on the node to which the last release that worked was bound."""
+    return bool(change.worked) and len(change.suitable) == 1 and suitable_nodes(change.worked or {}, change.nodes) == change.suitable
 
 
 def _is_chosen(change: Change) -> bool:
@@ -228,24 +249,43 @@ def _is_chosen(change: Change) -> bool:
     return is_open and is_pinned(change.after) and any(hostname(node) in kept for node in change.suitable)
 
 
-def _spread(change: Change) -> Iterator[Risk]:
-    """Find the volumes and databases of several tasks that Docker can start on any node."""
+def spread_data(change: Change) -> Iterator[Risk]:
+    """Find the local data of several tasks that Docker can start on any node."""
+    if change.tasks_after < 2 or not _has_choice_of_nodes(change):
+        return
     had = local_data(change.old.spec, change.storage)
     was_single = change.tasks_before == 1 or is_pinned(change.old.spec)
-    databases = change.databases(change.new)
-    spread = []
-    for data in local_data(change.after, change.storage):
+    was_spread = change.worked and requested_tasks(change.worked, change.nodes) > 1 and not is_pinned(change.worked)
+    ran_so = local_data(change.worked or {}, change.storage) if was_spread else ()
+    spread = [data for data in local_data(change.after, change.storage) if _must_be_one_copy(change, data) and data not in ran_so]
+    spread = [data for data in spread if was_single or change.replaces_tasks or data not in had]
+    if not spread:
+        return
+    fixes = [
+        "Run one replica, or set `pinned` to keep all tasks on one node",
+        f"If the data may be lost, add the service label {DISPOSABLE_LABEL}={SOURCE}",
+        f"If all nodes have the same files, use {SHARED_LABEL}",
+    ]
+    if any(data.kind == "folder" for data in spread):
+        fixes.append("If it only reads a folder, mount that read-only")
+    if any(_can_be_of_member(change, data) for data in spread):
+        targets = ",".join(data.target for data in spread)
+        cluster = f"If its servers replicate their data, add the service label {CONCURRENT_LABEL}={targets}"
+        fixes.insert(0 if any(data.is_for_each_slot for data in spread) else 1, cluster)
+    reason = f"Docker can start each of its {change.tasks_after} tasks on another node, where {DATA} is empty or old"
+    yield Risk(reason, ". ".join(fixes), spread)
+
+
+def _must_be_one_copy(change: Change, data: LocalData) -> bool:
+    if _can_be_of_member(change, data):
         # the members of a cluster get the data from each other
-        matters = not declares(change.after, CONCURRENT_LABEL, data) if data in databases else data.kind == "volume"
-        if matters and (was_single or change.replaces_tasks or data not in had):
-            spread.append(data)
-    if spread and change.tasks_after > 1 and _has_choice_of_nodes(change):
-        yield Risk(
-            f"Docker can start each of its {change.tasks_after} tasks on another node, where {DATA} is empty or old",
-            f"Run one replica, or set `pinned` to keep all tasks on one node. If the data may be lost, add the service label "
-            f"{DISPOSABLE_LABEL}={SOURCE}. If all nodes have the same files, use {SHARED_LABEL}",
-            spread,
-        )
+        return not declares(change.after, CONCURRENT_LABEL, data)
+    # validate sees no host, and leaves a folder to the plan
+    return data.has_state and (data.kind == "volume" or change.storage.is_read)
+
+
+def _can_be_of_member(change: Change, data: LocalData) -> bool:
+    return data in change.databases(change.new) or (data.has_state and data.is_for_each_slot)
 
 
 def _nodes_left(change: Change, before: Document) -> list[Item]:
@@ -257,8 +297,7 @@ def _nodes_left(change: Change, before: Document) -> list[Item]:
         homes = bound_to if len(bound_to) == 1 else ()
     rescheduled = change.replaces_tasks and not is_global(change.after)
     possible = change.destinations if rescheduled else change.suitable
-    abandoned = label_entries(change.after, ABANDON_LABEL)
-    return [node for node in homes if node not in possible and hostname(node) not in abandoned]
+    return [node for node in homes if node not in possible and hostname(node) not in change.abandoned]
 
 
 def _released_nodes(change: Change) -> list[Item]:
@@ -275,8 +314,7 @@ def _released_nodes(change: Change) -> list[Item]:
         homes = [*bound_to] or labeled_nodes(change.name, change.nodes) or matching_nodes([pin_of(before)], change.nodes)
     if all(node in homes or node in bound_to for node in change.destinations):
         return []
-    abandoned = label_entries(change.after, ABANDON_LABEL)
-    return [node for node in homes if hostname(node) not in abandoned]
+    return [node for node in homes if hostname(node) not in change.abandoned]
 
 
 def _starts_anywhere(change: Change, local: Sequence[LocalData], homes: Sequence[Item]) -> Risk:

@@ -7,18 +7,29 @@
 from __future__ import annotations
 
 import posixpath
-import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from ..._base.core.table import Document, dig
+from ..spec.image_names import image_of
 from ..spec.local_data import PASSWORD_LABEL, label_entries
 from .data_change import Change
-from .layouts import variables
+from .database_mounts import Files
+from .layouts import MONGO, name_and_tag, variables
 from .risks import Risk
 
-_PASSWORD = re.compile(r"(POSTGRES|POSTGRESQL|MYSQL|MARIADB|MONGO_INITDB|MONGODB)(_ROOT)?_PASSWORD")
-_USER = re.compile(r"(POSTGRES|MYSQL|MARIADB)_USER|MONGO_INITDB_ROOT_USERNAME")
 _CONTAINER = ("TaskTemplate", "ContainerSpec")
+
+
+class _Setting(NamedTuple):
+    """The variable that counts for a credential. If it names the file of a secret, `value` is the name of this secret."""
+
+    variable: str = ""
+    value: str = ""
+
+    @property
+    def form(self) -> str:
+        return next((ending for ending in ("_FILE", "_HASH") if self.variable.endswith(ending)), "")
 
 
 def changed_passwords(change: Change) -> Iterator[Risk]:
@@ -26,22 +37,46 @@ def changed_passwords(change: Change) -> Iterator[Risk]:
     old, new = change.old, change.new
     if not new.runs_server or change.reverts or not any(data in new.databases for data in old.databases):
         return
-    before, after = (variables(dig(files.spec, (*_CONTAINER, "Env")) or ()) for files in (old, new))
     consents = label_entries(new.spec, PASSWORD_LABEL)
     has_new_consent = not set(consents) <= set(label_entries(old.spec, PASSWORD_LABEL))
-    for name in filter(_PASSWORD.fullmatch, sorted({name.removesuffix("_FILE") for name in after})):
-        was, secret = _secret_at(old.spec, before.get(f"{name}_FILE")), _secret_at(new.spec, after.get(f"{name}_FILE"))
+    for credential in ("PASSWORD", "ROOT_PASSWORD"):
+        before, after = _setting(old, credential), _setting(new, credential)
         # the images create no database with an empty password
-        if secret and (was or before.get(name)) and was != secret and secret not in consents:
-            yield _risk(f"{name}_FILE", secret)
-        elif name in after and (was or before.get(name)) and before.get(name) != after[name] and not has_new_consent:
-            yield _risk(name, "TODAYS_DATE")
-    for name in () if has_new_consent else filter(_USER.fullmatch, sorted(after)):
-        if after[name] not in ("", before.get(name, "postgres")) and f"{name}_FILE" not in before:
+        if not before.value or not after.variable or (before.form, before.value) == (after.form, after.value):
+            continue
+        if after.form != "_FILE" and not has_new_consent:
+            yield _risk(after.variable, "TODAYS_DATE")
+        elif after.form == "_FILE" and after.value and after.value not in consents:
+            yield _risk(after.variable, after.value)
+    for credential in () if has_new_consent else ("USER", "ROOT_USERNAME"):
+        before, after = _setting(old, credential), _setting(new, credential)
+        if after.value not in ("", before.value or "postgres") and not before.form and not after.form:
             yield Risk(
-                f"{name} names another user, but the image creates users only in a new database, so its clients are locked out",
+                f"{after.variable} names another user, but the image creates users only in a new database, so its clients are locked out",
                 f"First create the user in the running server. Then add TODAYS_DATE to the service label {PASSWORD_LABEL}",
             )
+
+
+def _prefixes(files: Files) -> tuple[str, ...]:
+    """Return the prefixes of the variables that a server reads, by their precedence. The servers of a stack often share one env_file."""
+    folder, name = files.layout.folder, name_and_tag(image_of(files.spec))[0]
+    if files.layout.major or "postgres" in folder or "pgdata" in folder:
+        return "POSTGRES", "POSTGRESQL"
+    if name.startswith(("mysql", "percona")):
+        return ("MYSQL",)
+    if "mysql" in folder or "mariadb" in folder:
+        return "MARIADB", "MYSQL"
+    return ("MONGO_INITDB", "MONGODB") if folder == MONGO or "mongo" in folder else ()
+
+
+def _setting(files: Files, credential: str) -> _Setting:
+    env = variables(dig(files.spec, (*_CONTAINER, "Env")) or ())
+    names = [f"{prefix}_{credential}{form}" for prefix in _prefixes(files) for form in ("", "_FILE", "_HASH")]
+    given = sorted((name for name in names if name in env), key=lambda name: not env[name])
+    if not given:
+        return _Setting()
+    name = given[0]
+    return _Setting(name, _secret_at(files.spec, env[name]) if name.endswith("_FILE") else env[name])
 
 
 def _secret_at(spec: Document, path: str | None) -> str:

@@ -23,10 +23,12 @@ from ..._cluster.nodes.model import hostname, name_and_hostname, node_name, take
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.auto_pin import AUTO, NEVER
+from ..spec.image_names import familiar, image_of, registry_of
 from ..spec.local_data import (
     ABANDON_LABEL,
     HOLD_LABEL,
     STOPPED_LABEL,
+    abandoned,
     label_entries,
     local_data,
     state_of,
@@ -36,6 +38,7 @@ from ..spec.model import JOBS, SERVICE, forced_updates
 from ..spec.placement import meets
 from ..spec.scheduling import Candidates
 from ..spec.spec import all_options, service_spec
+from ..spec.tasks import same_template
 from .data_change import data_nodes, is_global, requested_tasks, suitable_nodes
 from .database_mounts import Files
 from .default_pin import CONSTRAINTS, DefaultPins
@@ -73,6 +76,8 @@ class Pins(DefaultPins):
     logins: Logins = field(default_factory=Logins)
     moves: dict[str, str] = field(default_factory=dict)
     """The impact of each pin that takes a running task to another node, by service."""
+    doubts: dict[str, str] = field(default_factory=dict)
+    """The impact of each first pin that can replace a task."""
 
     def entries(
         self, items: Sequence[Item], known: Mapping[str, Item], exact: Collection[str], removed: Sequence[Item]
@@ -218,7 +223,7 @@ class Pins(DefaultPins):
             return False, ""
         if (copies and not node) or (self.settles and service.current and not bound and not service.starts):
             return _unchanged(service, bound)
-        if bound and not node and not {named_node(bound), bound} & set(label_entries(service.spec, ABANDON_LABEL)):
+        if bound and not node and not {named_node(bound), bound} & set(service.abandoned):
             fix = f"Run restore_volume. To start it without its data, add the service label {ABANDON_LABEL}={named_node(bound)}"
             if requested_tasks(service.spec, self.nodes):
                 self.faults.append(Problem(service.item.where, "it waits for the node with its data, which has left the swarm", fix))
@@ -284,6 +289,18 @@ class Pins(DefaultPins):
             return True
         return False
 
+    def _can_have_old_credentials(self, service: Subject) -> bool:
+        """Return whether an update has kept the task, and can have changed the credentials, which the API does not show.
+
+        Docker then replaces the task for any change of the placement (swarmkit: IsTaskDirty).
+        """
+        previous = service.current.document.get("PreviousSpec") if service.current else None
+        if not previous or not same_template(previous, service.before):
+            return False
+        image = image_of(service.before)
+        is_official = "/" not in familiar(image.partition("@")[0])
+        return not is_official or registry_of(image) in self.logins.headers
+
     def _bind(self, service: Subject, node: Item | None, bound: str) -> str:
         """Note the node of a service, and return its constraint."""
         if node is None:
@@ -295,6 +312,8 @@ class Pins(DefaultPins):
         running = self.running_on(service)
         if running and node not in running:
             self.moves[service.name] = f"moves its task to {node_name(node)}"
+        elif running and not bound and self._can_have_old_credentials(service):
+            self.doubts[service.name] = "replaces its task if the credentials of its registry have changed since this task started"
         return bound if bound and meets(bound, node) else self.constraint(node)
 
     def _check_stopped(self, item: Item, current: Item) -> None:
@@ -311,7 +330,8 @@ class Pins(DefaultPins):
         pins = [constraint for constraint in current.values.get(CONSTRAINTS, ()) if named_node(constraint)]
         bound = self.named_by(*pins)
         known = labeled_nodes(item.name, self.nodes)
-        if not bound or not known or hostname(bound[0]) in map(hostname, known) or hostname(known[0]) in label_entries(spec, ABANDON_LABEL):
+        given_up = abandoned(current.document["Spec"], spec)
+        if not bound or not known or hostname(bound[0]) in map(hostname, known) or hostname(known[0]) in given_up:
             return
         pinned_to, data_node = node_name(bound[0]), known[0]
         reason = f"it is stopped and pinned to {pinned_to}, but a restore or a move has put its data on {name_and_hostname(data_node)}"

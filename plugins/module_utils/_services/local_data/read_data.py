@@ -14,8 +14,9 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..spec.image_names import image_of
-from ..spec.local_data import Storage, mounts_of, written_data
+from ..spec.local_data import Storage, mounts_of
 from ..spec.tasks import is_running
+from .data_rule import can_have_data
 from .data_steps import Backup, DataFacts
 from .read_filesystems import filesystems
 
@@ -38,7 +39,7 @@ class DataReader:
         # a new service can share the volume of any other one, or take its place
         creates = {entry.name for entry in mounting} - {service["Spec"]["Name"] for service in services}
         relevant = [service for service in services if creates or service["Spec"]["Name"] in names]
-        specs = {str(service["ID"]): service["Spec"] for service in relevant if written_data(service["Spec"])}
+        specs = {str(service["ID"]): service["Spec"] for service in relevant if can_have_data(service["Spec"])}
         # an entry can turn a mount into data, and the pin must then name the node of the running task
         changing = {entry.name for entry in entries if {"labels", "mounts"} & set(entry.values)}
         mounted = [service["ID"] for service in relevant if service["Spec"]["Name"] in changing and mounts_of(service["Spec"])]
@@ -81,4 +82,4 @@ class DataReader:
         """As in a drain, the other nodes count as set up like this manager."""
         volumes = (self._engine.get("/volumes") or {}).get("Volumes") or ()
         mounted = filesystems() if self._engine.on_this_host else {}
-        return Storage({volume["Name"]: volume for volume in volumes}, mounted)
+        return Storage({volume["Name"]: volume for volume in volumes}, mounted, is_read=True)

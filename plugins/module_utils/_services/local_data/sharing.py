@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -20,6 +21,7 @@ from .data_change import data_nodes, requested_tasks, suitable_nodes
 from .database_mounts import Files
 from .layouts import name_and_tag
 
+_NUMBER = re.compile(r"\d+$")
 _ON_EACH_NODE = ("/etc", "/tmp", "/var/log", "/var/lib/docker")
 
 
@@ -49,6 +51,12 @@ class User:
 
     def shared_volumes(self, other: User) -> list[str]:
         return sorted(source for source in self.shared_with(other) if not source.startswith("/"))
+
+    def is_member_beside(self, other: User) -> bool:
+        """Return whether two services are numbered members of a cluster with a volume each. A folder that both mount is on each node."""
+        is_numbered = self.program == other.program and _NUMBER.sub("", self.name) == _NUMBER.sub("", other.name)
+        have_own = all(any(not source.startswith("/") for source in user.written) for user in (self, other))
+        return is_numbered and have_own and not self.shared_volumes(other)
 
     def is_replica_of(self, other: User) -> bool:
         """Return whether two services are members of a cluster, which use one name for their own volumes."""

@@ -47,7 +47,8 @@ class Users:
             for other in self.find(writing=member.mounted - mounted, mounting=member.written - written):
                 # two servers with one name for their volumes, such as a primary and its replica, must not meet
                 is_rival = other.serves and any(known.serves and known.shared_with(other) for known in group.values())
-                if other.name not in group and not is_rival:
+                is_member = any(known.is_member_beside(other) for known in group.values())
+                if other.name not in group and not is_rival and not is_member:
                     group[other.name] = other
                     waiting.append(other)
             mounted |= member.mounted

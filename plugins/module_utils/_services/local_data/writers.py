@@ -75,7 +75,7 @@ def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
             f"Run one replica. If the servers replicate their data, add the service label {CONCURRENT_LABEL}={SOURCE}",
             [data],
         )
-    elif change.tasks_before == 1 < change.tasks_after and not _for_each_slot(data):
+    elif change.tasks_before == 1 < change.tasks_after and not data.is_for_each_slot:
         # the members of a cluster are kept on different nodes
         separate = one_task_per_node(change.after) or is_global(change.after)
         yield Risk(
@@ -127,8 +127,10 @@ def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:
 
     Two writers do no harm to a folder of uploads, but they destroy files such as those of SQLite. Only the user knows which it is.
     """
-    starts_first = dig(change.after, ("UpdateConfig", "Order")) == "start-first"
-    if starts_first and change.replaces_tasks and not _kept_apart(change, data):
+    did_start_first, starts_first = (dig(spec, ("UpdateConfig", "Order")) == "start-first" for spec in (change.old.spec, change.after))
+    # the author of the file learns it now, and not with the first release
+    is_new = not (did_start_first and data in written_data(change.old.spec))
+    if starts_first and (change.replaces_tasks or is_new) and not _kept_apart(change, data):
         yield Risk(
             f"with the order start-first, an old and a new task can write to {DATA} at once",
             f"Set `update_config.order: stop-first`. {_ALLOW_WRITERS}",
@@ -144,7 +146,7 @@ def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:
 
 def _crowds(change: Change, data: LocalData) -> bool:
     """Return whether the change starts tasks, of which two must use the same files from then on."""
-    if not change.starts_tasks or change.tasks_after < 2 or _for_each_slot(data):
+    if not change.starts_tasks or change.tasks_after < 2 or data.is_for_each_slot:
         return False
     if not _on_each_node(change, data):
         return True
@@ -153,13 +155,11 @@ def _crowds(change: Change, data: LocalData) -> bool:
 
 def _kept_apart(change: Change, data: LocalData) -> bool:
     """Return whether an old and a new task cannot meet: each has its own node, with its own copy."""
-    return one_task_per_node(change.after) and _on_each_node(change, data) and change.tasks_after > 1
+    # a swarm that does not exist yet has no nodes to count
+    has_several = change.tasks_after > 1 or (is_global(change.after) and not change.nodes)
+    return one_task_per_node(change.after) and _on_each_node(change, data) and has_several
 
 
 def _on_each_node(change: Change, data: LocalData) -> bool:
     """Return whether each node has other files under this name."""
     return ".Node." in data.source or data in local_data(change.after, change.storage)
-
-
-def _for_each_slot(data: LocalData) -> bool:
-    return ".Task.Slot" in data.source

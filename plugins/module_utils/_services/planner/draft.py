@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem, Step
+from ..._base.core.table import Document
 from ..local_data.pinning import Pins
 
 
@@ -31,6 +32,11 @@ class Draft:
     immutable: set[str] = field(default_factory=set)
     costs: list[tuple[str, str]] = field(default_factory=list)
     """What the user must know if the plan creates or updates a service, each with its name."""
+
+    def specs(self) -> dict[str, Document]:
+        """Return the specs of all services as they will be."""
+        planned = {step.name: step.call.body for step in (*self.updates, *self.creations)}
+        return {**{name: item.document["Spec"] for name, item in self.after.items()}, **planned}
 
     def with_costs(self, step: Step) -> Step:
         """Return a step that names its costs. An update has an `impact` only if it starts tasks, so they are in the description."""

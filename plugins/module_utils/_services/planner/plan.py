@@ -73,6 +73,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     """
     if requested.shared_volumes:
         found = replace(found, data=replace(found.data, storage=replace(found.data.storage, shared=requested.shared_volumes)))
+    found = replace(found, data=replace(found.data, worked=found.worked))
     by_name = {item.name: item for item in found.items}
     known = {**requested.former, **by_name}
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
@@ -104,7 +105,6 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     asking = set(requested.defined_by) - requested.consents
     draft.problems += [*mistakes, *unlisted.problems, *check_teams(requested.items, found.items, requested.reach, asking)]
     draft.removals = [_remove(item, found) for item in removed]
-    draft.problems += [problem for item in removed for problem in check_unasked(item, requested, found)]
     for item in requested.items:
         if item.state == "absent":
             draft.problems += stack_problems(item, by_name.get(item.name), requested.stacks.get(item.name, ""), ())
@@ -116,6 +116,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
             _plan_recreation(draft, item, requested.former[item.name], requested, found)
         else:
             _plan_new(draft, item, requested, found)
+    remaining_specs = draft.specs().values() if removed else ()
+    draft.problems += [problem for item in removed for problem in check_unasked(item, remaining_specs, requested, found)]
     check_services(draft, present, requested, found)
     draft.updates, draft.creations = _written(draft.updates), _written(draft.creations)
     if not assumed:
@@ -203,8 +205,13 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     spec = with_definer(spec, requested)
     home = draft.pins.home_of(item, current) if _binds_new_tasks(changes, is_forced) else ""
     step = _update(item, current, changes, spec, found, requested.logins, is_forced, home)
-    move = draft.pins.moves.get(item.name)
-    draft.updates.append(replace(step, impact=move, replaces_tasks=True) if move and not step.impact else step)
+    draft.updates.append(step if step.impact else _with_impact_of_pin(step, draft.pins))
+
+
+def _with_impact_of_pin(step: Step, pins: Pins) -> Step:
+    if step.name in pins.moves:
+        return replace(step, impact=pins.moves[step.name], replaces_tasks=True)
+    return replace(step, impact=pins.doubts.get(step.name, ""))
 
 
 def _without_tag(item: Item, current: Item) -> Item:

@@ -137,7 +137,7 @@ def _fix_for_shared_port(publishers: Sequence[Item], present: Sequence[Item]) ->
         if stack in deployed_stacks:
             return (
                 f"service {service.name} is no longer in the files of stack {stack}. "
-                "Set `prune: true` in the entry of the stack to remove it, or use different ports"
+                f"Remove it with `docker service rm {service.name}`, or use different ports"
             )
         if not stack and owned(service.document["Spec"].get("Labels") or {}):
             return f"use different ports. If {service.name} is an old name, remove it with `state: absent`"

@@ -25,7 +25,7 @@ SHARED_LABEL = "meshwork.swarm.shared"
 CONCURRENT_LABEL = "meshwork.swarm.concurrent"
 """Mounts to which several tasks may write at once. The value is like that of DISPOSABLE_LABEL."""
 ABANDON_LABEL = "meshwork.swarm.abandon"
-"""Data that the service may leave behind: earlier mounts, and hostnames of nodes, separated by commas."""
+"""Data that the service may leave behind: earlier mounts, and hostnames of nodes, separated by commas. See `abandoned`."""
 KEEP_LABEL = "meshwork.swarm.keep"
 """The hostname of the node whose copy of the data counts, if several nodes have one."""
 PASSWORD_LABEL = "meshwork.swarm.password-changed"
@@ -52,9 +52,14 @@ _MEDIA = ("/run/media", "/run/mount")
 _OF_HOST = re.compile(
     r"^/(tmp|var/tmp|var/log|bin|sbin|lib|lib64|usr/(bin|sbin|lib|local/bin|share/(zoneinfo|ca-certificates|fonts))|etc/(ssl|pki))(/|$)"
     r"|^/etc(/(hosts|hostname|passwd|group|machine-id|os-release))?$"
+    r"|/(conf\.d|sites-available|sites-enabled)$"
     r"|\.(conf|cnf|cfg|ini|toml|ya?ml|xml|properties|env|sh|sql|pem|crt|key)$"
 )
 """Logs, files of the system, and files with settings. A program can write to these, but does not keep its state there."""
+_LOGS = re.compile(r"^/var/log(/|$)|/(nginx|apache2|httpd|tomcat|storage)/logs?$")
+"""Paths in a container. A folder `logs` alone says too little, since Kafka keeps its data there."""
+_SCRATCH = re.compile(r"^/(var/)?run(/|$)|/\.?(tmp|temp|cache|node_modules)(/|$)")
+DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _FOR_EACH_TASK = re.compile(r"\{\{[^}]*\.Task\.(ID|Name)\b")
 
 
@@ -71,6 +76,8 @@ class Storage:
     docker_root: str = ""
     shared: Collection[str] = ()
     """The volumes that the inventory defines as shares. This node can lack them."""
+    is_read: bool = False
+    """Whether a node has reported this. Only a node knows which folders are shares."""
 
 
 @dataclass(frozen=True)
@@ -85,8 +92,14 @@ class LocalData:
         return f"{self.kind} {self.source}"
 
     @property
+    def is_for_each_slot(self) -> bool:
+        return ".Task.Slot" in self.source
+
+    @property
     def has_state(self) -> bool:
         """Whether a service would miss it. Many Compose files mount logs and settings without `:ro`."""
+        if _LOGS.search(posixpath.normpath(self.target)):
+            return False
         if self.kind == "volume":
             return True
         return not (_OF_HOST.search(posixpath.normpath(self.source)) or _belongs_to_node(self.source, Storage()))
@@ -115,6 +128,12 @@ def written_data(spec: Document) -> tuple[LocalData, ...]:
     mounts = [mount for mount in own if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
     written = [mount for mount in mounts if _is_local({**mount, "VolumeOptions": None}, Storage())]
     return _undeclared(spec, written, (DISPOSABLE_LABEL,))
+
+
+def passing_mounts(spec: Document, kinds: Collection[str] = ("volume",)) -> list[str]:
+    """Return the paths of the writable mounts without a source, which each task gets empty. Those for temporary files do not count."""
+    mounts = [mount for mount in mounts_of(spec) if mount.get("Type") in kinds and not mount.get("Source") and not mount.get("ReadOnly")]
+    return [data.target for data in map(_as_data, mounts) if data.has_state and not _SCRATCH.search(data.target)]
 
 
 def _own_mounts(spec: Document, storage: Storage) -> list[Document]:
@@ -148,7 +167,18 @@ def _as_data(mount: Document) -> LocalData:
 
 def declares(spec: Document, label: str, data: LocalData) -> bool:
     """Return whether a label of the service names this mount."""
-    return any(_names(name, data, spec) for name in label_entries(spec, label))
+    return names_mount(label_entries(spec, label), data, spec)
+
+
+def names_mount(entries: Iterable[str], data: LocalData, spec: Document) -> bool:
+    return any(_names(name, data, spec) for name in entries)
+
+
+def abandoned(before: Document, after: Document) -> list[str]:
+    """Return the entries of ABANDON_LABEL that count for a change: the new ones. A new date renews the others."""
+    entries = label_entries(after, ABANDON_LABEL)
+    new = [entry for entry in entries if entry not in label_entries(before, ABANDON_LABEL)]
+    return entries if any(map(DATE.match, new)) else new
 
 
 def unknown_declarations(spec: Document) -> list[tuple[str, str]]:

@@ -139,7 +139,7 @@ def test_an_anonymous_volume_stays_behind_only_with_a_label(before: Any, after: 
     host.apply({**WEB, "mounts": before})
     (volume,) = host.engine.volumes
     refused = host.attempt({**WEB, "mounts": after})
-    assert not refused["changed"] and f"the data in {path} is in the anonymous volume {volume}" in refused["msg"]
+    assert not refused["changed"] and f"volume {volume}" in refused["msg"] and f"abandon={path}." in refused["msg"]
     (step,) = host.attempt({**WEB, "mounts": after, "labels": {"meshwork.swarm.abandon": path}})["steps"]
     assert f"{path} stays behind" in step["impact"]
 
@@ -147,8 +147,8 @@ def test_an_anonymous_volume_stays_behind_only_with_a_label(before: Any, after: 
 def test_an_anonymous_volume_that_stays_needs_no_warning(host: Host, warnings: list[str]) -> None:
     host.apply(WEB)
     (volume,) = host.engine.volumes
-    for mounts in (["data:/cache2"], ["/cache"], [f"{volume}:/cache"]):
-        host.apply({**WEB, "mounts": mounts, "labels": {"meshwork.swarm.abandon": "/cache2"}})
+    for mounts, labels in ((["data:/cache2"], {}), (["/cache"], {"meshwork.swarm.abandon": "/cache2"}), ([f"{volume}:/cache"], {})):
+        host.apply({**WEB, "mounts": mounts, "labels": labels})
         assert {"Type": "volume", "Name": volume, "Destination": "/cache"} in host["web"]["Mounts"]
     assert not warnings
 
