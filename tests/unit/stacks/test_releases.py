@@ -243,7 +243,7 @@ def test_renamed_service_is_pointed_to_its_removal(shop: Shop) -> None:
     shop.entry = {"prune": False}
     (problem,) = shop.plan().problems
     assert "shop_web is no longer in the files of stack shop. Remove it with `docker service rm shop_web`" in problem
-    shop.entry = {}
+    shop.entry = {"prune": True}
     shop.deploy()
     assert list(shop.tags()) == ["shop_front"]
 

@@ -23,7 +23,7 @@ from ..._cluster.nodes.model import hostname, name_and_hostname, node_name, take
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.auto_pin import AUTO, NEVER
-from ..spec.image_names import familiar, image_of, registry_of
+from ..spec.image_names import image_of, registry_of
 from ..spec.local_data import (
     ABANDON_LABEL,
     HOLD_LABEL,
@@ -298,7 +298,7 @@ class Pins(DefaultPins):
         if not previous or not same_template(previous, service.before):
             return False
         image = image_of(service.before)
-        is_official = "/" not in familiar(image.partition("@")[0])
+        is_official = "/" not in image
         return not is_official or registry_of(image) in self.logins.headers
 
     def _bind(self, service: Subject, node: Item | None, bound: str) -> str:
