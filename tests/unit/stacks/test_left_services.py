@@ -22,6 +22,7 @@ def assert_asks(shop, reason):
         shop.deploy("1")
     (problem,) = shop.plans["stack_services"]["problems"]
     assert "service shop_worker" in problem and reason in problem
+    assert "`docker service rm shop_worker`" in problem and "prune: true" not in problem
     shop.entry["prune"] = False
     assert not shop.deploy("1")["failed"] and "worker" in shop.running()
     shop.entry["prune"] = True
@@ -131,3 +132,15 @@ def test_the_files_take_nothing_from_a_service_of_the_cli_without_consent(shop):
     assert "would remove settings from its env." in problem
     shop.entry["prune"] = True
     assert "A removed" in str(shop.deploy("1")["steps"])
+
+
+@pytest.mark.parametrize(("of_cron", "asks"), [("/srv/queue:/queue", False), ("/srv/queue:/queue:ro", True), ("/srv/other:/queue", True)])
+def test_a_service_goes_unasked_if_another_one_keeps_its_data(shop, of_cron, asks):
+    shop.services["worker"]["volumes"] = ["/srv/queue:/queue"]
+    shop.services["cron"] = {"image": "cron:1", "volumes": [of_cron]}
+    assert not shop.deploy("1")["failed"]
+    del shop.services["worker"]
+    if asks:
+        assert_asks(shop, "local data in folder /srv/queue")
+    else:
+        assert [step["item"] for step in shop.deploy("1")["steps"] if step["action"] == "remove"] == ["service shop_worker"]

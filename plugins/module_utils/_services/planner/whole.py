@@ -20,9 +20,10 @@ from ..._base.core.formats import write_json
 from ..._base.core.item import RECORD_PREFIX, STACK_LABEL, TAKEOVER_LABEL, Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.stack import stack_of
-from ..._base.core.table import Difference, Json, differences, dig, merged
+from ..._base.core.table import Difference, Document, Json, differences, dig, merged
 from ..._base.core.wording import list_names
-from ..spec.local_data import AWAITS_LABEL, is_pinned, local_data
+from ..local_data.data_steps import left_data
+from ..spec.local_data import AWAITS_LABEL, is_pinned
 from ..spec.model import SERVICE
 from ..spec.spec import all_options
 from ..spec.takeover import DEFINED_BY, INCOMPLETE, MEND_INVENTORY, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
@@ -83,22 +84,24 @@ def check_takeover(
         cause = "are not those of an entry in the inventory" if definer == OTHER_STACK else "define it for the first time"
         reason = f"these files {cause}, and would remove settings from its {', '.join(loss.option for loss in losses)}"
         fix = (
-            "To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack, "
-            "or `prune: true` if the files have the whole stack"
+            "To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack for one run"
         )
         return [Problem(f"service {name}", reason, fix)]
     return takeover_problems(written.where, "service", definer, losses)
 
 
-def check_unasked(service: Item, requested: RequestedServices, found: Services) -> list[Problem]:
-    """Refuse the removal of a service from a stack without `prune`, unless the user has surely meant it, and it loses nothing."""
+def check_unasked(service: Item, remaining: Collection[Document], requested: RequestedServices, found: Services) -> list[Problem]:
+    """Refuse the removal of a service from a stack without `prune`, unless the user has surely meant it, and it loses nothing.
+
+    `remaining` has the specs of all services after the run.
+    """
     if service.name not in requested.unasked:
         return []
     stack = stack_of(service.document)
     reason = f"it is not in the files of stack {stack}"
     if requested.unasked[service.name] == INCOMPLETE:
         return [Problem(f"service {service.name}", reason, MEND_INVENTORY)]
-    data = [str(each) for each in local_data(service.document["Spec"], found.data.storage) if each.has_state]
+    data = [str(each) for each in left_data(service.document["Spec"], remaining, found.nodes, found.data.storage)]
     if requested.unasked[service.name] == BY_PROFILE:
         reason = f"no active profile of stack {stack} has it"
     elif data:
@@ -113,7 +116,7 @@ def check_unasked(service: Item, requested: RequestedServices, found: Services) 
         reason += ", which have none of its present services, and can be those of another project"
     else:
         return []
-    fix = "To remove the service, set `prune: true` in the entry of the stack. To keep it, set `prune: false`"
+    fix = f"To remove this service, run `docker service rm {service.name}`. To keep it, set `prune: false` in the entry of the stack"
     return [Problem(f"service {service.name}", reason, fix)]
 
 

@@ -160,7 +160,7 @@ class Rollback:
         after = {name: self._after(name) for name in self._items}
         returning = {name: after[name] for name in names if "publish" in self.values.get(name, ())}
         for other in sorted(set(after).difference(self.values)):
-            fix = f"remove {other} first with `docker service rm {other}`, or deploy the earlier release with `prune: true`"
+            fix = f"remove {other} first with `docker service rm {other}`, or deploy the files of the earlier release"
             self._problems += [replace(problem, fix=fix) for problem in ports_of_several_services({**returning, other: after[other]}, ())]
 
 
