@@ -120,7 +120,7 @@ options:
   swarm_allow_interruption:
     description: >-
       Allow work during which the swarm has no majority, as with one or two managers, changes of publishing modes that stop all tasks of a service,
-      and the replacement of a full overlay network.
+      a drain that stops a service, and the replacement of a full overlay network.
       It is the default of each C(*_allow_interruption).
   swarm_exclusive:
     description: Remove the services and networks that the collection created and that have no entry. It is the default of each C(*_exclusive).

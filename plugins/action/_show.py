@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.objects_alone import is_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import site_outcome
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PHASE, SITE_PLAN
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.applied import take_applied
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
     FAULTS,
     has_later_report,
@@ -81,12 +82,17 @@ def outcome_of(last: LastLines, run: Run) -> Outcome:
         gone = [host for host in gone if host in planned]
     failed = [host for host in gone if host in planned or "membership" in run.info_of(host)]
     unread = [host for host in gone if host not in failed]
+    applied = take_applied()
     if failed:
-        outcome = Outcome([f"Not complete: the run has failed on {', '.join(failed)}."], (), ["Correct the error above, and run again."])
+        # a task that runs once fails all hosts
+        where = f" on {', '.join(failed)}" if run.active else ""
+        outcome = Outcome([f"Not complete: the run has failed{where}.", *applied], (), ["Correct the error above, and run again."])
     elif run.check_mode and not last.only_reads:
         outcome = Outcome(["Nothing was changed, because of --check."], (), ["To apply the plan, run again without --check."])
     else:
         outcome = last(run)
+        if last is site_outcome and recall(FAULTS):
+            outcome = replace(outcome, done=[*outcome.done, *applied])
     if unread:
         return replace(outcome, omitted=[*outcome.omitted, f"{', '.join(unread)}, which Ansible could not read."])
     return outcome

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from functools import cache, partial
 from typing import Any, cast
 
 from .._base.core.apply_lock import HostLock, this_process
@@ -42,10 +44,13 @@ def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plan
         if not any(part["steps"] for part in plans.values()):
             return {"plans": plans}
     locks: Sequence[Lock] = (HostLock(ticket), swarm_lock)
+    # a rollback that is refused must end no other run
+    is_needed = cache(lambda: _has_work(plan()))
+    take = partial(_take, locks, partial(swarm_lock.take_offer, is_needed) if run.get("is_rollback") else None)
     reserve = False
     try:
         if timeout is None:
-            other = _take(locks)
+            other = take()
             if other:
                 reserve = True
                 waits_for = other.describe() if isinstance(other, Holder) else str(other)
@@ -53,7 +58,7 @@ def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plan
         else:
             for ended in run.get("ended", ()):
                 SwarmLock(engine, replace(ticket, run=ended)).leave_queue()
-            _wait(locks, timeout)
+            _wait(take, timeout)
         plans = plans or plan()
         reserve = True
         return {"plans": plans, "locked": True}
@@ -80,8 +85,15 @@ def _neighbors(ticket: Ticket, deploys: Sequence[Ticket]) -> dict[str, int]:
     return processes
 
 
-def _take(locks: Sequence[Lock]) -> Holder | EngineError | None:
+def _has_work(plans: Plans) -> bool:
+    return any(part["steps"] for part in plans.values()) and not any(part["problems"] for part in plans.values())
+
+
+def _take(locks: Sequence[Lock], take_offer: Callable[[], None] | None) -> Holder | EngineError | None:
     """Take the locks. Returns the run that has one, or an error that can pass, as in an election."""
+    if take_offer:
+        with suppress(EngineError):
+            take_offer()
     for lock in locks:
         try:
             other = lock.take()
@@ -95,7 +107,7 @@ def _take(locks: Sequence[Lock]) -> Holder | EngineError | None:
     return None
 
 
-def _wait(locks: Sequence[Lock], timeout: float) -> None:
+def _wait(take: Callable[[], Holder | EngineError | None], timeout: float) -> None:
     """Wait `timeout` seconds for other deploys, and as long as each module for anything else."""
     last_in_queue = time.monotonic()
 
@@ -107,7 +119,7 @@ def _wait(locks: Sequence[Lock], timeout: float) -> None:
         return obstacle is None or time.monotonic() - last_in_queue >= LOCK_SECONDS
 
     with Controller() as controller:
-        obstacle = look_until(lambda: _take(locks), is_over, timeout)
+        obstacle = look_until(take, is_over, timeout)
     if obstacle is None:
         return
     if isinstance(obstacle, EngineError):

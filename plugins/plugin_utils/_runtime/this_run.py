@@ -152,6 +152,8 @@ def describe_run(variables: Mapping[str, Any]) -> dict[str, Any]:
         ticket = {**selection["ticket"], "controller": _process_table(), "controller_process": os.getppid()}
         ticket["claims"] = [*ticket["claims"], *variables[STACKS_HOSTS.name].get("claims", ())]
         described.update(command=selection["subject"], deploy=ticket)
+        if selection.get("action") == "rollback":
+            described["is_rollback"] = True
     return described
 
 

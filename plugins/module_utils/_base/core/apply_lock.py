@@ -83,6 +83,9 @@ class HostLock:
         if self._lost:
             raise LockLost
 
+    def offer(self, only_waits: bool) -> None:
+        """Do nothing. A run that has lost the lock of the swarm releases this one."""
+
     def take(self) -> Holder | None:
         """Take the lock. Returns the holder if another run has it. Raises LockLost."""
         self.confirm()

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, fields
 from typing import Any, Protocol
 
@@ -18,6 +18,8 @@ RESERVED_SECONDS = 15.0
 """How long a lock stays reserved for a playbook after a module, so that no other run starts between two tasks."""
 STALE_SECONDS = 30.0
 """After so long without an update, the holder of the lock of a swarm has ended."""
+OFFER_SECONDS = 10.0
+"""After so long in a wait for services, a run offers its lock to a rollback. Most waits end sooner, and need no write for it."""
 RENEWAL_SECONDS = 60.0
 """How long a manager keeps the locks between two modules before the controller must ask again. A killed run ends it at once."""
 DEPLOYS = "deploys"
@@ -99,5 +101,31 @@ class Lock(Protocol):
     def confirm(self) -> None:
         """Raise LockLost if the module must not start another step."""
 
+    def offer(self, only_waits: bool) -> None:
+        """Note whether the run only waits, so that a rollback may take the lock. Raises LockLost if one has."""
+
     def release(self, reserve: bool) -> None:
         """Release the lock. With `reserve`, it stays reserved for the next module of this run."""
+
+
+class Offer:
+    """Offers locks to a rollback during one wait. Both methods raise LockLost if one has taken them."""
+
+    def __init__(self, locks: Sequence[Lock]) -> None:
+        self._locks = locks
+        self._is_made = False
+
+    def after(self, seconds: float) -> None:
+        """Make or renew the offer, if the wait has lasted long enough."""
+        if seconds >= OFFER_SECONDS:
+            self._set(True)
+
+    def withdraw(self) -> None:
+        """End the offer, before the run acts on the result of its wait."""
+        if self._is_made:
+            self._set(False)
+
+    def _set(self, only_waits: bool) -> None:
+        self._is_made = only_waits
+        for lock in self._locks:
+            lock.offer(only_waits)

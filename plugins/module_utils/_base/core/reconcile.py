@@ -18,6 +18,7 @@ from . import sensitive
 from .apply_lock import locked, take_all
 from .context import Context
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
+from .lock_holder import Offer
 from .plan import Problem, Step, returned_effects
 from .progress import Watch
 from .read_controller import Controller
@@ -83,7 +84,7 @@ def _attempt(work: Reconciliation[State], checking: bool, outcome: Outcome) -> b
         return True
     if not plan.steps:
         # An object can differ only after the swarm has completed it: a new network has no subnet yet.
-        _await(work, lambda found: () if work.plan(found).steps else work.pending(found), watch=work.watch)
+        _await_result(work, lambda found: () if work.plan(found).steps else work.pending(found))
         return False
     if _lock(work):
         return False
@@ -189,7 +190,7 @@ def _apply_in_parallel(work: Reconciliation[State], steps: Sequence[Step], outco
 def _verify(work: Reconciliation[State], outcome: Outcome) -> None:
     """Wait until the requested state is reached. If not, roll back, and raise NotReady with what failed and what was rolled back."""
     try:
-        found = _await(work, functools.partial(_remaining, work, outcome), watch=work.watch)
+        found = _await_result(work, functools.partial(_remaining, work, outcome))
     except NotReady as error:
         reasons = [str(error)]
     else:
@@ -235,6 +236,19 @@ def _unsettled(work: Reconciliation[State], step: Step, found: State) -> Sequenc
     return () if work.settled(step.awaits, found) else (work.wait_status(step.awaits, found) or step.description,)
 
 
+def _await_result(work: Reconciliation[State], left: Callable[[State], Sequence[str]]) -> State:
+    """Wait until nothing is `left`, and offer the locks to a rollback meanwhile. Raises LockLost if one has taken them."""
+    offer = Offer(work.locks if work.yields_to_rollback else ())
+    began = work.watch.until - work.deadline if work.watch and work.watch.until is not None else monotonic()
+    try:
+        found = _await(work, left, watch=work.watch, between_reads=lambda: offer.after(monotonic() - began))
+    except NotReady:
+        offer.withdraw()
+        raise
+    offer.withdraw()
+    return found
+
+
 def _await(
     work: Reconciliation[State],
     left: Callable[[State], Sequence[str]],
@@ -242,6 +256,7 @@ def _await(
     watch: Watch | None = None,
     uninterruptible: bool = False,
     quick_check: Callable[[], str] | None = None,
+    between_reads: Callable[[], None] = lambda: None,
 ) -> State:
     """Read until nothing is `left`, and return the last state. Raises NotReady with what is left after `seconds` (default: the deadline).
 
@@ -270,6 +285,7 @@ def _await(
             failure, full_read = (str(error),), started
         if monotonic() >= until:
             raise NotReady(_timed_out(work, seconds, [*remaining, *failure]))
+        between_reads()
         if watch and monotonic() - began >= watch.pause and _moved(work, watch):
             watch.until = until
             raise Unfinished

@@ -33,6 +33,8 @@ class Reconciliation(ABC, Generic[State]):
     """The option or variable that sets the deadline, for messages."""
     watch: Watch | None = None
     uninterruptible: bool = False
+    yields_to_rollback: bool = False
+    """Whether a rollback may take the locks while the module only waits for the result of its steps."""
     locks: Sequence[Lock] = ()
     controller: Controller | None = None
 

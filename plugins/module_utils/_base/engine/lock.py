@@ -10,6 +10,8 @@ every few seconds. Without updates the module was killed, and the next run remov
 An operation keeps the config between its modules (see kept_lock.py).
 
 Deploys share the config. One label has their queue, and the last one to leave removes the config.
+
+A run that only waits for services says so in a label. A rollback takes the lock from such a run, which then ends without another step.
 """
 
 from __future__ import annotations
@@ -18,7 +20,7 @@ import base64
 import contextlib
 import threading
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from ..core.apply_lock import has_ended
@@ -30,6 +32,8 @@ from .client import Engine
 
 NAME = "meshwork.swarm.lock"
 CONTENT = base64.b64encode(b"The Ansible collection meshwork.swarm is changing this swarm. The labels show for whom.\n").decode()
+WAITS = "waits."
+"""The prefix of the label of a run that only waits. Each renewal of the lock removes the label, so it ends with the wait."""
 UNAVAILABLE = 503
 UPDATE_SECONDS = 10.0
 NOT_FOUND = 404
@@ -68,6 +72,38 @@ class SwarmLock:
                 self._read_checked()
         if self._lost:
             raise self._lost
+
+    def offer(self, only_waits: bool) -> None:
+        """Note whether the run only waits, so that a rollback may take the lock. Raises LockLost if one has."""
+        label = WAITS + self._holder.run
+        with contextlib.suppress(EngineError, EngineUnreachable, NoControl):
+            for _attempt in range(ATTEMPTS):
+                config = self._read_checked()
+                if not config or self._holder.run not in _runs_of(config) or (label in config["Spec"]["Labels"]) == only_waits:
+                    return
+                labels = {name: value for name, value in config["Spec"]["Labels"].items() if name != label}
+                with contextlib.suppress(OutOfSequence):
+                    self._relabel(config, {**labels, label: "true"} if only_waits else labels)
+                    return
+
+    def take_offer(self, is_needed: Callable[[], bool]) -> None:
+        """Take the place of the runs that only wait, and that this deploy would have to wait for. Raises SwarmError."""
+        config = self._read()
+        if not config or not isinstance(self._holder, Ticket):
+            return
+        labels = config["Spec"]["Labels"]
+        queue = _queue_of(config) or []
+        obstacles = {ticket.run for ticket in queue if self._holder.conflicts_with(ticket)} if queue else _runs_of(config)
+        waiting = {run for run in obstacles if WAITS + run in labels}
+        if not waiting or not is_needed():
+            return
+        others = [ticket for ticket in queue if ticket.run not in waiting]
+        # the version shows that the run still waits
+        with contextlib.suppress(OutOfSequence):
+            self._relabel(config, queue_labels(others))
+            # this replaces the config of a single run, which removes it by its ID in the end
+            self._reserved = float("-inf")
+            self.take()
 
     def renew(self, write: bool, idle: bool = False) -> None:
         """Check the lock that the run has kept, and update it on request. Raises LockLost and other SwarmErrors."""
@@ -183,9 +219,7 @@ class SwarmLock:
         return config
 
     def _lacks_run(self, config: Document | None) -> bool:
-        holder = Holder.read(config["Spec"]["Labels"] if config else None)
-        runs = {holder.run, *(ticket.run for ticket in _queue_of(config) or ())}
-        if self._holder.run in runs or not (self._kept or self._taken):
+        if self._holder.run in _runs_of(config) or not (self._kept or self._taken):
             return False
         # another module of the same run removes the config when it ends
         return bool(config) or self._kept or time.monotonic() - self._written >= STALE_SECONDS
@@ -249,14 +283,16 @@ class SwarmLock:
 
     def _write(self, config: Document | None, labels: Mapping[str, str]) -> None:
         """Create or update the config. Raises OutOfSequence if it has changed since it was read."""
-        spec = {"Name": NAME, "Labels": labels}
         if config:
-            version = {"version": config["Version"]["Index"]}
-            self._engine.do(LockCall("POST", f"/configs/{config['ID']}/update", version, spec))
+            self._relabel(config, labels)
         else:
-            config = self._engine.do(LockCall("POST", "/configs/create", body={**spec, "Data": CONTENT}))
+            config = self._engine.do(LockCall("POST", "/configs/create", body={"Name": NAME, "Labels": labels, "Data": CONTENT}))
         self._id = str(config["ID"])
         self._written = time.monotonic()
+
+    def _relabel(self, config: Document, labels: Mapping[str, str]) -> None:
+        version = {"version": config["Version"]["Index"]}
+        self._engine.do(LockCall("POST", f"/configs/{config['ID']}/update", version, {"Name": NAME, "Labels": labels}))
 
     def _remove(self, config_id: str) -> None:
         try:
@@ -264,6 +300,12 @@ class SwarmLock:
         except EngineError as error:
             if error.status != NOT_FOUND:
                 raise
+
+
+def _runs_of(config: Document | None) -> set[str]:
+    """Return the runs that have the lock, or a place in its queue."""
+    holder = Holder.read(config["Spec"]["Labels"] if config else None)
+    return {holder.run, *(ticket.run for ticket in _queue_of(config) or ())}
 
 
 def _queue_of(config: Document | None) -> list[Ticket] | None:

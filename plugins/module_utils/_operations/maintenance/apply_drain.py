@@ -7,22 +7,24 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
 from ..._base.core.context import ClusterContext
 from ..._base.core.errors import NotReady
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.item import Item
+from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.table import write
 from ..._cluster.nodes import apply as nodes
-from ..._cluster.nodes.model import Nodes
+from ..._cluster.nodes.model import NODE, Nodes
 from ..._cluster.nodes.plan import UpdateNode
 from ..._cluster.nodes.read import list_nodes
 from ..._services.spec.local_data import HOLD_LABEL
 from .apply_move import apply_move, update_twice
 from .baseline import ServiceBaselines, missing_services, remaining_baselines
 from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps, release_steps, unpin_steps, with_evictions
-from .drain import newly_drained, with_moves
+from .drain import newly_drained, stopped_services, with_moves
 from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
 from .read_storage import list_services
@@ -41,6 +43,8 @@ class NodesWork(nodes.NodesWork):
         kinds = {entry["id"]: entry["_away"] or (REMOVAL if entry["state"] == "absent" else "") for entry in entries}
         self._away = {node: kind or DRAIN for node, kind in kinds.items() if kind or node in self.drained}
         self._accepted, self._storage = module.params["accept_data_loss"], ClusterContext.of(module.params).storage
+        # the task of a user names the drain itself, while a line of an inventory can reach many hosts
+        self._may_interrupt = not ClusterContext.of(module.params).site.get("keeps_services")
         self._services: Sequence[Service] = ()
         self._paused: list[str] = []
         self._failures: list[str] = []
@@ -90,7 +94,18 @@ class NodesWork(nodes.NodesWork):
         steps = (*first, *plan.steps[:after_moves], *holds, *plan.steps[after_moves:])
         option = "removal_accept_data_loss" if REMOVAL in away.values() else "nodes_accept_data_loss"
         problems = data_problems(found, services, away, self._accepted, f"{option} (in the module nodes: accept_data_loss)")
-        return replace(plan, steps=steps, problems=(*plan.problems, *problems))
+        return replace(plan, steps=steps, problems=(*plan.problems, *problems, *self._interruptions(plan, drained, holds)))
+
+    def _interruptions(self, plan: Plan[Nodes], drained: Sequence[Item], holds: Sequence[Step]) -> Iterator[Problem]:
+        """Yield what a lasting drain stops without the consent of the user. A service that the plan unpins starts on another node."""
+        lasting = {node.id: DRAIN for node in drained if self._away[node.id] == DRAIN}
+        if self._may_interrupt or not lasting:
+            return
+        changed = {step.item for step in holds}
+        services = [service for service in self._services if f"service {service.name}" not in changed]
+        # the same run can activate or label another node
+        after = {node.id: replace(node, document=write(NODE, node.values, node.document)) for node in plan.after if node.id not in lasting}
+        yield from stopped_services([after.get(node.id, node) for node in plan.before], services, lasting)
 
     def apply(self, step: Step) -> None:
         """Apply one step. After a failed move, the other moves end first. Then the nodes are active again, and none is drained."""

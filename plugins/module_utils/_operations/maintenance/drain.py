@@ -11,11 +11,13 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Step
+from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import Document
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import Nodes, hostname, node_name, ready
 from ..._cluster.nodes.plan import UpdateNode
+from ..._services.spec.auto_pin import pin_of
+from ..._services.spec.local_data import DISPOSABLE_LABEL
 from ..._services.spec.traefik import traefik_gap
 from .data import REMOVAL, RESTART, RETURNING, Away, needed_hold
 from .move import SECOND, Move
@@ -38,6 +40,8 @@ class Effect:
     moved: int
     notice: str
     waiting: tuple[str, ...] = ()
+    reason: str = ""
+    """Why these tasks wait."""
 
 
 def effects(nodes: Sequence[Item], services: Sequence[Service], away: Away) -> list[Effect]:
@@ -67,7 +71,7 @@ def effects(nodes: Sequence[Item], services: Sequence[Service], away: Away) -> l
             notices = list(_notices(service, len(sources) - moved, placed - moved, f"{until}, because {reason}"))
             if stays:
                 notices += _surplus(service, nodes, away)
-            found.append(Effect(service, moved, "; ".join(notices), tuple(waiting)))
+            found.append(Effect(service, moved, "; ".join(notices), tuple(waiting), reason))
     return found
 
 
@@ -77,6 +81,8 @@ def _no_room(service: Service, scheduler: Scheduler, drained: Collection[str]) -
         return "it is a global service"
     if others:
         return f"no other node has {scheduler.refusal(service, others[0])}"
+    if pin_of(service.spec) and service.data:
+        return f"it is pinned to the node of its {service.data_names}"
     return "no other node meets its constraints" if scheduler.nodes.keys() - set(drained) else "no other node accepts tasks"
 
 
@@ -115,6 +121,28 @@ def restart_seconds(service: Service) -> int:
     starts = [running - created for running, created in times if running and created and 0 < running - created < longest]
     grace_seconds = DEFAULT_GRACE if grace is None else int(grace) / SECOND
     return math.ceil(LEAVING_SECONDS + grace_seconds + min(starts, default=first_check))
+
+
+def stopped_services(nodes: Sequence[Item], services: Sequence[Service], away: Away) -> Iterator[Problem]:
+    """Yield a problem for each service of which no task runs after the drain of these nodes."""
+    names = {node.id: node_name(node) for node in nodes}
+    for effect in effects(nodes, services, away):
+        service = effect.service
+        reason = effect.reason
+        stopped = effect.waiting
+        if service.replicated and service.template("RestartPolicy", "Condition") == "none" and not effect.moved:
+            reason = "its restart condition is none"
+            stopped = tuple(task["NodeID"] for task in service.tasks if task["NodeID"] in away)
+        if len(stopped) < len(service.tasks):
+            continue
+        hosts = ", ".join(sorted({names[node] for node in stopped}))
+        fix = "To accept the downtime, add `-e swarm_allow_interruption=true`"
+        if service.replicated and service.data:
+            fix += (
+                f". To keep it running, move its data first with the playbook move_volume. If it may lose this data, "
+                f"name the mount in its label {DISPOSABLE_LABEL}, and deploy that before the drain"
+            )
+        yield Problem(f"service {service.name}", f"the drain of {hosts} stops it, because {reason}", fix)
 
 
 def newly_drained(plan: Plan[Nodes], requested: Collection[str]) -> list[Item]:

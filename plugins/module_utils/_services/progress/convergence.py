@@ -157,6 +157,8 @@ def _attempts(
     return {
         "waiting": tuple(_waiting(task, node_names) for task in waiting),
         "starting": tuple(filter(is_starting, own)),
+        "unplaced": any(map(has_no_node, own)),
+        "is_trying": any(task["DesiredState"] == "running" and _stage(task) in ("preparing", "starting") for task in own),
         "exited": last if has_exited else {},
         "refused": refusing_nodes,
         "nodes": nodes,
@@ -304,6 +306,11 @@ def _monitor_left(task: Document, service: Document, clock: float | None) -> flo
         return 0
     nanoseconds = DEFAULT_UPDATE["Monitor"] if monitor is None else int(monitor)
     return max(0, nanoseconds / SECOND - age)
+
+
+def has_no_node(task: Document) -> bool:
+    """Return whether the scheduler has found no suitable node for a task."""
+    return task["DesiredState"] == "running" and task["Status"]["State"] == "pending" and bool(task["Status"].get("Err"))
 
 
 def is_starting(task: Document) -> bool:

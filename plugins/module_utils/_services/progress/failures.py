@@ -20,8 +20,9 @@ from .service_progress import STOPPED_UPDATES, Progress
 FAILURE_TIMEOUT = 40
 """Without the option `failure_timeout`: after so many seconds, a port or a check has failed, and the progress names the option."""
 CRASH_LOOP, CALM_SECONDS = 4, 30
+RECOVERY_SECONDS = 10
+"""How long a service that failed before the run gets after the last progress of any service. The run can have removed the cause."""
 SHORT_ID = 12
-DEAD_NODE = "bring the node back. If it is lost, see docs/diagnosis/emergencies.md#a-lost-node"
 DELETED = "Docker has already deleted the failed task"
 
 
@@ -43,6 +44,23 @@ def with_repeats(found: Sequence[Progress], history: dict[str, Any], timeouts: M
             seen["running"], history["progress"] = running, now
     calmed = [_after_crashes(service, services[service.name], now) for service in found]
     return [_judged(service, services[service.name], history["progress"], timeouts.get(service.name, 0)) for service in calmed]
+
+
+def with_old_failure(found: Progress, history: Mapping[str, Any], now: float) -> Progress:
+    """Return the progress of a service that did not run before, `ended` unless it recovers. `history` is that of `with_repeats`."""
+    seen = history["services"][found.name]
+    if found.done or found.job or found.overruled or found.running == found.requested:
+        return found
+    if found.stopped:
+        return replace(found, failed_before=True)
+    repeats = max(Counter(seen["failed"].values()).values(), default=0)
+    crashes = max(Counter(slot for task, slot in seen["failed"].items() if task not in seen["earlier"]).values(), default=0)
+    # a task that never becomes healthy is starting nearly all the time
+    is_looping = crashes >= CRASH_LOOP or (repeats > 1 and "unhealthy" in found.failure)
+    is_idle = repeats > 0 and not (found.is_trying or found.monitored)
+    if now - history["progress"] < RECOVERY_SECONDS or not (found.unplaced or is_looping or is_idle):
+        return found
+    return replace(found, ended=True, failed_before=True)
 
 
 def _after_crashes(found: Progress, seen: Mapping[str, Any], now: float) -> Progress:
@@ -137,7 +155,7 @@ def failure_report(
         rows.append(("Job", f"Docker continues to run it. To stop it: docker service rm {found.name}"))
     else:
         rows.append(("Job", f"It has stopped. To run it again: docker service update --force --detach {found.name}"))
-    next_steps = [DEAD_NODE] if found.on_dead_nodes else _next_steps(found, bool(output), rolled_back, shows_logs)
+    next_steps = [found.node_advice] if found.node_advice else _next_steps(found, bool(output), rolled_back, shows_logs)
     rows += [("Next", advice) for advice in next_steps]
     if found.periodic and found.failed and not rolled_back:
         rows.append(("Next", f"docker service update --force --detach {found.name}   (runs it before restart_policy.delay has passed)"))
@@ -146,6 +164,8 @@ def failure_report(
         rows.append(("Next", f"{again}   (Docker has canceled the start of the task itself)"))
     if offers_rollback and not rolled_back:
         rows.append(("Next", f"docker service rollback {found.name}"))
+    if found.failed_before and after_rollback is None:
+        rows.append(("Note", "It did not run before this run either, and the run has not changed it."))
     if after_rollback is not None:
         rows.append(("Note", "This run has rolled it back. Another rollback would return to the failed version."))
     return [f"Service {found.name} has failed.", *(f"  {name + ':':<9}{text}" for name, text in rows)]

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
+from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig, read
@@ -32,6 +33,7 @@ from ..spec.references import config_names, secret_names, with_names
 from ..spec.schedule import has_running_run
 from ..spec.scheduling import Candidates
 from ..spec.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
+from ..spec.tasks import is_global
 from .convergence import progress
 from .read_documents import ServiceDocuments
 from .service_progress import Progress
@@ -40,6 +42,8 @@ from .stuck import is_overdue, is_stuck
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
 PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
+DEAD_NODE = "bring the node back. If it is lost, see docs/diagnosis/emergencies.md#a-lost-node"
+DRAINED_NODE = "set `swarm_availability: active` for the host, and run site. If the drain is meant, set `swarm_availability: drain`"
 GOSSIP_READS = 50
 """For each service, the Engine shows the ports of one task, which it chooses at random and lists first (moby libnetwork: Services)."""
 
@@ -217,24 +221,56 @@ class ServiceList(ServiceDocuments):
         return (starting or monitored) and before == {task["ID"]: task for task in list_tasks(self._engine, "service", sorted(ids))}
 
     def _possible(self, found: Progress, document: Document) -> Progress:
-        """Return the progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""
+        """Return the progress without the tasks that no active node can run now."""
         values = read_service(document).values
-        nodes = len(self.candidates.active(values))
-        in_host_mode = any(port.mode == "host" and port.published for port in values["publish"] or ())
-        limit = 1 if in_host_mode else int(values["placement.replicas_max_per_node"] or 0)
-        room = nodes * limit if limit or not nodes else found.requested
-        return replace(found, requested=max(found.running, min(found.requested, room)))
+        return replace(found, requested=max(found.running, _room(values, len(self.candidates.active(values)), found.requested)))
+
+    def without_drained(self, found: Progress, hosts: Collection[str]) -> Progress:
+        """Return the progress without the tasks that wait for the drained nodes of these hosts."""
+        drained = 0 if found.job else self.drained_nodes(found.name, hosts)
+        if not drained:
+            return found
+        values = read_service(self.by_name[found.name]).values
+        active = len(self.candidates.active(values))
+        waiting = _room(values, active + drained, found.requested) - _room(values, active, found.requested)
+        return replace(found, requested=max(found.running if active else 0, found.requested - waiting))
+
+    def drained_nodes(self, name: str, hosts: Collection[str]) -> int:
+        """Return how many nodes of these hosts are drained, and could otherwise run a task of a replicated service."""
+        if not hosts or name not in self.by_name or is_global(self.by_name[name]):
+            return 0
+        suitable = self.candidates.suitable(read(PLACEMENT, self.by_name[name]))
+        return sum(_is_drained(node) and node_name(node) in hosts for node in suitable)
 
     def with_dead_nodes(self, found: Progress) -> Progress:
-        """Return the progress, `ended` if the placement of a service allows only nodes that are down."""
+        """Return the progress, `ended` if the placement of a service allows only nodes that are down or drained."""
         values = {} if found.done or found.overruled else read(PLACEMENT, self.by_name[found.name])
         nodes = self.candidates.suitable(values) if values.get("placement.constraints") else ()
-        if not nodes or any(dig(node.document, ("Status", "State")) != "down" for node in nodes):
+        states = list(map(_absence, nodes))
+        if not nodes or not all(states):
             return found
-        names = ", ".join(map(node_name, nodes))
-        cause = f"it is pinned to {names}, which is down" if len(nodes) == 1 else f"it can run only on {names}, which are down"
-        return replace(found, ended=True, on_dead_nodes=True, failure=cause)
+        names, state = ", ".join(map(node_name, nodes)), " or ".join(sorted(set(states)))
+        cause = f"it is pinned to {names}, which is {state}" if len(nodes) == 1 else f"it can run only on {names}, which are {state}"
+        return replace(found, ended=True, node_advice=DRAINED_NODE if "drained" in states else DEAD_NODE, failure=cause)
 
     def eligible_nodes(self, document: Document) -> int:
         """Return how many nodes can run a task of the service."""
         return len(self.candidates.active(read(PLACEMENT, document)))
+
+
+def _is_drained(node: Item) -> bool:
+    return bool(node.values["availability"] == "drain")
+
+
+def _absence(node: Item) -> str:
+    """Return why a node runs no task: "down" or "drained". It is empty for any other node."""
+    if dig(node.document, ("Status", "State")) == "down":
+        return "down"
+    return "drained" if _is_drained(node) else ""
+
+
+def _room(values: Mapping[str, Any], nodes: int, requested: int) -> int:
+    """Return how many of the requested tasks fit on so many nodes, with a port in host mode or a maximum for each node."""
+    in_host_mode = any(port.mode == "host" and port.published for port in values["publish"] or ())
+    limit = 1 if in_host_mode else int(values["placement.replicas_max_per_node"] or 0)
+    return min(requested, nodes * limit) if limit or not nodes else requested

@@ -81,8 +81,14 @@ class Progress:
     """Whether a task waits for a pull that Docker does not repeat."""
     without_nodes: bool = False
     """Whether the release has left a global service without a node."""
-    on_dead_nodes: bool = False
-    """Whether each node on which the service may run is down."""
+    node_advice: str = ""
+    """What the user can do, if each node on which the service may run is down or drained."""
+    unplaced: bool = False
+    """Whether Docker has found no node for a task."""
+    is_trying: bool = False
+    """Whether a node prepares or starts a task."""
+    failed_before: bool = False
+    """Whether the wait has given up because the service did not run before this run either."""
     starting: tuple[Document, ...] = ()
     """The tasks that have not passed their health check yet."""
     health: Health | None = None
@@ -106,6 +112,11 @@ class Progress:
     def stopped(self) -> bool:
         """Whether Docker has stopped the update or the job, or the tasks will never run for another reason."""
         return not self.done and (self.ended or self.updating in STOPPED_UPDATES)
+
+    @property
+    def is_failing(self) -> bool:
+        """Whether tasks are missing because they fail, or have no node. The others only need time."""
+        return not self.done and not self.job and bool(self.failed or self.unplaced or self.stopped) and not self.overruled
 
     @property
     def line(self) -> str:

@@ -15,7 +15,7 @@ from ..._cluster.membership.model import instant
 from ..spec.local_data import written_data
 from ..spec.model import DEFAULT_UPDATE, SECOND, is_job
 from ..spec.tasks import created, is_running, of_template
-from .convergence import is_starting
+from .convergence import has_no_node, is_starting
 
 START_SECONDS = 20
 """How long the next task can take to start, in addition to the pauses of the update."""
@@ -28,7 +28,7 @@ def is_stuck(service: Document, tasks: Sequence[Document], clock: float | None) 
     new_tasks = of_template(service, tasks)
     # An old task that stops can still free its port or its memory. A new update would not wait for it.
     stopping = any(task["DesiredState"] == "shutdown" and task["Status"]["State"] == "running" for task in tasks)
-    if not stopping and any(map(_has_no_node, new_tasks)):
+    if not stopping and any(map(has_no_node, new_tasks)):
         return True
     started = instant(str(status.get("StartedAt") or ""))
     if clock is None or started is None:
@@ -42,10 +42,6 @@ def is_stuck(service: Document, tasks: Sequence[Document], clock: float | None) 
     if stopping:
         pauses += dig(spec, ("TaskTemplate", "ContainerSpec", "StopGracePeriod")) or DEFAULT_GRACE_PERIOD
     return bool(clock - max([started, *starts]) >= START_SECONDS + pauses / SECOND)
-
-
-def _has_no_node(task: Document) -> bool:
-    return task["DesiredState"] == "running" and task["Status"]["State"] == "pending" and bool(task["Status"].get("Err"))
 
 
 def is_overdue(service: Document, tasks: Sequence[Document], clock: float | None, wait_timeout: float) -> bool:

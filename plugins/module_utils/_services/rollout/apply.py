@@ -25,6 +25,11 @@ __all__ = ["ServicesWork", "options"]
 class ServicesWork(Rollout):
     """The work of the module, in the order in which `reconcile` calls it: read, plan, apply, wait, roll back after a failure, report."""
 
+    def __init__(self, module: Any) -> None:
+        super().__init__(module)
+        # an operation, such as a reboot, keeps its lock without a plan of services, and must reach its end
+        self.yields_to_rollback = self.context.unready is not None or not self.context.run.get("lock")
+
     def read(self) -> Services:
         return read.read_swarm(self)
 

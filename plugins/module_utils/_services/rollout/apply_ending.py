@@ -79,7 +79,7 @@ def ports(run: Rollout, found: Services) -> Mapping[str, Any]:
 
 def for_later_tasks(run: Rollout) -> dict[str, Any]:
     """Return what a playbook needs of the plan besides its steps."""
-    awaited = [service.name for service in run.waiting.found if not service.done]
+    awaited = [*(service.name for service in run.waiting.found if not service.done), *run.waiting.left_out]
     unverified = run.verification.unverified()
     periodic = [name for name, service in run.listed.by_name.items() if is_periodic(service["Spec"])]
     unproved = {name: record.before for name, record in unverified.items()}

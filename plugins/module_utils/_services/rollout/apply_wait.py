@@ -13,6 +13,7 @@ from ..planner.model import Services, updating
 from ..progress.service_progress import Progress, not_started, unfinished
 from ..releases.on_failure import ROLLBACKS, awaited_rollbacks, open_rollbacks
 from ..waiting.apply_canceled import continue_update, continued_warning
+from .read_awaited import why_left_out
 from .work import Rollout
 
 
@@ -29,6 +30,10 @@ def pending(run: Rollout, found: Services) -> Sequence[str]:
     checked = () if run.context.skip_checks else (*run.state.updated, *run.state.created, *resumed)
     protected = [name for name in run.state.updated if run.on_failure.get(name) in ROLLBACKS]
     progress = run.others.judged(run.progress(names), protected)
+    run.waiting.left_out = [service.name for service in progress if not service.overruled and why_left_out(run, service, found)]
+    names = [name for name in names if name not in run.waiting.left_out]
+    progress = [service for service in progress if service.name not in run.waiting.left_out]
+    progress = [run.listed.without_drained(service, run.context.drained) for service in progress]
     progress = [_continued(run, service) if service.name in run.state.updated else service for service in progress]
     # in a plan, this failure would stop all other work
     progress = progress if run.checking else list(map(run.listed.with_dead_nodes, progress))
@@ -85,6 +90,9 @@ def _continued(run: Rollout, found: Progress) -> Progress:
 
 
 def is_unchanged(run: Rollout) -> bool:
+    # the wait for an old failure ends without a change of a task
+    if any(not service.done and service.name in run.state.old_failures for service in run.waiting.found):
+        return False
     # the monitor time of a task ends without a change of the task
     monitored = max((service.monitor_left for service in run.waiting.found), default=0)
     if monitored and run.now() >= run.read_at + monitored:

@@ -24,7 +24,7 @@ from ..http_checks.health import Health
 from ..http_checks.read_causes import read_causes
 from ..http_checks.read_health import container_of, read_health
 from ..http_checks.silent_ports import SilentPort
-from ..progress.failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
+from ..progress.failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_old_failure, with_repeats
 from ..progress.read import ServiceList
 from ..progress.read_silent_ports import ports_to_explain
 from ..progress.service_progress import Progress, with_attempts
@@ -53,6 +53,10 @@ class Waiting:
         self.ports = PortTests(state.ports, context.noted is not None, not context.skip_checks)
         self.checks = CheckTests(state.checks, context.checks)
         self._unread_ports: dict[str, list[SilentPort]] = {}
+        self._state = state
+        self.spares = context.spares_failing
+        """Whether a service that failed before the run, and that it does not change, is left out."""
+        self.left_out: list[str] = []
         self.found: list[Progress] = []
         self._stopping = ""
         self._never_started = ""
@@ -70,6 +74,8 @@ class Waiting:
     def look(self, engine: Engine, listed: ServiceList, found: Sequence[Progress], changed: Collection[str], now: float) -> None:
         """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run."""
         judged = with_repeats([with_attempts(service, self._attempts) for service in found], self._history, self._timeouts, now)
+        old = self._state.old_failures
+        judged = [with_old_failure(service, self._history, now) if service.name in old else service for service in judged]
         self._services = listed.by_name
         running = [service for service in judged if service.done and service.running and not service.updating.startswith("rollback")]
         timeouts = {service.name: seconds_to_fail(self._timeouts[service.name]) for service in running}

@@ -38,6 +38,8 @@ class RunState:
     """The node of each task that could not start, by service and task."""
     paused: dict[str, Json] = field(default_factory=dict)
     """The progress of each update that the run found paused, and rolls back."""
+    unready: dict[str, bool] = field(default_factory=dict)
+    """For each service that the run does not change, whether it lacked tasks before the first step."""
     # the memories of `with_repeats`, `OtherClients`, `PortTests` and `CheckTests`
     failures: Json = field(default_factory=dict)
     others: Json = field(default_factory=dict)
@@ -62,6 +64,11 @@ class RunState:
     def changed(self) -> set[str]:
         """The services that the run has written."""
         return {*self.updated, *self.created, *self.rolled_back}
+
+    @property
+    def old_failures(self) -> set[str]:
+        """The services that lacked tasks before the run, and that it has not written."""
+        return {name for name, is_unready in self.unready.items() if is_unready} - self.changed
 
     @property
     def released(self) -> list[str]:

@@ -11,7 +11,9 @@ from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import SITE_PLAN
+from ..._runtime.output import FAULTS
 from ..._stacks.request import load_stacks
+from ..checks_role.answers import only_waits
 from ..checks_role.failed_checks import with_unchecked
 from ..earlier_roles import recorded, with_planned
 from ..firewall_role.limit_verdict import failed_node_problems
@@ -55,25 +57,44 @@ def _awaited(run: Run, phase: str) -> list[str]:
 
 def without_waits(run: Run, phase: str, options: Json | None) -> Json | None:
     """Return the options of a phase whose waits for unchanged services come later."""
-    return {**options, "_only_changed": True} if options and _awaited(run, phase) else options
+    if not options or not run.in_site or run.planning:
+        return options
+    awaited = _awaited(run, phase)
+    return {**options, "_unready": awaited, **({"_only_changed": True} if awaited else {})}
 
 
-@module_task(on_manager=True)
+def _is_beside_changes(run: Run) -> bool:
+    return not only_waits(run.result(SITE_PLAN)["_includes"])
+
+
+def _wait_options(run: Run, phase: str) -> Json:
+    """Return the options of a task that waits for the services which the run does not change."""
+    return {"_only_waits": True, "_unready": _awaited(run, phase), "_spares_failing": bool(run.selection) and _is_beside_changes(run)}
+
+
+def _as_fault(run: Run, result: Json) -> Json:
+    """Turn the failure of such a service into a fault, so that the run first completes and verifies its own work."""
+    if not (result.get("failed") and result.get("failures") and _is_beside_changes(run)):
+        return result
+    return {**result, "failed": False, FAULTS: [result["msg"]]}
+
+
+@module_task(after=_as_fault, on_manager=True)
 def await_services(run: Run) -> Json | None:
     """Return the options of the module services with only the entries that the plan waits for."""
     options, awaited = services_options(run) or {}, _awaited(run, "services")
     entries = [service for service in options.get("services", ()) if service["name"] in awaited]
-    return {**options, "services": entries, "exclusive": False} if entries else None
+    return {**options, **_wait_options(run, "services"), "services": entries, "exclusive": False} if entries else None
 
 
-@module_task(on_manager=True)
+@module_task(after=_as_fault, on_manager=True)
 def await_stacks(run: Run) -> Json | None:
     """Return the options as `await_services` does, for the services of stacks."""
     options, awaited = stacks_options(run) or {"stacks": []}, _awaited(run, "stacks")
     entries = [
         service for stack in load_stacks(options, run.own.template).stacks for service in stack.services if service["name"] in awaited
     ]
-    checks: Json = {name: options[name] for name in ("_checks", "_skip_checks", "_noted", "_timeout_name") if name in options}
+    checks: Json = {name: options[name] for name in ("_checks", "_skip_checks", "_noted", "_timeout_name", "_drained") if name in options}
     if not entries:
         return None
-    return {"services": entries, **checks, **run.own.options("stacks", "registries", "wait_timeout")}
+    return {"services": entries, **checks, **_wait_options(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.action._lock import end_reservat
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_lock import HostLock, has_ended, this_process
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import STALE_SECONDS, Holder
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import HELD, STALE_SECONDS, Holder
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import LOCK_SECONDS
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
@@ -234,3 +234,72 @@ def test_a_deploy_renews_its_ticket_while_an_older_release_has_the_host(deploy: 
 def test_a_deploy_that_needs_the_planners_of_a_host_queues_too(deploy: Start) -> None:
     assert deploy("shop", 1).plan("_host_plan")["locked"]
     assert "waits_for" in deploy("shop", 2).plan("_host_plan")
+
+
+def fail_and_wait(run_module: Runner, engine: FakeEngine, run: dict[str, Any], meanwhile: Callable[[], None], **context: Any) -> Any:
+    """Deploy a release of shop that crashes, with an automatic rollback. Call `meanwhile` once, after 20 s of its wait."""
+    engine.managed().failing["web:2"] = 1
+    sleep, calls = time.sleep, [meanwhile]
+
+    def pause(seconds: float) -> None:
+        sleep(seconds)
+        if calls and run_module.clock.now >= 20:
+            calls.pop()()
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(time, "sleep", pause)
+        entry = {"name": "shop", "image": "web:2", "on_failure": "rollback"}
+        return run_module("services", engine, {"services": [entry], "wait_timeout": 60, "_run": {**run, "lock": HELD}, **context})
+
+
+def begin(kind: str, deploy: Start, engine: FakeEngine) -> dict[str, Any]:
+    """Deploy the first release, and return a run that has the lock."""
+    first, second = deploy("shop", 1), deploy("shop", 2)
+    first.apply()
+    first.end()
+    if kind == "deploy":
+        second.plan()
+        return second.run
+    lock = SwarmLock(engine, this_process(OPERATION, ""))
+    assert lock.take() is None
+    lock.resume(HELD)
+    lock.release(reserve=True)
+    return OPERATION
+
+
+def rollback_lock(deploy: Start, engine: FakeEngine, stack: str = "shop") -> SwarmLock:
+    return SwarmLock(engine, this_process(deploy(stack, 3).run, "plan"))
+
+
+@pytest.mark.parametrize("kind", ["site", "deploy"])
+def test_a_rollback_takes_the_lock_of_a_run_that_only_waits(kind: str, deploy: Start, run_module: Runner, engine: FakeEngine) -> None:
+    run, rollback = begin(kind, deploy, engine), rollback_lock(deploy, engine)
+
+    result = fail_and_wait(run_module, engine, run, lambda: rollback.take_offer(lambda: True), _unready=[])
+
+    assert "the run has lost its lock, and starts no further step" in result["msg"] and run_module.clock.now < 25
+    assert [step["action"] for step in result["steps"]] == ["update"]
+    assert rollback.is_taken and [ticket.run for ticket in rollback.deploys()] == ["ci/shop3"]
+    rollback.release(reserve=False)
+
+
+@pytest.mark.parametrize(
+    ("kind", "stack", "has_steps", "context"),
+    [("site", "shop", True, {}), ("site", "shop", False, {"_unready": []}), ("deploy", "blog", True, {"_unready": []})],
+    ids=["an operation", "a rollback without steps", "a rollback of another stack"],
+)
+def test_a_run_keeps_a_lock_that_no_rollback_needs_or_may_have(
+    kind: str, stack: str, has_steps: bool, context: dict[str, Any], deploy: Start, run_module: Runner, engine: FakeEngine
+) -> None:
+    run, rollback = begin(kind, deploy, engine), rollback_lock(deploy, engine, stack)
+
+    result = fail_and_wait(run_module, engine, run, lambda: rollback.take_offer(lambda: has_steps), **context)
+
+    assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
+    assert not any(label.startswith("waits.") for config in engine.get("/configs") for label in config["Spec"]["Labels"])
+
+
+@pytest.mark.parametrize("is_rollback", [False, True])
+def test_only_a_rollback_passes_a_deploy_that_waits(is_rollback: bool, deploy: Start, engine: FakeEngine) -> None:
+    SwarmLock(engine, this_process(begin("deploy", deploy, engine), "services")).offer(only_waits=True)
+    assert deploy("shop", 3).plan(is_rollback=is_rollback).get("locked", False) == is_rollback

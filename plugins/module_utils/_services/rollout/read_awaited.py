@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which services a run does not wait for. It waits only for what it can still change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ..._base.core.plan import Plan, Problem, Step
+from ..planner.fingerprints import changed_options
+from ..planner.model import Services
+from ..progress.service_progress import Progress
+from ..releases.unverified import CHECK
+from .work import Rollout, changes_service
+
+
+def with_waits(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
+    """Note which services do not run before the first step. Return the plan with a warning for each that the wait leaves out."""
+    if plan.problems or run.assumed:
+        return plan
+    if run.context.only_waits:
+        plan = replace(plan, problems=tuple(_undone_changes(run, plan.steps)))
+    changing = {step.name for step in plan.steps if step.action != CHECK or step.impact} | run.state.changed
+    unchanged = [name for name in run.awaited if name not in changing]
+    _note_unready(run, [name for name in unchanged if name not in run.state.unready])
+    if run.checking and not plan.steps:
+        # such a deploy has no other services
+        run.waiting.spares = False
+    names = run.awaited if run.context.drained else sorted(run.state.old_failures)
+    reasons = {service.name: why_left_out(run, service, plan.before) for service in run.progress(names)}
+    warnings = [f"service {name}: {reason}. The run does not wait for it." for name, reason in reasons.items() if reason]
+    steps = tuple(step for step in plan.steps if not (step.action == CHECK and reasons.get(step.name)))
+    return replace(plan, steps=steps, warnings=plan.warnings if run.context.warned else (*plan.warnings, *warnings))
+
+
+def _note_unready(run: Rollout, names: Sequence[str]) -> None:
+    # an earlier phase or wave of this run can be the reason why a service fails now
+    if run.context.unready is not None:
+        run.state.unready.update({name: name in run.context.unready for name in names})
+    else:
+        run.state.unready.update({service.name: not service.done for service in run.progress(names)})
+
+
+def why_left_out(run: Rollout, service: Progress, found: Services) -> str:
+    """Return why the wait leaves out a service; "" if it does not."""
+    if service.requested and not run.listed.without_drained(service, run.context.drained).requested:
+        return "it is down, because the inventory drains its node"
+    if not (service.is_failing and service.name in run.state.old_failures):
+        return ""
+    # each retry of a release fails until it works
+    if service.name in found.worked and not run.requested.rolls_back:
+        return ""
+    if service.unplaced and not service.running and run.listed.drained_nodes(service.name, run.context.drained):
+        return "it is down, because the inventory drains a node, and no other one has room for it"
+    if not run.waiting.spares:
+        return ""
+    cause = run.listed.with_dead_nodes(service).failure
+    return f"it did not run before this deploy either ({cause or service.line})"
+
+
+def _undone_changes(run: Rollout, steps: Sequence[Step]) -> Iterator[Problem]:
+    """Yield the services that another run has changed since the plan, which had no step for them."""
+    for step in filter(changes_service, steps):
+        if step.action == CHECK:
+            continue
+        if step.action != "update" or changed_options(run.records.services[step.name]["Spec"], run.records.comparable(step.call.body)):
+            fix = "To keep this change, put it into the inventory, which the next run applies"
+            yield Problem(step.item, "another run has changed it since the plan, and this run leaves it as it is", fix)

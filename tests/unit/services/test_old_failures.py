@@ -1,0 +1,160 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A run waits only for what it can still change: not for an old failure, and not for the service of a drained node."""
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work
+from fakes import documents
+from fakes.scheduling import SchedulingEngine
+
+from .test_dead_node import cut_power
+
+WEB = {"name": "web", "image": "web:1", "check_image": False}
+HOTFIX = WEB | {"image": "web:2"}
+BAD = {"name": "bad", "image": "bad:1", "check_image": False}
+CACHE = {"name": "cache", "image": "cache:1", "check_image": False, "mounts": [{"source": "cache", "target": "/data"}]}
+DEPLOY = {"_spares_failing": True}
+DRAINED = {"_drained": ["node2"]}
+
+
+class Swarm:
+    def __init__(self, run_module):
+        self.run_module = run_module
+        self.engine = SchedulingEngine.with_three_nodes()
+        self.seconds = 0.0
+
+    def run(self, *services, check=False, **options):
+        began = self.run_module.clock.now
+        result = self.run_module("services", self.engine, {"services": list(services), "wait_timeout": 300, **options}, check=check)
+        self.seconds = self.run_module.clock.now - began
+        return result
+
+    def tasks(self, image):
+        return [task for task in self.engine.managed().tasks if task["Spec"]["ContainerSpec"]["Image"] == image]
+
+    def crash(self, image):
+        for task in self.tasks(image):
+            documents.start_task(task, 1)
+
+    def unplace(self, image):
+        for task in self.tasks(image):
+            task.update(NodeID="", Status={"State": "pending", "Err": "no suitable node"})
+
+    def node(self, hostname):
+        return next(node for node in self.engine.managed().nodes.values() if node["Description"]["Hostname"] == hostname)
+
+    def drain(self, check=False, **options):
+        entry = {"id": self.node("node2")["ID"], "availability": "drain"}
+        return self.run_module("nodes", self.engine, {"nodes": [entry], **options}, check=check)
+
+
+@pytest.fixture
+def swarm(run_module, monkeypatch):
+    monkeypatch.setattr(work, "monotonic", run_module.clock)
+    return Swarm(run_module)
+
+
+@pytest.fixture
+def drained(swarm):
+    """The cache is pinned to node2, which is drained."""
+    assert not swarm.run(CACHE)["failed"] and not swarm.run(CACHE)["failed"]
+    swarm.node("node2")["Spec"]["Availability"] = "drain"
+    swarm.unplace("cache:1")
+    return swarm
+
+
+@pytest.mark.parametrize("event", [Swarm.crash, Swarm.unplace])
+def test_an_old_failure_is_named_within_seconds_of_the_other_work(swarm, event):
+    assert not swarm.run(WEB, BAD)["failed"]
+    event(swarm, "bad:1")
+
+    result = swarm.run(HOTFIX, BAD)
+
+    assert result["failed"] and "service bad: 0 of 1 tasks running" in result["msg"] and swarm.seconds < 20
+    assert "It did not run before this run either" in result["failures"]["bad"][-1]
+    assert result["_release"]["updated"] == ["web"] and result["_release"]["failed"] == ["bad"]
+
+
+def test_a_service_that_an_earlier_phase_has_disturbed_gets_the_whole_time(swarm):
+    assert not swarm.run(BAD)["failed"]
+    swarm.crash("bad:1")
+    assert "Timed out after 300 s" in swarm.run(BAD, _unready=[])["msg"]
+
+
+def test_an_old_failure_that_starts_again_is_waited_for(swarm):
+    assert not swarm.run(BAD)["failed"]
+    swarm.crash("bad:1")
+    managed = swarm.engine.managed()
+    managed.delays.task_start = 400
+    swarm.tasks("bad:1")[0]["DesiredState"] = "shutdown"
+    (service,) = managed.services.values()
+    managed.begin(service, 1, swarm.node("node2")["ID"])
+    assert not swarm.run(BAD)["failed"] and swarm.seconds > 20
+
+
+@pytest.mark.parametrize("event", [Swarm.crash, Swarm.unplace])
+def test_a_deploy_of_other_services_succeeds_and_names_it(swarm, event):
+    assert not swarm.run(WEB, BAD)["failed"]
+    event(swarm, "bad:1")
+
+    result = swarm.run(HOTFIX, BAD, **DEPLOY)
+
+    assert not result["failed"] and swarm.seconds < 5
+    assert any(warning.startswith("service bad: it did not run before this deploy either") for warning in swarm.run_module.warnings)
+
+
+def test_a_hotfix_gets_through_while_a_node_is_off(swarm):
+    elsewhere = {"placement": {"constraints": ["node.hostname==node2"]}}
+    assert not swarm.run(WEB, BAD | elsewhere)["failed"]
+    cut_power(swarm.engine, "node2")
+    assert not swarm.run(HOTFIX, BAD | elsewhere, **DEPLOY)["failed"]
+    assert any("it is pinned to node2, which is down" in warning for warning in swarm.run_module.warnings)
+
+
+def test_the_retry_of_a_release_that_never_worked_fails_at_once(swarm):
+    swarm.engine.managed().failing["bad:1"] = 1
+    assert swarm.run(WEB, BAD, **DEPLOY)["failed"]
+    assert swarm.run(HOTFIX, BAD, **DEPLOY)["failed"] and swarm.seconds < 20
+
+
+def test_a_task_that_only_waits_undoes_no_rollback(swarm):
+    assert not swarm.run(WEB)["failed"]
+    result = swarm.run(HOTFIX, _only_waits=True)
+    assert "another run has changed it since the plan" in result["msg"] and not swarm.tasks("web:2")
+
+
+def test_a_drain_of_the_inventory_needs_consent_to_stop_a_service(swarm):
+    assert not swarm.run(CACHE)["failed"] and not swarm.run(CACHE)["failed"]
+
+    refusal = swarm.drain(_site={"keeps_services": True})["msg"]
+
+    assert refusal.startswith("service cache: the drain of node2 stops it, because it is pinned to the node of its volume cache.")
+    assert "swarm_allow_interruption=true" in refusal and "meshwork.swarm.disposable" in refusal
+    assert swarm.node("node2")["Spec"]["Availability"] == "active"
+    assert not swarm.drain(check=True)["failed"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "options"), [(CACHE | {"labels": {"meshwork.swarm.disposable": "cache"}}, {}), (CACHE, {"accept_data_loss": ["cache"]})]
+)
+def test_a_drain_needs_no_consent_for_a_service_that_moves(swarm, entry, options):
+    assert not swarm.run(CACHE)["failed"] and not swarm.run(CACHE)["failed"] and not swarm.run(entry)["failed"]
+    result = swarm.drain(check=True, _site={"keeps_services": True}, **options)
+    assert not result["failed"], result["msg"]
+
+
+@pytest.mark.parametrize("check", [False, True])
+def test_the_service_of_a_drained_node_is_neither_a_failure_nor_drift(drained, check):
+    result = drained.run(CACHE, check=check, **DRAINED)
+    assert (result["failed"], result["changed"], drained.seconds) == (False, False, 0)
+    assert drained.run_module.warnings == [
+        "service cache: it is down, because the inventory drains its node. The run does not wait for it."
+    ]
+
+
+def test_a_drain_that_the_inventory_lacks_fails_at_once(drained):
+    result = drained.run(CACHE)
+    assert "it is pinned to node2, which is drained" in result["msg"] and drained.seconds < 5
+    assert "swarm_availability" in " ".join(result["failures"]["cache"])
