@@ -27,6 +27,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.cluster_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.exclusive import ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.prune_role.calls import record_role
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.tasks import LATER
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.command_plays import runs_alone
@@ -142,7 +143,8 @@ def _kept(run: Run, plan: SitePlan) -> dict[str, Any]:
 
 def _done(plan: SitePlan) -> str:
     """Return the result of the playbook, if it applies the whole plan."""
-    count = len(shown_changes(plan, details=Display().verbosity > 0))
+    applied = replace(plan, changes=tuple(change for change in plan.changes if change.phase not in LATER.values()))
+    count = len(shown_changes(applied, details=Display().verbosity > 0))
     if not count:
         return f"No change was needed for {plan.subject or 'the swarm'}."
     noun = "change" if count == 1 else "changes"

@@ -78,6 +78,7 @@ def module_runs(stacks: Sequence[Stack], entries: Sequence[Json], plans: Mapping
             options = {option: value for option, value in entry["options"].items() if option != "planned"}
             # a wave does not see the services of the others, with which it can share a volume or a tag
             options.update({name: decided for name in ("_pins", "_builds") if (decided := plans[entry["name"]].get(name))})
+            options.setdefault("_unready", plans[entry["name"]].get("awaited", []))
             yield from (("services", {**options, "services": wave}) for wave in _waves(stacks, plans[entry["name"]]))
             yield from old_objects(stacks, plans)
         elif "prune" in entry:

@@ -45,6 +45,8 @@ FOR_SERVICES = (
     "_requires_answer",
     "_compare_tags",
     "_timeout_name",
+    "_spares_failing",
+    "_drained",
     "supersede_updates",
     "allow_interruption",
 )
@@ -119,8 +121,7 @@ def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
             common["allow_interruption"] = True
     elif entry["module"] == "services":
         common.update({name: options[name] for name in FOR_SERVICES if options.get(name)})
-        if options.get("_noted") is not None:
-            common["_noted"] = options["_noted"]
+        common.update({name: options[name] for name in ("_noted", "_unready") if options.get(name) is not None})
     return {**entry, "options": {**entry["options"], **common}}
 
 

@@ -39,6 +39,7 @@ from .._runtime.ansible_internals import (
     with_replacements,
     without_origin,
 )
+from .._runtime.applied import note_applied
 from .._runtime.command_plays import has_later_plays, has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
@@ -246,6 +247,8 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     finally:
         # a task with `until` runs again
         action._task.args = given
+    if run.in_site and not (run.check_mode or task.only_reads or action._task.no_log):
+        note_applied(result)
     result = _for_output(action, run, gate.judge(result))
     for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
         Display().display(f"{run.host}: {note}")

@@ -67,6 +67,10 @@ class ServicesContext(Context):
     skip_checks: bool = False
     noted: Sequence[Values] | None = None  # the baseline, if a later task verifies the release
     only_changed: bool = False  # a later task waits for the other services
+    only_waits: bool = False  # this is that task
+    unready: Sequence[str] | None = None  # the services that did not run when the run was planned
+    spares_failing: bool = False  # a deploy of other services does not fail for them
+    drained: Sequence[str] = ()  # the hosts that the inventory drains
     warned: bool = False  # the plan has shown the warnings
     compare_tags: bool = False
     roll_back: Sequence[str] = ()

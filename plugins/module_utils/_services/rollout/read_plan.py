@@ -17,6 +17,7 @@ from ..progress.stuck import with_overdue
 from ..registries.logins import NewCredentials
 from ..releases.on_failure import ROLLBACKS, found_paused, requested_rollbacks
 from ..releases.rollback_all import mixed_releases
+from .read_awaited import with_waits
 from .work import Rollout
 
 
@@ -35,7 +36,7 @@ def plan_run(run: Rollout, found: Services) -> Plan[Services]:
     steps += _planned_rollbacks(run, found, {step.name for step in steps})
     released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
     checks = run.verification.steps([*released, *run.state.rolled_back])
-    return replace(plan, steps=run.others.without_changed([*steps, *checks]))
+    return with_waits(run, replace(plan, steps=run.others.without_changed([*steps, *checks])))
 
 
 def _planned_rollbacks(run: Rollout, found: Services, changing: set[str]) -> list[Step]:

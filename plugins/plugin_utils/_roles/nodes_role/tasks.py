@@ -108,8 +108,13 @@ def update_nodes(run: Run) -> Json:
     options = {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
     if not options.get("merge_labels", True) and run.removal_obstacle:
         options["merge_labels"] = True
-    demoted_later = [entry["id"] for entry in entries if "role" not in entry]
-    return {**options, "_site": {"demoted_later": demoted_later}} if demoted_later else options
+    drains = any(entry.get("availability") == "drain" for entry in entries)
+    facts = {
+        "demoted_later": [entry["id"] for entry in entries if "role" not in entry],
+        "keeps_services": drains and not run.own.value("swarm_allow_interruption"),
+    }
+    site = {name: value for name, value in facts.items() if value}
+    return {**options, "_site": site} if site else options
 
 
 @module_task()

@@ -148,9 +148,16 @@ def _shown_plans(run: Run) -> Json:
     return {"_plans": {name: plan for name, plan in plans.items() if plan["phase"] == "stacks"}}
 
 
+def _drained_hosts(run: Run) -> list[str]:
+    """Return the hosts that the inventory drains, also those that are off."""
+    return [host for host in run.site.groups.hosts if run.site[host].nodes_availability == "drain"]
+
+
 def release_options(run: Run) -> Json:
     """Return the options for a release. If the comparison follows, they have what has answered before the run."""
     options: Json = {name: True for name in ("supersede_updates", "allow_interruption") if run.own.value(f"services_{name}")}
+    waits = {"_spares_failing": bool(run.selection), "_drained": _drained_hosts(run)}
+    options.update({name: value for name, value in waits.items() if value})
     if run.planning:
         return options
     note = run.result(CHECKS_NOTES).get("notes", {}).get("run")
