@@ -15,7 +15,7 @@ minor_changes:
   - The services of a stack that run several builds of one tag are no longer refused.
 bugfixes:
   - >-
-    An update, a scale-up, a restart, a rollback and a new secret or config are refused if the registry has deleted the build and a suitable node has never run it.
+    An update, a scale-up, a restart, a rollback, a new secret or config and the replacement of a network are refused if the registry has deleted the build and a suitable node has never run it.
     A drain that moves such a task needs ``swarm_allow_interruption``.
   - >-
     ``site``, the roles and ``restart`` no longer keep a build that has failed. They use the last one that worked. ``site`` and the roles use the newest one if none has.

@@ -89,6 +89,16 @@ def test_a_build_that_is_not_known_to_be_missing_is_no_obstacle(notes: Notes, wa
     assert not WAYS[way](notes)["failed"] and notes.image() == notes.first
 
 
+def test_the_replacement_of_a_network_is_refused_before_its_first_step(notes: Notes) -> None:
+    notes.run("networks", notes.engine, {"networks": [{"name": "back"}]})
+    assert not notes.deploy(networks=[{"name": "back"}])["failed"]
+    options = {"networks": [{"name": "back", "internal": True, "replace": "rolling"}]}
+    assert not notes.run("networks", notes.engine, options, check=True)["failed"]
+    notes.clean_up()
+    result = notes.run("networks", notes.engine, options)
+    assert DEPLOY in result["msg"] and not result["changed"]
+
+
 def test_an_unchanged_run_asks_no_registry(notes: Notes) -> None:
     notes.clean_up()
     notes.registry.asked.clear()

@@ -23,6 +23,7 @@ from ..entries import absent, names, present
 from ..exclusive import exclusive_options, is_exclusive, prune_follows
 from ..host_role.bridges import bridge_option
 from ..nodes_role.availability import availability, listed_node
+from ..registry_logins import registry_logins
 from .addresses import host_addresses
 from .fixed_addresses import shared_addresses, without_fixed_pools
 from .requested import all_services, encryption_problems, requested_local
@@ -238,6 +239,8 @@ def create_swarm_networks(run: Run) -> Json | None:
         existing = names(run.info_of(run.live_manager).get("networks", ()))
         new = [network for network in options["networks"] if network["name"] not in existing and "config_from" not in network]
         options = {**options, "networks": new} if new else None
+    elif options and any(network.get("replace") for network in options["networks"]):
+        options = {**options, **registry_logins(run)}
     return with_planned(run, "networks", options)
 
 
