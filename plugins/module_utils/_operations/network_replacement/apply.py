@@ -30,6 +30,7 @@ from ..._networks.definitions.parallel import parallel_networks
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
 from ..._networks.definitions.read_host_addresses import with_own_host
+from ..._services.images.read_lost_builds import with_lost_builds
 from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
 from ..._services.spec.schedule import schedule_of
@@ -60,6 +61,7 @@ class NetworksWork(ManagerWork[Networks]):
             check_network(item)
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
         context = NetworksContext.of(module.params)
+        self._params = module.params
         others = OtherTasks(**context.site.get("other_tasks", {}))
         self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(context.declared), others)
         self._configs: set[str] = set()
@@ -136,6 +138,14 @@ class NetworksWork(ManagerWork[Networks]):
             self._for_hosts = remaining[0].call if remaining else None
             plan = replace(plan, steps=own)
         return self.with_assumption(plan)
+
+    def examine(self, plan: Plan[Networks]) -> Plan[Networks]:
+        # a replacement that has begun must be able to end
+        if parallel_networks(plan.before):
+            return plan
+        moved = {step.call.service for step in plan.steps if isinstance(step.call, ServiceMove) and step.impact}
+        updated = [self.used.services[name].document for name in sorted(moved)]
+        return with_lost_builds(self.engine, self._params, self.here, plan, updated)
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, ServiceMove):

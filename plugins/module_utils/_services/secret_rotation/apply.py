@@ -20,12 +20,10 @@ from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import Question
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
-from ..._cluster.nodes.read import list_nodes
-from ..local_data.database_mounts import database_mounts
+from ..images.read_lost_builds import with_lost_builds
 from ..planner.old_objects import ContentRemoval
 from ..progress.read import ServiceList
 from ..progress.service_progress import Progress, unfinished
-from ..registries.read_builds import RunningBuilds
 from ..secrets.digest import SALT_BYTES
 from ..secrets.model import (
     DIGEST_LABEL,
@@ -41,7 +39,6 @@ from ..secrets.model import (
     show_content,
 )
 from ..secrets.use import IN_PROGRESS, previous_users, with_successors
-from ..spec.image_names import image_name_of
 from ..spec.model import is_job
 from ..spec.schedule import has_running_run
 from ..spec.writes import write_service
@@ -131,18 +128,9 @@ class ContentsWork(ManagerWork[Contents]):
         return self.with_assumption(with_verdicts(self.engine, plan, updated))
 
     def examine(self, plan: Plan[Contents]) -> Plan[Contents]:
-        """Refuse to stop a task whose successor can lack its image."""
         moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
-        services = [service for service in plan.before.services if service["ID"] in moved and image_name_of(service["Spec"]).digest]
-        if plan.problems or not services:
-            return plan
-        builds = RunningBuilds(self.engine, self._params, list_nodes(self.engine), self.here)
-        running = {service["Spec"]["Name"]: service for service in services if builds.tests.runs(service["ID"])}
-        problems = [
-            build.problem(f"service {name}", running[name], needs_digest=bool(database_mounts(running[name]["Spec"])))
-            for name, build in builds.lost(running.values()).items()
-        ]
-        return replace(plan, problems=tuple(problems))
+        updated = [service for service in plan.before.services if service["ID"] in moved]
+        return with_lost_builds(self.engine, self._params, self.here, plan, updated)
 
     def apply(self, step: Step) -> None:
         """Apply a step. Raises EngineError."""
