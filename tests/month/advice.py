@@ -1,0 +1,96 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Follows the advice in the output of a run, as a user who reads nothing else."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+
+from .commits import STACK, Commit, Entry
+from .steps import Step
+
+
+@dataclass(frozen=True)
+class Attempt:
+    """The next run: its commit, its command, the variables that count only for it, and the services to remove before it."""
+
+    commit: Commit
+    step: Step
+    extra: tuple[str, ...] = ()
+    removed: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Case:
+    """A refused attempt, the service that the advice is about, and the last commit that passed."""
+
+    attempt: Attempt
+    name: str
+    passed: Commit
+
+    def changed(self, **values: object) -> Attempt:
+        if self.name not in self.attempt.commit.entries:
+            return self.attempt
+        return replace(self.attempt, commit=self.attempt.commit.changed(self.name, **values))
+
+    def with_label(self, label: str, value: str) -> Attempt:
+        entry = self.attempt.commit.entries.get(self.name)
+        return self.changed(labels={**entry.labels, label: value}) if entry else self.attempt
+
+    def with_option(self, option: str, value: object) -> Attempt:
+        entry = self.attempt.commit.entries.get(self.name)
+        if entry and entry.in_stack:
+            return self.with_stack_option(option, [self.name.removeprefix(f"{STACK}_")])
+        return self.changed(options={**entry.options, option: value}) if entry else self.attempt
+
+    def with_stack_option(self, option: str, value: object) -> Attempt:
+        commit = self.attempt.commit
+        return replace(self.attempt, commit=replace(commit, stack_options={**commit.stack_options, option: value}))
+
+    def with_mounts_as_before(self) -> Attempt:
+        return self.changed(mounts=self.passed.entries[self.name].mounts) if self.name in self.passed.entries else self.attempt
+
+    def with_named_volumes(self) -> Attempt:
+        entry = self.attempt.commit.entries.get(self.name, Entry(""))
+        return self.changed(mounts={target: source or f"{self.name}-named" for target, source in entry.mounts.items()})
+
+
+@dataclass(frozen=True)
+class Advice:
+    """`follow` gets the case and the groups of the `pattern`. An advice that `accepts` a risk corrects nothing."""
+
+    pattern: str
+    follow: Callable[..., Attempt]
+    accepts: bool = False
+
+
+ADVICE = (
+    Advice(r"label `?(meshwork\.swarm\.[\w-]+)(?:=|: )([\w/,.-]*[\w/])", Case.with_label, accepts=True),
+    Advice(r"[Rr]un one (?:replica|task)", lambda case: case.changed(replicas=1)),
+    Advice(r"update_config\.order: stop-first", lambda case: case.changed(starts_first=False)),
+    Advice(r"Keep the (?:image and the )?mount", Case.with_mounts_as_before),
+    Advice(r"Give the volume a name", Case.with_named_volumes),
+    Advice(r"run `docker service rm (\w+)`", lambda case, name: replace(case.attempt, removed=(*case.attempt.removed, name))),
+    Advice(r"set `pinned(?:: true)?`", lambda case: case.with_option("pinned", True), accepts=True),
+    Advice(r"set `prune: true`", lambda case: case.with_stack_option("prune", True), accepts=True),
+    Advice(r"(\w+_allow_interruption)", lambda case, name: replace(case.attempt, extra=(f"{name}=true",)), accepts=True),
+)
+
+
+def followed(output: str, attempt: Attempt, passed: Commit) -> Attempt:
+    """Return the attempt after one advice for each problem. It is the same one if no problem has an advice that changes anything."""
+    for problem in problems_in(output):
+        found = [(match, advice) for advice in ADVICE for match in re.finditer(advice.pattern, problem)]
+        found.sort(key=lambda pair: (attempt.step.accepts and not pair[1].accepts, pair[0].start()))
+        names = re.findall(r"\b(?:service|container) (web|db|mail|tool|shop_\w+)|\((web|db|mail|tool|shop_\w+)\)", problem)
+        for match, advice in found[:1]:
+            attempt = advice.follow(Case(attempt, "".join(names[0]) if names else "", passed), *match.groups())
+    return attempt
+
+
+def problems_in(output: str) -> list[str]:
+    """Return each problem of a plan, whose lines are wrapped, and each line of the errors."""
+    listed = re.findall(r"^Problems\n((?:  .*\n)+)", output, re.MULTILINE)
+    problems = [" ".join(text.split()) for table in listed for text in table.split("\n  - ")]
+    return problems or [line for line in output.partition("[ERROR]")[2].splitlines() if not line.startswith("[WARNING]")]

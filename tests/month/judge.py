@@ -1,0 +1,394 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The six rules of a month. The judge knows the commits, the events and what it sees, and nothing of the collection.
+
+1. After exit code 0, each service is as its entry says, answers with the right build, and sees its markers. No file has had two writers.
+2. Nothing is gone whose line is still written, or whose file the run could not read.
+3. A second run changes nothing.
+4. A return to what has worked passes without an edit, also with another tag, variable or secret.
+5. The advice of a refusal gets the user through. The same mistake is refused again later.
+6. What was broken before a run delays it by seconds, and stops no other deploy or rollback.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+
+from .commits import CONTAINER, CONTAINER_NODE, PAGE, Commit, Entry, image_of
+from .seen import Ended, Found, Seen, crashes
+from .steps import DEPLOYS, Step
+
+ABANDON, CONCURRENT = "meshwork.swarm.abandon", "meshwork.swarm.concurrent"
+WITHOUT_HOME = {"meshwork.swarm.disposable", "meshwork.swarm.shared", CONCURRENT}
+"""With these labels, the user has said that a task can start on other files."""
+FOLLOWS_TAGS = ("stack", "service", "pipeline")
+
+
+class Violation(AssertionError):
+    """`kind` is the same for all cases of one fault."""
+
+    def __init__(self, rule: int, kind: str, detail: object = "") -> None:
+        super().__init__(f"rule {rule}: {kind}" + (f": {detail}" if detail else ""))
+        self.kind = f"rule {rule}: {kind}"
+
+
+def demand(holds: object, rule: int, kind: str, detail: object = "") -> None:
+    if not holds:
+        raise Violation(rule, kind, detail)
+
+
+@dataclass
+class Events:
+    """What the world has done. `builds` has all builds of each image, the newest one last."""
+
+    builds: dict[str, list[str]] = field(default_factory=dict)
+    lost: set[str] = field(default_factory=set)
+    off: set[str] = field(default_factory=set)
+    crashing: set[str] = field(default_factory=set)
+    is_registry_down: bool = False
+    skips_file: bool = False
+
+
+@dataclass
+class Past:
+    """What the judge remembers of a service or a container."""
+
+    passed: Entry | None = None
+    """Its entry in the last run that passed."""
+    working: Entry | None = None
+    """Its entry in the last run after which it worked."""
+    applied: Entry | None = None
+    image: str = ""
+    builds: dict[str, set[str]] = field(default_factory=dict)
+    """What has last worked of each image."""
+    all_builds: set[str] = field(default_factory=set)
+    markers: set[str] = field(default_factory=set)
+    unproved_markers: set[str] = field(default_factory=set)
+    """Those of the mounts that its last release has added."""
+    homes: set[str] = field(default_factory=set)
+    is_touched: bool = False
+    """Whether anything but a deploy has changed it since the last one passed."""
+    was_asked_for: bool = False
+
+
+@dataclass(frozen=True)
+class Run:
+    step: Step
+    commit: Commit
+    allows_interruption: bool
+    before: Seen
+    ended: Ended
+    after: Seen
+
+    @property
+    def entries(self) -> list[Entry]:
+        """Those that the run is about."""
+        step, entries = self.step, self.commit.entries.values()
+        if step.what in ("site", "adopt"):
+            return list(entries)
+        if self.has_stack and step.what != "scale":
+            return [entry for entry in entries if entry.in_stack]
+        if step.what == "role" and step.name != CONTAINER:
+            return [entry for entry in entries if not entry.in_stack and entry.name != CONTAINER]
+        return [entry for entry in entries if entry.name == step.name]
+
+    @property
+    def has_stack(self) -> bool:
+        return self.step.what in ("site", "stack", "pipeline") or Entry(self.step.name).in_stack
+
+    @property
+    def left_services(self) -> list[str]:
+        """Those that a deploy must remove, since they have left the Compose file."""
+        if not (self.step.what in DEPLOYS and self.has_stack and any(entry.in_stack for entry in self.entries)):
+            return []
+        return [name for name in self.before.objects if Entry(name).in_stack and name not in self.commit.entries]
+
+    @property
+    def is_refused(self) -> bool:
+        return self.ended.code == 2 and self.before.definitions == self.after.definitions
+
+    @property
+    def replaced(self) -> list[str]:
+        """The services that worked, and have other tasks now."""
+        now = {name: found.identities for name, found in self.after.objects.items()}
+        return [name for name, found in self.before.objects.items() if found.works and found.identities != now.get(name)]
+
+    def has_changed(self, name: str) -> bool:
+        return name in self.after.objects and (
+            name not in self.before.objects or self.before.objects[name].spec != self.after.objects[name].spec
+        )
+
+    def has_worked(self, name: str) -> bool:
+        return name in self.before.objects and self.before.objects[name].works
+
+
+def _form(entry: Entry | None) -> Entry | None:
+    """Return an entry without what each release may change."""
+    return entry and replace(entry, tag="", lines=frozenset(), labels={key: value for key, value in entry.labels.items() if key != ABANDON})
+
+
+class Judge:
+    def __init__(self, events: Events) -> None:
+        self._events = events
+        self._past: defaultdict[str, Past] = defaultdict(Past)
+        self._written_tag = ""
+        self._kept_tags: set[str] = set()
+        """The values that `keep_env` can have while the inventory has the `_written_tag`."""
+        self._secret = ""
+
+    def event(self, step: Step, seen: Seen) -> None:
+        """Note what an event has left. What the docker CLI has done to data is not the fault of a run."""
+        if step.what.startswith("cli-"):
+            self._past[step.name].is_touched = True
+            self._past[step.name].markers.clear()
+            self._kept_tags |= {step.value} if step.what == "cli-image" and Entry(step.name).in_stack else set()
+        self._remember(seen)
+
+    def any_run(self, run: Run) -> None:
+        """Judge what holds whatever the exit code."""
+        self._nothing_is_gone(run)
+        for name, found in run.after.objects.items():
+            self._keeps_its_data(run, name, found)
+        waited_for = [name for name, found in run.after.objects.items() if run.has_changed(name) and not found.works]
+        demand(waited_for or not run.ended.has_timed_out, 6, "the run has waited for what it has not changed")
+        if run.is_refused and not self.obstacles(run):
+            demand(not self._is_harmless(run), 4, f"a harmless {'deploy' if run.step.what in DEPLOYS else run.step.what} is refused")
+
+    def passed(self, run: Run) -> None:
+        for entry in run.entries:
+            self._is_as_asked(run, entry, 1)
+        for name in run.left_services:
+            demand(name not in run.after.objects, 1, "a deleted service of the stack stays", name)
+        if run.step.what == "site":
+            labels = {node: run.commit.labels(node) for node in run.after.labels}
+            is_applied = (run.after.labels, run.after.drained) == (labels, run.commit.drained)
+            demand(is_applied or self._events.skips_file, 1, "the nodes differ from the inventory")
+
+    def failed(self, run: Run) -> None:
+        """Judge a run that has failed, and that has no further advice."""
+        obstacles = self.obstacles(run)
+        if run.step.what not in DEPLOYS:
+            may_refuse = run.is_refused and not self._is_harmless(run)
+            demand(obstacles or may_refuse, 4, f"{run.step.what} fails without a reason")
+            return
+        demand(obstacles, 5, "no advice leads past a refusal" if run.is_refused else "the run fails without a reason")
+        if all(is_old for _name, is_old in obstacles):
+            for entry in run.entries:
+                if entry.name not in dict(obstacles):
+                    self._is_as_asked(run, entry, 6)
+
+    def repeated(self, run: Run) -> None:
+        demand(run.ended.code == 0, 3, "the second run fails")
+        demand(run.before.definitions == run.after.definitions, 3, "the second run changes something")
+        demand(not run.replaced, 3, "the second run replaces tasks", run.replaced)
+
+    def adopted(self, run: Run) -> None:
+        """Judge `site` with the inventory of `adopt`, which has what runs and no checks."""
+        if all(found.works for found in run.before.objects.values()) and not any(past.is_touched for past in self._past.values()):
+            demand(run.ended.code == 0 or self._events.off, 3, "site fails after adopt")
+        demand(not run.replaced, 3, "site replaces tasks after adopt", run.replaced)
+
+    def learn(self, run: Run) -> None:
+        """Remember a run that is judged."""
+        is_deploy = run.step.what in DEPLOYS
+        for entry in run.entries:
+            past, found = self._past[entry.name], run.after.objects.get(entry.name)
+            if not found or not (run.ended.code == 0 or run.has_changed(entry.name)):
+                continue
+            if run.has_changed(entry.name) and is_deploy and _form(entry) != _form(past.working):
+                past.unproved_markers = {marker for process in found.processes for marker in process.markers} - past.markers
+            if run.step.what in ("rollback", "scale"):
+                past.is_touched = True
+            elif is_deploy and run.ended.code == 0:
+                past.is_touched = False
+            if is_deploy:
+                past.applied = entry
+                past.working = entry if found.works else past.working
+                past.passed = entry if run.ended.code == 0 else past.passed
+                self._secret = run.commit.secret if entry.has_secret else self._secret
+        for name in run.left_services:
+            self._past[name].was_asked_for |= run.is_refused and name in run.ended.output
+        self._learn_tag(run)
+        self._remember(run.after)
+
+    def obstacles(self, run: Run) -> list[tuple[str, bool]]:
+        """Return what may fail a run, and whether it was broken before and is none of its business."""
+        found = [("the skipped file", False)] if self._events.skips_file else []
+        if run.step.what in ("site", "role", "scale"):
+            found += [(node, True) for node in self._events.off]
+        return found + [(entry.name, is_old) for entry in run.entries for is_old in self._obstacles_of(run, entry)]
+
+    def _obstacles_of(self, run: Run, entry: Entry) -> Iterator[bool]:
+        events, past = self._events, self._past[entry.name]
+        is_same = self._is_unchanged(run, entry)
+        builds = self._builds(run, entry)
+        if any(map(crashes, builds)) or entry.name in events.crashing:
+            yield is_same and not run.has_worked(entry.name) and (entry.name in events.crashing or run.step.what not in FOLLOWS_TAGS)
+        if entry.check not in ("", PAGE):
+            yield False
+        moves = run.step.what == "site" and run.commit.drained != run.before.drained
+        starts_tasks = moves or not is_same or not run.has_worked(entry.name)
+        if events.is_registry_down and (starts_tasks or run.step.what in FOLLOWS_TAGS):
+            yield False
+        if builds & events.lost and starts_tasks:
+            yield False
+        homes = {CONTAINER_NODE} if entry.name == CONTAINER else past.homes
+        if homes & events.off or (entry.needs_ssd and not run.commit.ssd - events.off - run.after.drained and (events.off or not is_same)):
+            yield is_same
+        if entry.name != CONTAINER and homes & (run.after.drained | run.commit.drained) and not is_same:
+            yield False
+
+    def _is_unchanged(self, run: Run, entry: Entry) -> bool:
+        past = self._past[entry.name]
+        has_old_secret = entry.has_secret and self._secret != run.commit.secret
+        has_moved = run.step.what in FOLLOWS_TAGS and not entry.is_database and self._builds(run, entry) != past.builds.get(past.image)
+        return run.step.what in DEPLOYS and entry == past.applied and not (past.is_touched or has_old_secret or has_moved)
+
+    def _is_harmless(self, run: Run) -> bool:
+        pasts = [(entry, self._past[entry.name]) for entry in run.entries]
+        if not pasts or any(past.is_touched or not past.working for _entry, past in pasts):
+            return False
+        if run.step.what == "rollback":
+            return any(not run.has_worked(entry.name) for entry, _past in pasts) and all(
+                past.passed == past.working for _entry, past in pasts
+            )
+        if run.step.what not in DEPLOYS:
+            return not any(past.markers or past.applied.mounts for _entry, past in pasts)
+        has_same_nodes = run.commit.drained <= run.before.drained and all(
+            run.commit.labels(node) == own for node, own in run.before.labels.items()
+        )
+        leaves_data = any(self._own_markers(run.before, name, run.commit) for name in run.left_services)
+        has_same_forms = all(_form(entry) == _form(past.working) for entry, past in pasts)
+        return has_same_forms and (has_same_nodes or run.step.what != "site") and not leaves_data and not run.commit.patched
+
+    def _own_markers(self, seen: Seen, name: str, commit: Commit) -> set[str]:
+        """Return the markers of a service that none of those in the commit sees."""
+        others = [found for other, found in seen.objects.items() if other in commit.entries]
+        return self._past[name].markers - {marker for found in others for process in found.processes for marker in process.markers}
+
+    def _images(self, run: Run, entry: Entry) -> set[str]:
+        if not run.commit.follows_variable(entry):
+            return {entry.image}
+        if run.step.what == "pipeline":
+            return {image_of(entry.name, run.step.value)}
+        return {image_of(entry.name, tag) for tag in (self._kept_tags if self._written_tag == entry.tag else [entry.tag])}
+
+    def _builds(self, run: Run, entry: Entry) -> set[str]:
+        """Return the builds of which a service must have one after a run."""
+        past, found = self._past[entry.name], run.before.objects.get(entry.name)
+        if run.step.what == "rollback":
+            has_failed = past.working and not past.is_touched and not run.has_worked(entry.name) and past.applied != past.working
+            return past.builds[past.image] if has_failed else past.all_builds or set(self._events.builds[entry.image])
+        if run.step.what not in DEPLOYS:
+            if found and found.works:
+                return found.builds
+            return set(self._events.builds[found.image if found else entry.image])
+        return {build for image in self._images(run, entry) for build in self._builds_of_image(run, entry, image)}
+
+    def _builds_of_image(self, run: Run, entry: Entry, image: str) -> set[str]:
+        past, pushed = self._past[entry.name], self._events.builds[image]
+        newest, kept = {pushed[-1]}, past.builds.get(image, set())
+        if entry.name == CONTAINER:
+            # a container knows only the name of its image
+            return kept if past.image == image else set(pushed)
+        if run.step.what in FOLLOWS_TAGS and not entry.is_database:
+            has_other_news = self._events.is_registry_down and run.before.definitions != run.after.definitions
+            return newest | (kept if has_other_news else set())
+        if past.image == image and not past.is_touched:
+            return kept | (newest if kept & self._events.lost else set())
+        of_stack = [self._past[other.name].builds.get(image, set()) for other in run.entries if entry.in_stack and other.in_stack]
+        return newest.union(kept, *of_stack, past.all_builds.intersection(pushed))
+
+    def _is_as_asked(self, run: Run, entry: Entry, rule: int) -> None:
+        name, way = entry.name, run.step.what
+        found, before = run.after.objects.get(name), run.before.objects.get(name)
+        if way not in DEPLOYS and not before:
+            return
+        demand(found, rule, "an entry has no object", name)
+        is_stopped = name != CONTAINER and (
+            self._past[name].homes & run.after.drained or (entry.needs_ssd and run.commit.ssd <= run.after.drained)
+        )
+        # a deploy of the other services of a stack passes beside one that was broken, and so does an operation that leaves it out
+        is_neighbor = way != "site" and len(run.entries) > 1 and not run.has_worked(name) and not run.has_changed(name)
+        is_neighbor = is_neighbor and (way not in DEPLOYS or bool(self._past[name].homes & self._events.off))
+        demand(found.works or is_stopped or is_neighbor, rule, "a service does not work", name)
+        if found.works:
+            demand(found.builds <= self._builds(run, entry), rule, "a service has the wrong build", f"{name} has {sorted(found.builds)}")
+        replicas = int(run.step.value) if way == "scale" else (way in DEPLOYS and entry.replicas) or (before.replicas if before else 1)
+        demand(found.replicas == replicas, rule, "a service has the wrong number of replicas", f"{name} has {found.replicas}")
+        if way not in DEPLOYS:
+            return
+        unknown = {"LINE_PRIVATE=1"} if self._events.skips_file else set()
+        demand(found.image in self._images(run, entry), rule, "a service has the wrong tag", f"{name} has {found.image}")
+        demand(found.env - unknown == run.commit.env(entry) - unknown, rule, "a service has the wrong variables", name)
+        demand(entry.check in ("", PAGE) or way == "role", rule, "a check fails", name)
+        for process in found.processes:
+            demand(process.rows.keys() == entry.mounts.keys(), rule, "a task has the wrong mounts", name)
+            demand(process.secret == run.commit.secret * entry.has_secret, rule, "a task has the wrong secret", name)
+
+    def _nothing_is_gone(self, run: Run) -> None:
+        for name, before in run.before.objects.items():
+            after, entry = run.after.objects.get(name), run.commit.entries.get(name)
+            if not after:
+                demand(name in run.left_services, 2, "a service is gone", name)
+                has_consent = self._past[name].was_asked_for or not self._own_markers(run.before, name, run.commit)
+                demand(has_consent, 5, "a service with data is removed without a question", name)
+                del self._past[name]
+                continue
+            if entry and run.step.what != "rollback":
+                gone = (before.env & run.commit.env(entry)) - after.env
+                demand(not gone, 2, "a variable is gone", f"{name} lacks {sorted(gone)}")
+            if before.works and not after.processes:
+                is_bad = entry and run.step.what in DEPLOYS and any(map(crashes, self._builds(run, entry)))
+                demand(is_bad or run.allows_interruption or self._events.is_registry_down, 2, "the run has stopped a service", name)
+        for node, labels in run.before.labels.items():
+            demand(labels & run.commit.labels(node) <= run.after.labels[node], 2, "a label of a node is gone", node)
+
+    def _keeps_its_data(self, run: Run, name: str, found: Found) -> None:
+        past, entry, before = self._past[name], run.commit.entries.get(name), run.before.objects.get(name)
+        is_applied = entry in run.entries and run.step.what in DEPLOYS and (run.has_changed(name) or run.ended.code == 0)
+        labels = entry.labels if is_applied else past.applied.labels if past.applied else {}
+        earlier = past.applied.labels.get(ABANDON) if past.applied else None
+        if WITHOUT_HOME.intersection(labels) or labels.get(ABANDON) not in (None, earlier):
+            past.markers.clear()
+        if run.has_changed(name) and (
+            run.step.what == "rollback" or (is_applied and _form(entry) == _form(past.passed) != _form(past.working))
+        ):
+            past.markers -= past.unproved_markers
+        new = [process for process in found.processes if not before or process.identity not in before.identities]
+        # a flaw that the docker CLI has made stops no deploy, but site must not pass with it
+        judged = [] if past.is_touched and before and before.replicas > 1 else new
+        if run.step.what == "site" and run.ended.code == 0 and entry:
+            judged = found.processes
+        rule, kind = (5, "an old consent has accepted a new loss") if earlier else (1, "a task does not see its data")
+        for process in judged:
+            demand(past.markers <= process.markers, rule, kind, f"{name} on {process.node}")
+        if judged and WITHOUT_HOME.isdisjoint(labels):
+            demand(all(process.markers == judged[0].markers for process in found.processes), 1, "replicas have split their data", name)
+            has_company = any(process.has_had_company for process in judged if process in new or found.replicas > 1)
+            demand(not has_company, 1, "a file has had two writers", name)
+
+    def _learn_tag(self, run: Run) -> None:
+        entry = next(filter(run.commit.follows_variable, run.entries), None)
+        if not entry or entry.name not in run.after.objects or run.is_refused:
+            return
+        running = run.after.objects[entry.name].image.rpartition(":")[2]
+        if run.step.what == "rollback":
+            # the record returns with the services, and with it the value that the inventory had then
+            self._kept_tags = {running, entry.tag}
+        elif run.step.what in DEPLOYS:
+            doubtful = {entry.tag, *self._kept_tags} if run.ended.code else set()
+            self._written_tag, self._kept_tags = entry.tag, {running, *doubtful}
+
+    def _remember(self, seen: Seen) -> None:
+        for name, found in seen.objects.items():
+            past = self._past[name]
+            past.all_builds |= found.builds
+            if found.works:
+                past.image, past.builds[found.image] = found.image, found.builds
+            if found.processes:
+                past.homes = {process.node for process in found.processes if process.rows}
+            has_home = past.applied and WITHOUT_HOME.isdisjoint(past.applied.labels)
+            if has_home and found.processes and all(process.markers == found.processes[0].markers for process in found.processes):
+                past.markers |= found.processes[0].markers

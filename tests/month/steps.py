@@ -1,0 +1,257 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of a month: commits, events and runs. A seed draws the first commit and the steps, and knows nothing of their results."""
+
+import random
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from .commits import CONTAINER, DATABASE_FOLDER, NEIGHBOR, PAGE, PORTS, REPOSITORIES, TAGS, Commit, Entry
+from .seen import NODES, WORKERS
+
+DEPLOYS = ("site", "stack", "service", "pipeline", "role")
+"""These apply the commit. `pipeline` is `stack` with a value for the variable of `keep_env`."""
+RUNS = (*DEPLOYS, "rollback", "restart", "scale", "adopt")
+GOOD_TAGS, BAD_TAG = TAGS[:-1], TAGS[-1]
+
+
+@dataclass(frozen=True)
+class Step:
+    """`name` is a service or a node. After a refusal, the user follows the first advice, or else the one that `accepts` the risk."""
+
+    what: str
+    name: str = ""
+    value: str = ""
+    accepts: bool = False
+    twice: bool = False
+
+    def __str__(self) -> str:
+        return " ".join(filter(None, (self.what, self.name, self.value, "accepting" * self.accepts, "twice" * self.twice)))
+
+
+@dataclass(frozen=True)
+class Plot:
+    first: Commit
+    steps: Sequence[Step]
+
+    def __str__(self) -> str:
+        plain = Entry("")
+        described = []
+        for entry in self.first.entries.values():
+            own = {key: value for key, value in vars(entry).items() if key != "name" and value != getattr(plain, key)}
+            described.append(entry.name + "".join(f" {key}={sorted(value) if key == 'lines' else value}" for key, value in own.items()))
+        return f"[{'; '.join(described)}{'; keep_env' * self.first.keeps_tag}] {', '.join(map(str, self.steps))}"
+
+
+def edited(commit: Commit, step: Step) -> Commit | None:
+    """Return the next commit, or None if the step is no edit. An edit that does not apply changes nothing."""
+    match step.what:
+        case "drain":
+            return replace(commit, drained=frozenset([step.name]))
+        case "activate":
+            return replace(commit, drained=frozenset())
+        case "label":
+            return replace(commit, ssd=commit.ssd | {step.name})
+        case "secret":
+            return replace(commit, secret=f"password-{step.value}")
+        case (
+            "tag" | "line" | "unline" | "replicas" | "start-first" | "check" | "mount" | "move" | "rename" | "unmount" | "patch" | "delete"
+        ):
+            return _with_edit(commit, commit.entries[step.name], step) if step.name in commit.entries else commit
+    return None
+
+
+def _with_edit(commit: Commit, entry: Entry, step: Step) -> Commit:
+    if step.what == "tag":
+        for other in commit.entries.values():
+            if other is entry or (REPOSITORIES[other.name] == REPOSITORIES[entry.name] and not entry.is_database):
+                commit = commit.changed(other.name, tag=step.value)
+        return commit
+    if step.what == "delete":
+        return commit.without(entry.name)
+    if step.what == "patch":
+        return replace(commit, patched=entry.name) if entry.in_stack else commit
+    values = {
+        "line": {"lines": entry.lines | {step.value}},
+        "unline": {"lines": frozenset(sorted(entry.lines)[1:])},
+        "replicas": {"replicas": int(step.value)} if step.what == "replicas" and entry.name != CONTAINER else {},
+        "start-first": {"starts_first": entry.name != CONTAINER},
+        "check": {"check": step.value} if entry.name in PORTS else {},
+    }
+    return commit.changed(entry.name, **values.get(step.what, {"mounts": _mounts(entry, step)}))
+
+
+def _mounts(entry: Entry, step: Step) -> dict[str, str]:
+    if step.what == "mount":
+        return {**entry.mounts, "/more": f"{entry.name}-more"}
+    if not entry.mounts:
+        return {}
+    *others, (target, source) = entry.mounts.items()
+    renamed = ("/srv/files2" if source.startswith("/") else f"{source}2") if source else ""
+    last = {"move": {f"/new{target}": source}, "rename": {target: renamed}}
+    return dict(others) | last.get(step.what, {})
+
+
+def draw(seed: int, episodes: int = 3) -> Plot:
+    return _Drawing(random.Random(seed)).plot(episodes)
+
+
+class _Drawing:
+    """Most steps are about one service, and a month has few kinds of episodes. So things happen twice, and to the same service."""
+
+    def __init__(self, chance: random.Random) -> None:
+        self._chance = chance
+        self._first = self._first_commit()
+        self._hero = chance.choice([name for name in self._first.entries if name != NEIGHBOR])
+
+    def plot(self, episodes: int) -> Plot:
+        known: list[Callable[[str], Iterator[Step]]] = [
+            self._release,
+            self._bad_release,
+            self._push,
+            self._data,
+            self._size,
+            self._deletion,
+        ]
+        known += [self._drain, self._outage, self._by_hand, self._gap, self._operation]
+        kinds = self._chance.sample(known, 2)
+        steps = [Step("push", self._hero, "bad")] if self._sometimes(0.06) else []
+        steps.append(self._run("site"))
+        for _episode in range(episodes):
+            steps += self._chance.choice(kinds)(self._name())
+        return Plot(self._first, steps)
+
+    def _sometimes(self, share: float = 0.5) -> bool:
+        return self._chance.random() < share
+
+    def _one[Value](self, *values: Value) -> Value:
+        return self._chance.choice(values)
+
+    def _name(self) -> str:
+        return self._hero if self._sometimes(0.75) else self._one(*self._first.entries)
+
+    def _first_commit(self) -> Commit:
+        stack = self._one((), ("shop_app",), ("shop_app", "shop_worker"), ("shop_app", "shop_worker"), ("shop_app", "shop_db"))
+        others = [name for name, share in (("web", 0.4), ("db", 0.25), (CONTAINER, 0.2), (NEIGHBOR, 0.3)) if self._sometimes(share)]
+        names = [*stack, *others] if {*stack, *others} - {NEIGHBOR} else ["web", *others]
+        return Commit({name: self._entry(name) for name in names}, keeps_tag=bool(stack) and self._sometimes(0.3))
+
+    def _entry(self, name: str) -> Entry:
+        entry = Entry(name, lines=frozenset("A" * self._sometimes()))
+        if name == NEIGHBOR:
+            return entry
+        if entry.is_database:
+            return replace(entry, mounts={DATABASE_FOLDER: "db"}, needs_ssd=self._sometimes(0.3))
+        volume = "uploads" if entry.in_stack else name
+        if name == CONTAINER:
+            return replace(entry, mounts=self._one({}, {"/data": volume}))
+        mounts = self._one({}, {}, {}, {}, *[{"/data": volume}] * 4, {"/data": "/srv/files"}, {"/data": ""})
+        return replace(
+            entry,
+            mounts=mounts,
+            replicas=self._one(None, None, 1, 1 if mounts else 2),
+            starts_first=self._sometimes(0.15),
+            has_secret=name == "web" and self._sometimes(),
+            check=PAGE if name in PORTS and self._sometimes(0.2) else "",
+        )
+
+    def _run(self, what: str, name: str = "", value: str = "") -> Step:
+        return Step(what, name, value, accepts=self._sometimes(), twice=self._sometimes(0.3))
+
+    def _deploy(self, name: str) -> Step:
+        own = "role" if name == CONTAINER else "stack" if Entry(name).in_stack else "service"
+        way = self._one("site", "site", own, own, own, "role")
+        return self._run(way, "" if way in ("site", "stack") else name)
+
+    def _small_edit(self, name: str) -> Step:
+        tag = Step("tag", name, self._one(*GOOD_TAGS[1:]))
+        secret = [Step("secret", value=self._one("1", "2"))] * (name == "web")
+        return self._one(tag, tag, Step("line", name, self._one("B", "C")), Step("unline", name), *secret)
+
+    def _release(self, name: str) -> Iterator[Step]:
+        if self._first.keeps_tag and self._sometimes():
+            yield self._run("pipeline", value=self._one(*GOOD_TAGS))
+        yield self._small_edit(name)
+        if self._sometimes(0.25):
+            yield self._one(Step("check", name, self._one(PAGE, "absent")), Step("patch", name), Step("start-first", name))
+        yield self._deploy(name)
+
+    def _bad_release(self, name: str) -> Iterator[Step]:
+        yield self._one(Step("tag", name, BAD_TAG), Step("tag", name, BAD_TAG), Step("push", name, "bad"))
+        if self._sometimes():
+            yield self._one(Step("mount", name), self._small_edit(self._name()))
+        yield self._deploy(name)
+        way_back = self._one(
+            Step("revert"), Step("revert"), Step("push", name), self._run("rollback", name), self._small_edit(self._name())
+        )
+        yield way_back
+        if way_back.what != "rollback":
+            yield self._deploy(way_back.name or name)
+
+    def _push(self, name: str) -> Iterator[Step]:
+        yield Step("push", name)
+        if self._sometimes(0.4):
+            yield Step("drop", name)
+            yield self._one(Step("line", name, "D"), Step("replicas", name, "3"), Step("drain", self._one(*WORKERS)))
+        yield self._one(self._deploy(name), self._deploy(name), self._deploy(name), self._run("restart", name))
+
+    def _data(self, name: str) -> Iterator[Step]:
+        yield Step(self._one("mount", "move", "rename", "rename", "unmount"), name)
+        yield self._deploy(name)
+
+    def _size(self, name: str) -> Iterator[Step]:
+        replicas = self._one("1", "2", "3")
+        yield self._one(Step("replicas", name, replicas), self._run("scale", name, replicas), Step("cli-scale", name, replicas))
+        yield self._deploy(name)
+
+    def _deletion(self, _name: str) -> Iterator[Step]:
+        name = self._one(*self._first.entries)
+        yield Step("delete", name)
+        yield self._deploy(name)
+
+    def _drain(self, name: str) -> Iterator[Step]:
+        if self._sometimes(0.4):
+            yield Step("label", self._one(*NODES))
+            yield self._run("site")
+        yield Step("drain", self._one(*WORKERS))
+        yield self._run("site")
+        yield self._small_edit(name)
+        yield self._deploy(name)
+        if self._sometimes():
+            yield Step("activate")
+            yield self._run("site")
+
+    def _outage(self, name: str) -> Iterator[Step]:
+        events = [
+            Step("off", self._one(*WORKERS)),
+            Step("registry-down"),
+            *[Step("crash", NEIGHBOR)] * 2 * (NEIGHBOR in self._first.entries),
+        ]
+        yield self._one(Step("push", name), self._small_edit(name), self._small_edit(name))
+        yield self._one(*events)
+        yield self._one(self._deploy(name), self._deploy(name), self._deploy(name), self._run("rollback", name))
+        if self._sometimes(0.7):
+            yield Step("repair")
+            yield self._deploy(name)
+
+    def _by_hand(self, name: str) -> Iterator[Step]:
+        yield self._one(Step("cli-image", name, self._one(*TAGS)), Step("cli-scale", name, self._one("1", "3")))
+        if self._sometimes():
+            yield self._small_edit(name)
+        yield self._deploy(name)
+
+    def _gap(self, name: str) -> Iterator[Step]:
+        yield Step("skip-file")
+        if self._sometimes():
+            yield self._small_edit(name)
+        yield self._deploy(name)
+        yield Step("repair")
+
+    def _operation(self, name: str) -> Iterator[Step]:
+        what = self._one("rollback", "rollback", "restart", "adopt")
+        if what == "rollback":
+            yield from self._release(name)
+        yield self._run(what, "" if what == "adopt" else name)
+        if self._sometimes():
+            yield self._deploy(name)
