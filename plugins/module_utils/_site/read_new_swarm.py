@@ -73,7 +73,7 @@ def _with_vni(network: Mapping[str, Any], vni: int) -> Json:
 def add_later_problems(plans: Mapping[str, Json], entries: Sequence[Document], module_of: Callable[[str], Module], swarm: NewSwarm) -> None:
     """Plan the entries again on the new swarm. Each of their `plans` without problems gets those that are found there."""
     later = [_before_joins(entry, swarm.known_keys) for entry in entries if entry["module"] in OF_SWARM]
-    for entry, plan, after in plan_each(later, module_of, swarm):
+    for entry, plan, after in plan_each(later, module_of, swarm, []):
         first = plans[entry["name"]]
         # the first plan warns where the answer depends on what only a member reports, such as its plugins
         problems = [problem for problem in plan["problems"] if problem not in first["warnings"]]

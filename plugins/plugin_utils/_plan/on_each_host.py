@@ -19,7 +19,6 @@ from .._roles.checks_role.unknown_services import check_problems
 from .._roles.exclusive import exclusive_problems
 from .._roles.host_role.bridges import bridge_warnings
 from .._roles.host_role.tasks import mtu_faults
-from .._roles.volume_backups_role.backup_problems import awaited_backups
 from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
 from .phases import PHASES, Phase, selected
@@ -69,11 +68,7 @@ def requested_plans(run: Run) -> HostPlans:
     if not run.selection:
         run.site.parse_all(run.host, is_acting=run.host == run.hosts.manager)
     if acts:
-        unknown = [*check_problems(run), *(awaited_backups(run) if run.selects("volume_backups") else ())]
-        if unknown and run.has_later_plays():
-            found.warnings += [f"Unless a later play deploys it: {message}" for message in unknown]
-        else:
-            found.problems += unknown
+        found.problems += check_problems(run) if run.selection else []
         found.warnings += entry_warnings(run)
     found.problems = [with_variables(problem, run.own.source) for problem in found.problems]
     found.problems += run.site.problems

@@ -39,11 +39,6 @@ def has_own_plays(loader: Any) -> bool:
     return not all(map(our_playbook, command_plays(loader)))
 
 
-def has_later_plays(loader: Any) -> bool:
-    """Return whether a play of the user can follow one of our playbooks."""
-    return not all(map(our_playbook, command_plays(loader)[-1:]))
-
-
 def runs_alone(loader: Any) -> bool:
     """Return whether one of our playbooks is the whole run, so that the command line is meant for it."""
     plays = command_plays(loader)

@@ -35,17 +35,6 @@ def check_absent_objects(services: Sequence[Entry], listed: Mapping[str, Sequenc
         report.refuse(located(user.place(kind), f"service {user.name}: {problem}") for user in users)
 
 
-def check_names_of_stacks(services: Sequence[Entry], report: Report) -> None:
-    """Refuse an entry that defines a service of a stack again."""
-    of_stacks = {entry.name: entry for entry in services if entry.stack}
-    for entry in services:
-        other = of_stacks.get(entry.name)
-        if not other or entry.stack or entry.options.get("stack") or not entry.options.get("image"):
-            continue
-        fix = f"Use another name, or set `stack: {other.stack}` to change it."
-        report.refuse([located(entry.place(), f"service {entry.name}: it belongs to stack {other.stack} ({other.place()}). {fix}")])
-
-
 def check_drivers(networks: Sequence[Entry], report: Report) -> None:
     """Report the drivers that need a plugin."""
     for network in networks:

@@ -17,11 +17,11 @@ from .._compose.interpolate import names_without_default
 from .._compose.model import SUFFIX, Content, Tally
 from .._compose.project import NAME
 from .._compose.read_sources import StackFiles
+from .._inventory.compose_places import find_node
 from .._inventory.file_kinds import yaml_root
 from .._inventory.templates import UNKNOWN
 from .._runtime.vault import PASSWORD_OPTIONS, plain_content
 from .._stacks.request import StackRequest, load_stacks
-from .compose_places import find_node
 
 MAX_ROUNDS = 10
 _CONTENT_VARIABLE = re.compile(r"\benvironment: *[\"']?(\w+)")

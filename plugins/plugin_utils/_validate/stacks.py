@@ -12,11 +12,11 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._compose.read_sources import find_files
+from .._inventory.compose_places import option_place, with_compose_line
 from .._inventory.source import located, short_path
 from .._inventory.templates import UNKNOWN
 from .._model.variables import Variables
 from .._stacks.kept_env import LAST_DEPLOY, last_deploy_of
-from .compose_places import option_place, with_compose_line
 from .entries import Entry, entries_of
 from .locked_stacks import PartlyLocked, load_with_placeholders
 from .report import Report

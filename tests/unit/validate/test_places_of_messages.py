@@ -15,8 +15,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import serve_plans
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import site_module
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import NoEngine, plan_entries
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory import compose_places
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import HostPlans, explained
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import compose_places, stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import stacks
 from fakes.site import run_of
 
 from .validating import assert_messages, project, write

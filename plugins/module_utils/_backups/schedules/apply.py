@@ -187,6 +187,10 @@ def judge_health(backups: Sequence[RequestedBackup], installed: Mapping[str, Set
         health = found[backup.name]
         if health.obstacle:
             faults.append(Problem(where, health.obstacle, "then run again"))
+        # only a snapshot shows that new settings have mended it
+        if health.last_error:
+            fix = f"Correct the cause, and make a snapshot with the playbook backup_volume and `-e backup_volume_backup={backup.name}`"
+            faults.append(Problem(where, f"its last run has failed: {health.last_error.rstrip('.')}", fix))
         # the new settings can be the fix for what the last run has recorded
         if installed.get(backup.name) != backup.settings:
             continue

@@ -13,12 +13,13 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
-from ..restic.apply_backup import read_own, unrestored_snapshot
+from ..restic.apply_backup import folders_in_use, read_own, unrestored_snapshot
+from ..restic.apply_files import has_content
 from ..restic.apply_load import health
 from ..restic.apply_programs import Container
 from ..restic.apply_state import Backup
 from ..restic.databases import DATABASES
-from ..restic.model import Failed, Settings, TimedOut
+from ..restic.model import Failed, Settings, Status, TimedOut
 from ..restic.read_task import ON_ANONYMOUS_VOLUME, anonymous_database
 from ..restic.snapshots import second_writer
 
@@ -34,6 +35,8 @@ class Health:
     warning: str = ""
     obstacle: str = ""
     """Why its next run will fail."""
+    last_error: str = ""
+    """Why its last run has failed."""
     unrestored: str = ""
     second_writer: str = ""
     repository_error: str = ""
@@ -66,6 +69,8 @@ def read_health(backups: Sequence[Settings]) -> dict[str, Health]:
 def _examine(backup: Backup, result: Health, turns: threading.Semaphore) -> None:
     status = backup.status()
     tasks = backup.tasks()
+    if status.error and (tasks or not backup.settings.service) and _has_data_to_save(backup, status):
+        result.last_error = status.error
     has_data = bool(tasks) if backup.settings.service else bool(status.last_success)
     if not has_data:
         return
@@ -90,6 +95,13 @@ def _examine(backup: Backup, result: Health, turns: threading.Semaphore) -> None
     has_one_writer = len({(snapshot.swarm, snapshot.lineage) for snapshot in snapshots}) <= 1 and not status.restored
     result.second_writer = "" if has_one_writer else second_writer(snapshots, read_own(backup, snapshots), time.time())
     result.is_unread = False
+
+
+def _has_data_to_save(backup: Backup, status: Status) -> bool:
+    """Return false while the volumes and folders of a new backup are empty. No run can succeed then, and none needs to."""
+    if status.last_success or not backup.settings.sources:
+        return True
+    return any(map(has_content, folders_in_use(backup)))
 
 
 def _obstacle(backup: Backup, task: Container) -> str:

@@ -65,6 +65,8 @@ class CheckResults:
     """The stack of each service, which can be "". None if no manager has listed the services."""
     stopped: Sequence[str] = ()
     """The services with 0 replicas."""
+    drained: Sequence[str] = ()
+    """The services whose nodes are all drained."""
     logs: Mapping[str, Sequence[str]] = field(default_factory=dict)
     verified: bool = False
     """Whether the module has recorded that the releases of `CheckRequest.verifies` have passed."""
@@ -113,6 +115,10 @@ class CheckRequest:
     """The services of a deploy, beside which others can run. None if the run is about the whole swarm."""
     only_services: Sequence[str] | None = None
     """If set, the other services are not asked."""
+    checked: Sequence[str] = ()
+    """The services whose checks are all sent, also those that failed before."""
+    repeat_seconds: float = 0
+    """How long a check gets that failed before, too. The run can just have mended what its service needs."""
     remote_check: RemoteCheck | None = None
     verifies: Sequence[str] = ()
     """The services whose release has passed if nothing is worse."""
@@ -145,6 +151,10 @@ class CheckRequest:
     def without_changes(self) -> CheckRequest:
         """Return the request of a deploy that changes nothing. It only sends the checks of its own services."""
         return replace(self, only_services=self.deployed, ports=False)
+
+    def sends_checks_of(self, services: set[str]) -> bool:
+        """Return whether the request is about the checks of one of these services."""
+        return self.only_services is None or not services.isdisjoint((*self.only_services, *self.checked))
 
     def with_new_mode(self, now: CheckResults) -> dict[str, Mapping[str, str]]:
         """Return the old virtual IPs of each service whose endpoint mode this run has changed, or an unverified one can have."""
@@ -239,9 +249,11 @@ def url_targets(checks: Mapping[str, Check], request: CheckRequest, now: CheckRe
             targets.append(target)
             continue
         owners = check.owners(now.stacks)
-        if owners & foreign or (request.only_services is not None and owners.isdisjoint(request.only_services)):
+        if owners & foreign or not request.sends_checks_of(owners):
             continue
-        if owners.difference(now.stopped):
+        if owners.intersection(now.drained):
+            targets.append(Target(replace(answer, state=STOPPED, detail=f"a drain has stopped {check.owner}")))
+        elif owners.difference(now.stopped):
             targets.append(target)
         else:
             detail = f"{check.owner} has 0 replicas" if owners else f"the swarm has no {check.owner}"

@@ -21,7 +21,8 @@ from .targets import Swarm, TargetNode, overlay_addresses
 def read_swarm(engine: Engine, services: Sequence[Document]) -> Swarm:
     """Read the nodes and the tasks for these services, with three calls."""
     nodes = {}
-    for node in list_nodes(engine):
+    members = list_nodes(engine)
+    for node in members:
         address = show_node(node)["address"]
         nodes[node.id] = TargetNode(node.id, node_name(node), address, ready(node), platform(node) != WINDOWS)
     tasks: dict[str, list[Document]] = {}
@@ -37,4 +38,4 @@ def read_swarm(engine: Engine, services: Sequence[Document]) -> Swarm:
     found = find_balancers([balancer_name(network) for network in own_networks])
     names = {network: balancer_name(network) for network in networks}
     local_networks = {network for network, name in names.items() if name in found or has_namespace(name)}
-    return Swarm(own_node, nodes, services, tasks, local_networks)
+    return Swarm(own_node, nodes, services, tasks, local_networks, members=members)

@@ -150,8 +150,10 @@ def await_ports(sender: Sender, find_targets: Callable[[], Sequence[Target]], fi
     return answers
 
 
-def await_answers(sender: Sender, find_targets: Callable[[], Sequence[Target]], before: Baseline, seconds: float) -> list[Answer]:
-    """Repeat the requests whose answer is worse than before, for up to `seconds`.
+def await_answers(
+    sender: Sender, find_targets: Callable[[], Sequence[Target]], before: Baseline, seconds: float, repeat_seconds: float = 0
+) -> list[Answer]:
+    """Repeat the requests whose answer is worse than before, for up to `seconds`, and then the other failed checks for `repeat_seconds`.
 
     Returns the last answers, and the last failure of a check that has not passed often enough since.
     Tasks can move meanwhile, so each round finds the targets again.
@@ -170,4 +172,10 @@ def await_answers(sender: Sender, find_targets: Callable[[], Sequence[Target]], 
             rounds.setdefault(target, []).append(answer)
         return [verdict(target) for target in targets]
 
-    return look_until(look, lambda latest: not any(map(before.is_worse, latest)), seconds, PAUSE_SECONDS)
+    answers = look_until(look, lambda latest: not any(map(before.is_worse, latest)), seconds, PAUSE_SECONDS)
+    failed = {answer.name for answer in answers if answer.is_check and answer.state == FAILED}
+    if not failed or not repeat_seconds or any(map(before.is_worse, answers)):
+        return answers
+    # without a baseline, each check must pass
+    again = await_answers(sender, lambda: [each for each in find_targets() if each.answer.name in failed], Baseline(()), repeat_seconds)
+    return [*(answer for answer in answers if answer.name not in failed), *again]

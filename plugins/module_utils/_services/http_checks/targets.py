@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._networks.connectivity.untested_ports import tcp_endpoints, tested_ports
 from .answers import DOWN, FAILED, STOPPED, UNSENT, Answer, port_subject
@@ -48,6 +49,10 @@ class Swarm:
     """Whether the plan takes nodes away for good, so that tasks can be left without a node."""
     answered: Collection[str] = ()
     """The services that have answered before the run."""
+    members: Sequence[Item] = ()
+    """The `nodes` with their labels and their availability."""
+    drained: Collection[str] = ()
+    """The services whose nodes are all drained."""
 
 
 @dataclass(frozen=True)
@@ -143,6 +148,8 @@ def _without_tasks(swarm: Swarm, service: Document, subject: Answer) -> list[Tar
         return [_known(subject, STOPPED, "the service is a job")]
     if dig(mode, ("Replicated", "Replicas")) == 0:
         return [_known(subject, STOPPED, "the service has 0 replicas")]
+    if spec["Name"] in swarm.drained and spec["Name"] not in swarm.answered:
+        return [_known(subject, STOPPED, "its nodes are drained")]
     placed = _placed_tasks(swarm, service)
     if any(map(_runs, placed)):
         return []

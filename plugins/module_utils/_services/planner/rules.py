@@ -72,9 +72,24 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
 
 
 def service_faults(after: Mapping[str, Item], requested: RequestedServices) -> tuple[Problem, ...]:
-    """Return what does not work in the services that the entries define. An entry that scales or restarts one names no networks."""
-    defined = {item.name for item in requested.items if item.name in requested.exact or "networks" in item.values}
-    return () if requested.rolls_back else tuple(unreachable_by_traefik(after, defined))
+    """Return what does not work in the services that the entries define, unless a plan of several phases judges that."""
+    return () if requested.judged_together else faults_after([(requested, after)])
+
+
+def faults_after(phases: Sequence[tuple[RequestedServices, Mapping[str, Item]]]) -> tuple[Problem, ...]:
+    """Return what does not work between the services after all phases. Each has its entries, and the services after its own plan."""
+    # the plan of a phase sees what the earlier ones remove, but not what they create or update
+    services = dict(phases[-1][1])
+    defined: set[str] = set()
+    for requested, after in phases:
+        services.update({item.name: after[item.name] for item in requested.items if item.name in after})
+        for item in requested.items:
+            if item.state == "absent":
+                services.pop(item.name, None)
+            # an entry that scales or restarts a service names no networks
+            elif not requested.rolls_back and (item.name in requested.exact or "networks" in item.values):
+                defined.add(item.name)
+    return tuple(unreachable_by_traefik(services, defined))
 
 
 def _check_specs(

@@ -104,6 +104,20 @@ def matching_nodes(constraints: Sequence[str], nodes: Iterable[Item], platforms:
     return list(as_one_machine(found))
 
 
+def drained_services(services: Iterable[Mapping[str, Any]], nodes: Sequence[Item]) -> list[str]:
+    """Return the services that can run only on drained nodes."""
+    drained = {node.id for node in nodes if node.values["availability"] == "drain"}
+    if not drained:
+        return []
+    names = []
+    for service in services:
+        placement = service["Spec"]["TaskTemplate"].get("Placement") or {}
+        suitable = {node.id for node in matching_nodes(placement.get("Constraints") or (), nodes)}
+        if suitable and suitable <= drained:
+            names.append(service["Spec"]["Name"])
+    return names
+
+
 def hostname_hint(constraints: Sequence[str], nodes: Sequence[Item]) -> str:
     """Return a sentence with the hostnames of the nodes if a constraint asks for a hostname that none has; otherwise empty."""
     hostnames = sorted({_facts(node)[HOSTNAME] for node in nodes} - {""})

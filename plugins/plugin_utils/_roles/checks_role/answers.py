@@ -29,6 +29,7 @@ from ..._model.variables import Variables
 from ..._results.common import SITE_PLAN
 from ..._results.objects import CHECKS_NOTES
 from ..._results.operations import MOVE_VOLUME_NEXT
+from ..exclusive import prune_follows
 
 DEFAULT_TIMEOUT = 120
 VARIABLES = ("swarm_checks", "swarm_compare", "swarm_compare_timeout", "swarm_require_answer")
@@ -94,9 +95,11 @@ def first_request(run: Run, ports: bool) -> CheckRequest:
     request = whole_request(run, ports)
     if is_role_release(run):
         return replace(request, deployed=role_services(run), only_services=role_services(run))
-    if run.selection and only_waits(run.result(SITE_PLAN).get("_includes", ())):
+    if not only_waits(run.result(SITE_PLAN).get("_includes", ())):
+        return request
+    if run.selection:
         return request.without_changes()
-    return request
+    return replace(request, only_services=checked_services(run), ports=False) if run.in_site else request
 
 
 def whole_request(run: Run, ports: bool) -> CheckRequest:
@@ -112,7 +115,7 @@ def whole_request(run: Run, ports: bool) -> CheckRequest:
 
 def with_comparison(run: Run, files: Sequence[Json]) -> list[Json]:
     """Put the note and the comparison around the files of tasks that a plan includes."""
-    if only_waits(files) and not deploys_checks(run):
+    if only_waits(files) and not sends_checks(run):
         return list(files)
     return [{"role": "checks", "tasks": "note"}, *files, {"role": "checks", "tasks": "compare"}]
 
@@ -122,17 +125,48 @@ def only_waits(files: Iterable[Document]) -> bool:
     return all(file["tasks"] in ("await", "applied") or file["role"] == "checks" for file in files)
 
 
-def deploys_checks(run: Run) -> bool:
-    """Return whether the run is a deploy, and a check names one of its services. It then sends the checks also without a change."""
-    if not run.selection or not compares(run) or settings(run).problems_of(*VARIABLES):
+def sends_checks(run: Run) -> bool:
+    """Return whether a check is about the services of `site` or of a deploy. The run then sends it also without a change."""
+    if not (run.selects("services") or run.selects("stacks")) or not run.changes_swarm:
+        return False
+    if not compares(run) or settings(run).problems_of(*VARIABLES):
         return False
     for service in defined_services(run):
         if LABEL in (service.get("labels") or {}) or LABEL in (service.get("container_labels") or {}):
             return True
+    if not run.selection:
+        return bool(settings(run).value("swarm_checks"))
     stacks = defined_stacks(run)
     if any(entry["service"] in stacks for entry in service_checks(run)):
         return True
     return any(check.owners(stacks) for check in url_checks(run).values())
+
+
+def answers_for_all(run: Run) -> bool:
+    """Return whether all work is done at the end of this release. Else a check can need what a tag has left out, or a later play."""
+    is_last = not (run.selection or is_role_release(run) or prune_follows(run))
+    return is_last and run.changes_swarm and run.selects("services") and run.selects("stacks")
+
+
+def checked_services(run: Run) -> list[str]:
+    """Return the services for whose checks a release answers. In `site`, `swarm_checks` can also name those of other plays."""
+    if is_role_release(run):
+        return role_services(run)
+    if run.selection:
+        # a restart and a rollback are for an incident
+        return [] if "action" in run.selection else list(defined_stacks(run))
+    if not run.changes_swarm:
+        return []
+    variables = settings(run)
+    by_tag = {"services": variables.services_list, "stacks": variables.stack_services}
+    selected = {service["name"] for tag, services in by_tag.items() if run.selects(tag) for service in services}
+    if not answers_for_all(run):
+        return sorted(selected)
+    entries = variables.value("swarm_checks") or ()
+    stacks = {entry["stack"] for entry in entries if entry.get("stack")}
+    existing = run.info_of(run.live_manager or run.host).get("services") or ()
+    selected.update(service["name"] for service in existing if service.get("stack") in stacks)
+    return sorted(selected.union(entry["service"] for entry in entries if entry.get("service")))
 
 
 def switch_options(run: Run) -> Json:
@@ -176,7 +210,8 @@ def expected_services(run: Run, note: CheckResults) -> CheckResults:
     if note.stacks is None:
         return note
     defined = defined_stacks(run) if run.in_site else {}
-    return replace(note, stacks={**note.stacks, **defined}, stopped=())
+    stopped = [service["name"] for service in defined_services(run) if service.get("replicas") == 0] if run.in_site else []
+    return replace(note, stacks={**note.stacks, **defined}, stopped=[name for name in stopped if name in note.stopped], drained=())
 
 
 def remote_check_host(run: Run, remote_check: RemoteCheck) -> str:
@@ -212,11 +247,11 @@ def warnings_after(note: CheckResults, answers: Sequence[Answer]) -> list[str]:
     """Return the warnings for the checks that do not fail the run, although they have not passed."""
     before = Baseline(note.answers)
     checks = [answer for answer in answers if answer.is_check and not before.is_worse(answer)]
-    untested = [f"{line}." for line in describe(_untested([check for check in checks if check.state != STOPPED], answers))]
-    return [*still_failing(checks), *untested]
+    unsent = [f"{line}." for line in describe(untested([check for check in checks if check.state != STOPPED], answers))]
+    return [*still_failing(checks), *unsent]
 
 
-def _untested(candidates: Iterable[Answer], answers: Sequence[Answer]) -> list[Answer]:
+def untested(candidates: Iterable[Answer], answers: Sequence[Answer]) -> list[Answer]:
     """Return the candidates whose check has reached its service on no node."""
     tested = {answer.name for answer in answers if answer.state not in (UNSENT, STOPPED, BLOCKED, DOWN)}
     return [answer for answer in candidates if answer.name not in tested]

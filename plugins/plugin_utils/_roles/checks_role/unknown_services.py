@@ -2,37 +2,115 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Refuses a check that no run would send, because its service or stack does not exist."""
+"""Finds the checks and backups whose service or stack does not exist when all work is done.
+
+That is at the end of `site`, or in the role prune if the user has announced it. A deploy refuses a mistyped name of its own services.
+"""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 
 from ....module_utils._base.core.similar import by_short_name, similar_name
+from ....module_utils._base.core.table import Document, Json
+from ....module_utils._services.http_checks.check_results import CheckResults
+from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
+from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
+from ..._results.objects import CHECKS_NOTES, CHECKS_SERVICES
 from ..entries import names, present
-from .answers import defined_services, defined_stacks, settings
+from ..exclusive import prune_follows
+from ..prune_role.calls import recorded_calls
+from .answers import compares, defined_services, defined_stacks, settings
+from .faults import LATER_PLAY, check_faults
 
 
 def check_problems(run: Run) -> list[str]:
-    """Return a problem for each checked service or stack that will not exist, and that no other run of the inventory deploys."""
-    entries = settings(run).value("swarm_checks") or ()
+    """Return the checks that a deploy or `validate` refuses, since they surely mean a service or a stack of the inventory."""
     # a restart and a rollback have an action
-    if not entries or "action" in run.selection or not (run.selects("services") or run.selects("stacks")):
+    if "action" in run.selection or prune_follows(run) or not settings(run).value("swarm_checks"):
+        return []
+    existing = _stacks_by_service(run.info["services"]) if "services" in run.info else None
+    return _unknown_checks(run, existing)
+
+
+def site_messages(run: Run, plans: Iterable[Document]) -> Json:
+    """Return the `faults` or the `warnings` of `site`, for the swarm as the `plans` of its manager will leave it."""
+    run = replace(run, host=run.hosts.manager or run.host)
+    is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
+    if run.selection or run.host not in run.active or not ("services" in run.info or is_new):
+        return {}
+    removed = {step.get("item") for plan in plans for step in plan["steps"] if step["action"] == "remove"}
+    listed = _stacks_by_service(run.info.get("services") or ())
+    existing = {name: stack for name, stack in listed.items() if f"service {name}" not in removed}
+    unknown = _unknown_checks(run, existing) if run.selects("services") or run.selects("stacks") else []
+    if run.selects("volume_backups"):
+        unknown += _unknown_backups(run, existing)
+    if prune_follows(run):
+        return {"warnings": [f"Unless a later play deploys it: {message}" for message in unknown]}
+    return {"faults": [f"{message} {LATER_PLAY}" for message in unknown]}
+
+
+def _backups(run: Run) -> list[Json]:
+    """Return the backups that name a service. Their credentials can need what this run lacks."""
+    entries = partial_entries(settings(run), "volume_backups_list", ("name", "service", "state")).value or ()
+    return [entry for entry in present(entries) if entry.get("service")]
+
+
+def _with_sends(run: Run, result: Json) -> Json:
+    """Add whether the role sends the checks."""
+    return {**result, "_sends": "services" in result and compares(run) and bool(settings(run).value("swarm_checks"))}
+
+
+@module_task(only_reads=True, after=_with_sends)
+def read_named_services(run: Run) -> Json | None:
+    """Return the options of cluster_info, if `site` has left checks or backups to the role prune."""
+    is_owed = run.own.swarm_prune_follows and (settings(run).value("swarm_checks") or _backups(run))
+    return {"gather": ["services"]} if is_owed and run.live_manager else None
+
+
+@decision()
+def judge_named_services(run: Run) -> Json:
+    """Return a fault for each check and backup whose service no play has deployed, and for each check that fails."""
+    listed = run.result(CHECKS_SERVICES)
+    existing = _stacks_by_service(listed["services"])
+    unknown = [*_unknown_checks(run, existing), *_unknown_backups(run, existing)]
+    if listed["_sends"]:
+        sent = run.result(CHECKS_NOTES)
+        note = CheckResults.read(sent["notes"]["read"]) if "read" in sent["notes"] else None
+        unknown += check_faults(run, note, note.answers) if note else sent["failing"]
+    # Ansible can have left out the play that deploys it
+    is_partial = run.own.raw.get("ansible_limit") or "all" not in run.tags or run.skipped_tags
+    return {"warnings" if is_partial else "faults": unknown}
+
+
+def _stacks_by_service(services: Iterable[Document]) -> dict[str, str]:
+    return {service["name"]: service.get("stack") or "" for service in services}
+
+
+def _of_earlier_calls(role: str) -> set[str]:
+    """Return the services or the stacks that this run has already deployed. In check mode, the swarm does not have them."""
+    return {name for call in recorded_calls() if call.role == role for name in call.present}
+
+
+def _unknown_checks(run: Run, in_swarm: Mapping[str, str] | None) -> list[str]:
+    """Return a message for each checked service or stack that will not exist. `in_swarm` is None if no manager has listed them."""
+    entries = settings(run).value("swarm_checks") or ()
+    if not entries:
         return []
     absent = {service["name"] for service in defined_services(run) if service.get("state") == "absent"}
     own = {name: stack for name, stack in defined_stacks(run).items() if name not in absent}
-    existing = {service["name"]: service.get("stack", "") for service in run.info.get("services") or () if service["name"] not in absent}
+    existing = {name: stack for name, stack in (in_swarm or {}).items() if name not in absent}
     whole = Variables(settings(run).raw, settings(run).template)
-    unread = set(names(present(whole.stacks_list))).difference(own.values())
-    services = {entry["service"] for entry in entries if entry.get("service")}.difference(
-        own, existing, names(present(whole.services_list))
-    )
-    prefixes = tuple(f"{stack}_" for stack in unread)
-    services = {name for name in services if not name.startswith(prefixes)}
+    unread = {*names(present(whole.stacks_list)), *_of_earlier_calls("stacks")}.difference(own.values())
+    others = {*names(present(whole.services_list)), *_of_earlier_calls("services")}
+    services = {entry["service"] for entry in entries if entry.get("service")}.difference(own, existing, others)
+    services = {name for name in services if not _is_of_stacks(name, unread)}
     stacks = {entry["stack"] for entry in entries if entry.get("stack")}.difference(own.values(), existing.values(), unread)
     if whole.problems:
         return []
-    is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
-    knows_swarm = "services" in run.info or is_new
-    problems = []
+    knows_swarm = in_swarm is not None
+    messages = []
     for kind, unknown, known in (("service", services, frozenset(own)), ("stack", stacks, frozenset(own.values()))):
         full_names = by_short_name(known)
         for name in sorted(unknown):
@@ -41,5 +119,30 @@ def check_problems(run: Run) -> list[str]:
             if meant or (knows_swarm and (not run.selection or name.partition("_")[0] in own.values())):
                 fix = f"Write `{kind}: {meant}`, or" if meant else f"Add the {kind} to the inventory, or"
                 fix += f" remove the check until the {kind} exists."
-                problems.append(f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix}")
-    return problems
+                messages.append(f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix}")
+    return messages
+
+
+def _unknown_backups(run: Run, in_swarm: Collection[str]) -> list[str]:
+    """Return a message for each backup whose service will not exist."""
+    backups = _backups(run)
+    if not backups:
+        return []
+    defined = defined_services(run)
+    absent = {service["name"] for service in defined if service.get("state") == "absent"}
+    known = frozenset((*in_swarm, *(service["name"] for service in defined), *_of_earlier_calls("services"))) - absent
+    unread = _of_earlier_calls("stacks").difference(defined_stacks(run).values())
+    messages = []
+    for backup in backups:
+        service = backup["service"]
+        if service in known or _is_of_stacks(service, unread):
+            continue
+        meant = by_short_name(known).get(service) or similar_name(service, known)
+        fix = f"Did you mean {meant}?" if meant else "Correct `service`, or remove the backup until the service is deployed."
+        where = f"swarm_backups ({backup.get('name')})"
+        messages.append(f"{where}: the swarm has no service {service} after this run, so nothing is saved. {fix}")
+    return messages
+
+
+def _is_of_stacks(service: str, stacks: Iterable[str]) -> bool:
+    return any(service.startswith(f"{stack}_") for stack in stacks)

@@ -13,6 +13,7 @@ from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import stack_problems
 from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import encryption_problems, missing_networks, stack_networks
+from ..services_role.contradictions import stacks_against_entries
 from ..services_role.tasks import without_waits
 from ..volume_backups_role.tasks import with_restored_pins
 
@@ -22,7 +23,7 @@ def _problems(run: Run) -> list[str]:
     # the plan of the services also covers those of stacks
     if not (run.planning and run.selects("services")):
         problems += address_problems(run)
-    return [*problems, *failed_node_problems(run)]
+    return [*problems, *stacks_against_entries(run), *failed_node_problems(run)]
 
 
 def _after_deploy(run: Run, result: Json) -> Json:

@@ -16,7 +16,7 @@ from ..._plan.verification import resumed_note, unverified_services
 from ..._results.common import SITE_PLAN
 from ..._results.objects import CHECKS_NOTES
 from ..._roles.checks_role import answers as rules
-from ..._roles.checks_role import released_ports
+from ..._roles.checks_role import faults, released_ports
 from ..._roles.checks_role.demands import demanding_note
 from ..._roles.checks_role.failed_checks import compared_services, release_of, release_of_role, services_to_verify, unchecked_services
 from ..._roles.move_volume_role.tasks import with_stored_baseline
@@ -58,6 +58,11 @@ class Comparison:
         """Whether the answers verify a release, or roll it back."""
         return self.mode is not Mode.OPERATION
 
+    @property
+    def reports_faults(self) -> bool:
+        """Whether checks can fail the run although they are not worse than before. After a failure, it has its cause already."""
+        return self.is_release and not unchecked_services(self.run) and bool(rules.checked_services(self.run) or rules.url_checks(self.run))
+
     def noted(self) -> CheckResults:
         """Return what the first task of this scope has noted."""
         return CheckResults.read(self.run.result(CHECKS_NOTES)["notes"][self.scope])
@@ -77,6 +82,9 @@ class Comparison:
             request = released_ports.with_released_ports(run, request)
         elif self.scope == WHOLE_RUN and baseline.stopped:
             request = released_ports.with_started_ports(request)
+        if self.reports_faults:
+            seconds = min(faults.REPEAT_SECONDS, request.seconds) if faults.is_whole_site(run) else 0
+            request = replace(request, checked=rules.checked_services(run), repeat_seconds=seconds)
         if self.mode is Mode.ROLE_RELEASE:
             release = release_of_role(run)
             return replace(request, only_services=[*release.updated, *release.created, *release.resumed])

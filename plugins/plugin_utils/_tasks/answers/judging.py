@@ -19,8 +19,9 @@ from ....module_utils._services.http_checks.silent_ports import SilentPort, sile
 from ..._roles.checks_role import answers as rules
 from ..._roles.checks_role import released_ports
 from ..._roles.checks_role.failed_checks import end_with_failed_checks, released_services, stopped_by_rollback
+from ..._roles.checks_role.faults import check_faults, faulty_checks
 from ..._runtime.lock_keeper import LockState
-from ..._runtime.output import SILENT_PORTS, warn_once
+from ..._runtime.output import FAULTS, SILENT_PORTS, warn_once
 from ..task import refusal
 from .sending import Requests
 from .waiting import await_services
@@ -30,7 +31,8 @@ def judge(requests: Requests, request: CheckRequest, answers: list[Answer], sile
     """Return the failure of the task if an answer is worse than in the baseline. Otherwise, the release is verified."""
     run, comparison = requests.run, requests.comparison
     before = request.before or CheckResults()
-    warn_once(rules.warnings_after(before, answers))
+    named = {answer.name for answer in faulty_checks(run, before, answers)} if comparison.reports_faults else set()
+    warn_once(rules.warnings_after(before, [answer for answer in answers if answer.name not in named]))
     failed = rules.worse_answers(before, answers)
     urls = rules.url_checks(run)
     now = before
@@ -50,7 +52,8 @@ def judge(requests: Requests, request: CheckRequest, answers: list[Answer], sile
         return _end_release(requests, released_ports.failure_message(with_rollback(dead, stopped_by_rollback(run, broken))), broken)
     if not verified and comparison.services_to_verify():
         requests.ask_services(CheckRequest(ports=False, only_services=[], verifies=comparison.services_to_verify()), is_last=True)
-    return {SILENT_PORTS: silent_lines(silent_ports)}
+    faults = check_faults(run, before, answers) if comparison.reports_faults else []
+    return {SILENT_PORTS: silent_lines(silent_ports), **({FAULTS: faults} if faults else {})}
 
 
 def _fail(requests: Requests, request: CheckRequest, failed: list[Answer], now: CheckResults) -> Json:

@@ -70,7 +70,7 @@ class Requests:
             checks = {name: check for name, check in checks.items() if check.owner}
         before = Baseline(request.before.answers if request.before else ())
         sender = Sender(checks, is_repeated=partial(request.is_repeated, before))
-        return await_answers(sender, lambda: url_targets(checks, request, now), before, seconds)
+        return await_answers(sender, lambda: url_targets(checks, request, now), before, seconds, request.repeat_seconds)
 
     def shows_logs(self) -> bool:
         """Return whether the user wants to see the logs behind a failed check."""

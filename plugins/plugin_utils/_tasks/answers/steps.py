@@ -4,7 +4,7 @@
 
 """The steps of the role checks: note the baseline, compare with it, or only read the answers.
 
-A step begins on the manager. If another node must send some checks, it goes on there as an `errand`, and ends with `collect`.
+A step begins on the manager. If another node must send some checks, it continues there as an `errand`, and ends with `collect`.
 """
 
 import time
@@ -24,9 +24,10 @@ from ..._results.objects import CHECKS_COMPARED, CHECKS_NOTES
 from ..._roles.checks_role import answers as rules
 from ..._roles.checks_role.demands import demanding_note
 from ..._roles.checks_role.early_checks import is_settled, kept_baseline
-from ..._runtime.output import warn_once
+from ..._roles.checks_role.faults import NOT_SENT, faulty_checks
+from ..._runtime.output import FAULTS, warn_once
 from ..._runtime.this_run import begin_operation
-from .comparison import Mode
+from .comparison import Comparison, Mode
 from .judging import judge, show_logs
 from .sending import Requests
 from .waiting import await_all, await_services
@@ -40,7 +41,7 @@ def run_step(requests: Requests, step: str, options: Json) -> Json:
     """Return the result of the task. Its `notes` have one baseline for each scope."""
     notes = dict(requests.run.result(CHECKS_NOTES).get("notes", {}))
     if step == COMPARE:
-        result = _compare(requests, options) if requests.comparison.scope in notes else {}
+        result = _compare(requests, options) if requests.comparison.scope in notes else _without_baseline(requests.comparison)
     else:
         result = _note(requests, step, options, notes)
     return result if result.get("failed") else {"errands": [], "notes": notes, **result}
@@ -77,6 +78,9 @@ def _note(requests: Requests, step: str, options: Json, notes: Json) -> Json:
     if step == READ:
         return {"errands": errands, **_found(requests, request, noted, answers)}
     tolerated = set(demanding_note(run, comparison.baseline(noted), Release()).answers)
+    if comparison.reports_faults:
+        # the end of the run judges these
+        tolerated.difference_update(faulty_checks(run, noted, answers))
     warn_once(rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed))
     return {"errands": errands}
 
@@ -88,6 +92,13 @@ def _found(requests: Requests, request: CheckRequest, noted: CheckResults, answe
         show_logs(requests.look_again(request, failed, noted))
     results = rules.check_results(noted.answers)
     return {"found": show_answers(results), "failing": describe(answer for answer in results if answer.state in (FAILED, BLOCKED))}
+
+
+def _without_baseline(comparison: Comparison) -> Json:
+    """Return the result of a comparison that cannot take place."""
+    run = comparison.run
+    is_owed = comparison.mode is Mode.SITE_RELEASE and comparison.reports_faults and rules.sends_checks(run)
+    return {FAULTS: [NOT_SENT]} if is_owed else {}
 
 
 def _compare(requests: Requests, options: Json) -> Json:

@@ -122,7 +122,7 @@ def test_a_repository_on_the_own_disk_is_refused_when_new_and_a_fault_afterwards
 )
 def test_a_copy_of_files_must_give_a_usable_snapshot(backup, text):
     mounts = [{"source": "db", "target": "/var/lib/postgresql/data"}, {"source": "dumps", "target": "/dumps"}]
-    problems = unworkable([{"name": "a", **backup}], [{"name": "db", "image": "postgres:17", "mounts": mounts}], None)
+    problems = unworkable([{"name": "a", **backup}], [{"name": "db", "image": "postgres:17", "mounts": mounts}], False)
     assert [text in problem for problem in problems] == ([True] if text else [])
 
 
@@ -276,7 +276,7 @@ def test_the_plan_names_an_entry_that_cannot_work(service, database, text):
         {"name": "shop_my", "image": "mysql:8.4"},
         {"name": "hashed", "image": "mariadb", "env": {"MARIADB_ROOT_PASSWORD_HASH": "*AB"}},
     ]
-    warnings = unworkable([{"name": "a", "service": service, "database": database}], services, ["of_a_pipeline"])
+    warnings = unworkable([{"name": "a", "service": service, "database": database}], services, False)
     assert [text in warning for warning in warnings] == ([True] if text else [])
 
 

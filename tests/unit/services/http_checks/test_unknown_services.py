@@ -2,18 +2,28 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A check for a service that does not exist is refused."""
+"""A check or a backup of a service that does not exist."""
 
 from dataclasses import replace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.unknown_services import check_problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import unknown_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.unknown_services import check_problems, site_messages
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.prune_role.calls import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
 from fakes.site import report, run_of
 
 
 @pytest.fixture
-def problems(tmp_path):
+def calls(monkeypatch):
+    """The calls of roles earlier in the run."""
+    recorded = []
+    monkeypatch.setattr(unknown_services, "recorded_calls", lambda: recorded)
+    return recorded
+
+
+@pytest.fixture
+def problems(tmp_path, calls):
     (tmp_path / "stack.yml").write_text("services: {admin: {image: 'admin:1'}}")
 
     def find(check, selection=None, knows_swarm=True):
@@ -25,7 +35,7 @@ def problems(tmp_path):
         run = run_of({"m1": {"live_manager_info": info, **known}})
         if selection:
             run = replace(run, selection=selection, site=run.site.changed(lambda whole: Selected(whole, selection)))
-        return " ".join(check_problems(run))
+        return " ".join(site_messages(run, [])["faults"] if knows_swarm and not selection else check_problems(run))
 
     return find
 
@@ -43,7 +53,7 @@ def problems(tmp_path):
         ("foreign", False, False, False),
     ],
 )
-def test_which_run_refuses_a_check(problems, name, in_site, in_deploy, without_swarm):
+def test_which_run_fails_for_a_check(problems, name, in_site, in_deploy, without_swarm):
     check = {"service": name, "port": 80}
     found = (problems(check), problems(check, {"stack": ["shop"]}), problems(check, knows_swarm=False))
     assert [f"there is no service {name}," in text for text in found] == [in_site, in_deploy, without_swarm]
@@ -54,3 +64,34 @@ def test_the_refusal_has_the_line_to_write(problems):
     assert "Write `service: shop_admin`" in problems({"service": "admin", "port": 80}, {"stack": ["shop"]})
     assert "Write `stack: shop`" in problems({"url": "http://shop.example.org/", "stack": "shp"})
     assert problems({"url": "http://shop.example.org/", "stack": "team"}) == ""
+
+
+BACKUP = {"name": "blog", "service": "blog_web", "volumes": ["pages"], "repository": "sftp:host:/b", "password": "{{ unknown_here }}"}
+naming = pytest.mark.parametrize("entries", [{"swarm_checks": [{"service": "blog_web", "port": 80}]}, {"swarm_backups": [BACKUP]}])
+
+
+def messages(variables, running=(), steps=()):
+    info = {**report(1, "manager"), "services": [{"name": name, "stack": ""} for name in running]}
+    return site_messages(run_of({"m1": {"live_manager_info": info, **variables}}), [{"steps": steps}])
+
+
+@naming
+@pytest.mark.usefixtures("calls")
+def test_site_fails_at_its_end_unless_the_role_prune_follows(entries):
+    (fault,) = messages(entries)["faults"]
+    assert "no service blog_web" in fault and "swarm_prune_follows: true" in fault
+    assert list(messages({**entries, "swarm_prune_follows": True})) == ["warnings"]
+
+
+@naming
+@pytest.mark.usefixtures("calls")
+def test_a_service_that_the_plan_removes_is_unknown(entries):
+    assert messages(entries, ["blog_web"])["faults"] == []
+    assert len(messages(entries, ["blog_web"], [{"action": "remove", "item": "service blog_web"}])["faults"]) == 1
+
+
+@naming
+@pytest.mark.parametrize("call", [Call("services", present=["blog_web"]), Call("stacks", present=["blog"])])
+def test_what_an_earlier_play_would_deploy_is_known_in_check_mode(entries, calls, call):
+    calls.append(call)
+    assert messages(entries)["faults"] == []

@@ -14,8 +14,8 @@ import yaml
 from ...module_utils._base.core.errors import SwarmError
 from .._compose.model import SUFFIX, Message
 from .._compose.read_files import read_text
-from .._inventory.file_kinds import yaml_root
-from .._inventory.source import located, short_path
+from .file_kinds import yaml_root
+from .source import located, short_path
 
 COMPOSE_NAMES = {
     "publish": "ports",
