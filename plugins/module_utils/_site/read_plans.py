@@ -91,7 +91,14 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
     With `prune`, the plan also removes the objects of these stacks whose name is not in `keep`. Its entries for them are in `pruned`.
     `unasked` has those of the stacks whose entry has no `prune`.
     """
-    return {entry["name"]: plan for entry, plan, _after in plan_each(entries, module_of, engine or engine_of(entries))}
+    phases: list[Any] = []
+    plans = {entry["name"]: plan for entry, plan, _after in plan_each(entries, module_of, engine or engine_of(entries), phases)}
+    if phases:
+        from .._services.planner.rules import faults_after
+
+        last = [entry["name"] for entry in entries if entry["module"] == "services"][-1]
+        plans[last]["faults"] = [*plans[last].get("faults", ()), *map(str, faults_after(phases))]
+    return plans
 
 
 def engine_of(entries: Sequence[Mapping[str, Any]]) -> Any:
@@ -103,8 +110,10 @@ def engine_of(entries: Sequence[Mapping[str, Any]]) -> Any:
         return NoEngine()
 
 
-def plan_each(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module], engine: Any) -> Iterator[tuple[Any, Any, Any]]:
-    """Yield each entry with its plan, and with the state after it."""
+def plan_each(
+    entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module], engine: Any, phases: list[Any]
+) -> Iterator[tuple[Any, Any, Any]]:
+    """Yield each entry with its plan, and with the state after it. `phases` gets what `faults_after` needs of the plans of services."""
     stopped = isinstance(engine, NoEngine)
     newest: dict[str, dict[str, str]] = {}
     subnets: dict[str, Any] = {}
@@ -115,12 +124,12 @@ def plan_each(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], M
             continue
         if module == "services":
             options["planned"] = {**(options.get("planned") or {}), **newest}
-            options["_subnets"] = subnets
+            options.update(_subnets=subnets, _judged_together=True)
         pruned = _pruned(engine, module, entry) if entry.get("prune") else {}
         if pruned:
             own = [*options[module], *pruned[module]]
             options = {**options, **pruned, module: own}
-        plan, after = _plan(module, module_of(module), options, engine)
+        plan, after = _plan(module, module_of(module), options, engine, phases)
         if pruned:
             plan["pruned"] = pruned[module]
             if module == "services" and pruned[module]:
@@ -197,7 +206,7 @@ def _with_networks(engine: Any, scope: str, names: Collection[str]) -> PlannedEn
     return PlannedEngine(engine, {"/networks": lambda listed: [each for each in listed if each["Scope"] != scope or each["Name"] in names]})
 
 
-def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) -> tuple[dict[str, Any], Any]:
+def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any, phases: list[Any]) -> tuple[dict[str, Any], Any]:
     """Return the plan of one module, as its check mode returns it, and the state after it. An error is a problem of the plan."""
     shown = planned([])
     spec, build = module
@@ -212,6 +221,8 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         current = work.read()
         plan = work.examine(work.plan(current))
         outcome.planned(work, plan)
+        if name == "services":
+            phases.append((work.requested, {item.name: item for item in plan.after.items}))
         shown.update(_digests(name, spec, options, work, plan, engine, params))
         shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)
         if name == "services":

@@ -132,8 +132,6 @@ class Run:
     own_play: OwnPlay | None = None
     has_own_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line also has plays of the user."""
-    has_later_plays: Callable[[], bool] = lambda: False
-    """Returns whether the command line ends with such a play."""
     skipped_calls: Callable[[], str] = str
     """Returns why a failure in any play so far can have skipped a call of our roles, and its fix. Empty if none has."""
     inventory: Inventory | None = None

@@ -22,6 +22,7 @@ from .._model.groups import CHOICE_VARIABLE
 from .._model.node_names import node_names
 from .._model.run import Run
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, SITE_HOST_PLAN
+from .._roles.checks_role.unknown_services import site_messages
 from .._roles.cluster_role.ipsec_addresses import awaits_restart
 from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
@@ -54,7 +55,8 @@ def whole_plan(run: Run) -> SitePlan:
     problems = _inventory_problems(run, results)
     warnings = list(site_warnings(run))
     faults = kept_by_site(run)
-    for found in (_plan_members(run, plans), _plan_nodes(run, plans), loose_databases(run, plans), plan_limits(run, plans)):
+    unknown = site_messages(run, plans.get(manager, {}).values())
+    for found in (unknown, _plan_members(run, plans), _plan_nodes(run, plans), loose_databases(run, plans), plan_limits(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
         faults += found.get("faults", ())

@@ -54,6 +54,16 @@ class Pruned(Registered, total=False):
 PRUNE_ENTRIES = Result("__prune_entries", Pruned)
 
 
+class ListedServices(Registered, total=False):
+    """The services of the swarm after all plays."""
+
+    services: list[Json]
+    _sends: bool
+
+
+CHECKS_SERVICES = Result("__checks_services", ListedServices)
+
+
 class StoppedUsers(Registered, total=False):
     """The stopped services that did not run before."""
 

@@ -40,7 +40,7 @@ from .._runtime.ansible_internals import (
     without_origin,
 )
 from .._runtime.applied import note_applied
-from .._runtime.command_plays import has_later_plays, has_own_plays
+from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, our_roles, readable, remember, warn_once
@@ -133,7 +133,6 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         planning=planning,
         caller=caller,
         own_play=play,
-        has_later_plays=lambda: has_later_plays(action._task.get_loader()),
         skipped_calls=lambda: skipped_calls(action._task.get_loader()),
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
         inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),

@@ -57,3 +57,9 @@
     networks_list: "{{ __prune_entries.networks }}"
     networks_local: "{{ __prune_entries.local[inventory_hostname] | default([]) }}"
   when: __prune_entries.networks | length > 0 or __prune_entries.local.values() | flatten | length > 0
+
+- name: Judge the checks and backups that site has left to this role
+  ansible.builtin.import_role:
+    name: meshwork.swarm.checks
+    tasks_from: at_end
+    rolespec_validate: false

@@ -59,7 +59,14 @@ def test_site_passes_before_the_play_that_first_deploys_a_service(play, variable
     blog = [{"name": "blog", "image": "web:1", "mounts": ["pages:/data"]}]
     later = {"hosts": "swarm", "gather_facts": False, "tasks": [include(SERVICES, services_list=blog)]}
     name = write("play.yml", [{"import_playbook": "meshwork.swarm.site"}, later])
-    done = play(name, ONE, listing={"services": [], "networks": [], "attachments": []}, plans={"*": {"*": {}}}, **variables)
+    done = play(
+        name,
+        ONE,
+        listing={"services": [], "networks": [], "attachments": []},
+        plans={"*": {"*": {}}},
+        swarm_prune_follows=True,
+        **variables,
+    )
     assert done.returncode == 0, done.output
     assert ("m1", "services") in done.changes
 
@@ -84,10 +91,10 @@ def test_the_backup_of_a_running_service_is_not_refused(play):
     ids=["check", "backup"],
 )
 @pytest.mark.parametrize("plays", [[HELLO, SITE], [SITE, HELLO]], ids=["last", "first"])
-def test_a_mistyped_service_is_refused_unless_a_play_follows(play, variables, plays):
+def test_a_mistyped_service_fails_site_whatever_the_other_plays_are(play, variables, plays):
     blog = [{"name": "blog", "image": "web:1", "mounts": ["pages:/data"]}]
     done = play(write("play.yml", plays), ONE, listing=EMPTY, plans={"*": {"*": {}}}, swarm_services=blog, **variables)
-    assert "blgo" in done.text and bool(done.returncode) == (plays[-1] is SITE), done.output
+    assert "blgo" in done.text and done.returncode, done.output
 
 
 def test_prune_keeps_the_service_of_a_call_that_a_rescue_skips(play):

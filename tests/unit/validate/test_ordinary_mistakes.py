@@ -8,7 +8,7 @@ from textwrap import indent
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose import model
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import compose_places
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory import compose_places
 
 from .validating import assert_messages, encrypted, project
 

@@ -72,6 +72,7 @@ class ServicesContext(Context):
     spares_failing: bool = False  # a deploy of other services does not fail for them
     drained: Sequence[str] = ()  # the hosts that the inventory drains
     warned: bool = False  # the plan has shown the warnings
+    judged_together: bool = False  # the plan of a playbook has the faults between services
     compare_tags: bool = False
     roll_back: Sequence[str] = ()
     timeout_name: str = "wait_timeout"

@@ -103,6 +103,8 @@ class RequestedServices:
     """The services whose entry has `exact: true`, and so may remove what it has never defined."""
     unasked: Mapping[str, str] = field(default_factory=dict)
     """The absent services that a stack without `prune` no longer has, each with BY_PROFILE or the definer of the stack."""
+    judged_together: bool = False
+    """Whether a later phase can change other services, so that only the state after all of them shows the faults between services."""
     follows_unknown_tasks: bool = False
     """Whether this is the check mode of a user's play, in which an earlier task can have created an ingress network."""
     rolls_back: bool = False

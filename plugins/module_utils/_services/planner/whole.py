@@ -24,12 +24,13 @@ from ..._base.core.table import Difference, Document, Json, differences, dig, me
 from ..._base.core.wording import list_names
 from ..local_data.data_steps import left_data
 from ..spec.local_data import AWAITS_LABEL, is_pinned
-from ..spec.model import SERVICE
+from ..spec.model import SERVICE, own_options
 from ..spec.spec import all_options
 from ..spec.takeover import DEFINED_BY, INCOMPLETE, MEND_INVENTORY, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
 from .model import RequestedServices, Services
 
 CONSTRAINTS = "placement.constraints"
+CRONJOB_LABEL = "swarm.cronjob.enable"
 BY_PROFILE = "profile"
 """The value in `RequestedServices.unasked` of a service that is still in the files."""
 
@@ -47,15 +48,28 @@ def _has_defined(definer: str, service: Item, found: Services) -> bool:
 
 
 def with_kept_options(item: Item, current: Item | None) -> Item:
-    """Return an exact entry with the number of replicas, which others can set. A Compose file has 1 by default, as with the docker CLI."""
+    """Return an exact entry with the number of replicas, which others can set."""
     labels = dict(item.values.get("labels") or {})
-    values = {**item.values, "labels": labels}
-    is_replicated = current is not None and current.values["mode"] == values.get("mode", "replicated") == "replicated"
-    if current and is_replicated and "replicas" not in values and STACK_LABEL not in labels:
-        values["replicas"] = current.values["replicas"]
-        # this label has the replicas of a service that waits for its data
-        labels.update({name: text for name, text in current.values["labels"].items() if name == AWAITS_LABEL})
-    return replace(item, values=values)
+    written = replace(item, values={**item.values, "labels": labels})
+    if current is None or not current.values["mode"] == item.values.get("mode", "replicated") == "replicated":
+        return written
+    # this label has the replicas of a service that waits for its data
+    awaiting = {name: text for name, text in current.values["labels"].items() if name == AWAITS_LABEL}
+    kept = replace(item, values={**item.values, "labels": {**labels, **awaiting}, "replicas": current.values["replicas"]})
+    if awaiting and STACK_LABEL in labels:
+        # its stack starts it, after the services that it depends on
+        return written
+    return kept if "replicas" not in item.values or _is_started_by_cronjob(kept, item, current) else written
+
+
+def _is_started_by_cronjob(kept: Item, written: Item, current: Item) -> bool:
+    """Return whether only swarm-cronjob has changed a service. It scales a job up from 0 at each start, and leaves it so.
+
+    Any other update returns to 0, since Docker would run the job with the new task.
+    """
+    if written.values["replicas"] != 0 or str(kept.values["labels"].get(CRONJOB_LABEL)).lower() not in ("true", "t", "1"):
+        return False
+    return not differences(SERVICE, all_options(kept), own_options(current.values))
 
 
 def check_takeover(

@@ -15,6 +15,7 @@ from ..._base.engine.client import Engine, argument_spec
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
+from ..._cluster.nodes.read import list_nodes
 from ..http_checks.answers import FAILED, PASSED, Answer, Baseline
 from ..http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, list_services
 from ..http_checks.model import check_labels, collect_checks, secrets_of
@@ -26,6 +27,7 @@ from ..http_checks.send_names import SenderWithNames, name_targets
 from ..http_checks.silent_ports import SilentPort, read_silent_ports
 from ..http_checks.targets import Swarm, Target, TargetNode, check_targets, failing_task, port_targets
 from ..progress.read_silent_ports import find_silent_ports
+from ..spec.placement import drained_services
 
 MOST_LOGS = 5
 REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."
@@ -60,7 +62,7 @@ def run_remote_check(request: CheckRequest, remote_check: RemoteCheck) -> CheckR
     """Send the checks that the manager has left to this node."""
     sender = SenderWithNames(collect_checks(request.checks, remote_check.labels).by_name)
     before = Baseline(request.before.answers if request.before else ())
-    return CheckResults(await_answers(sender, lambda: remote_check.targets, before, request.seconds))
+    return CheckResults(await_answers(sender, lambda: remote_check.targets, before, request.seconds, request.repeat_seconds))
 
 
 class SwarmChecks:
@@ -84,7 +86,7 @@ class SwarmChecks:
         request = self._request
         takes_note = request.ports and request.before is None
         sender = SenderWithNames(self._checks.by_name, request.limited_ports, takes_note, self._is_repeated)
-        answers = await_answers(sender, self._find_targets, self._before, request.seconds)
+        answers = await_answers(sender, self._find_targets, self._before, request.seconds, request.repeat_seconds)
         is_worse = any(map(self._before.is_worse, answers))
         silent_ports = self._silent_ports(sender, answers, is_worse)
         is_dead = bool(request.failing_ports(silent_ports))
@@ -95,7 +97,14 @@ class SwarmChecks:
             note_broken(self._engine, request.blamed, request.broken)
         warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]
         results = replace(list_services(self._services), answers=answers, remote_checks=self._remote_checks, warnings=warnings)
+        results = replace(results, drained=self._drained())
         return replace(results, logs=self._read_logs(), verified=verified, silent_ports=silent_ports, overruled=sorted(self._overruled))
+
+    def _drained(self) -> list[str]:
+        """Return the services that a drain has stopped. The controller needs them for its URLs, also if no node sends a request."""
+        if self._swarm:
+            return sorted(self._swarm.drained)
+        return drained_services(self._services, list_nodes(self._engine)) if self._request.only_services else []
 
     def _is_repeated(self, first: Answer) -> bool:
         """Return whether the other tasks get a request, too. A release tests the ports of each of its tasks."""
@@ -165,6 +174,7 @@ class SwarmChecks:
         self._rounds += 1
         swarm = read_swarm(self._engine, self._services)
         swarm = replace(swarm, pending_is_planned=self._request.pending_is_planned, answered=self._before.answered)
+        swarm = replace(swarm, drained=drained_services(swarm.services, swarm.members))
         self._swarm = swarm
         by_sender: dict[str, list[Target]] = {}
         for target in self._relevant_targets(swarm):
@@ -172,6 +182,9 @@ class SwarmChecks:
         local = by_sender.pop(swarm.manager_id, [])
         self._remote_checks = [self._remote_check(swarm.nodes[node_id], targets) for node_id, targets in by_sender.items()]
         return local
+
+    def _is_checked(self, answer: Answer) -> bool:
+        return answer.is_check and answer.service in self._request.checked
 
     def _relevant_targets(self, swarm: Swarm) -> list[Target]:
         """Leave out the services that another run has changed, and the requests that cannot tell anything new."""
@@ -188,7 +201,7 @@ class SwarmChecks:
         for name, old_ips in request.with_new_mode(now).items():
             targets += name_targets(swarm, services[name], old_ips) if name in services else []
         if request.only_services is not None:
-            targets = [target for target in targets if target.answer.service in request.only_services]
+            targets = [target for target in targets if target.answer.service in request.only_services or self._is_checked(target.answer)]
         if request.before is None:
             return targets
         foreign = request.of_other_runs(now)
@@ -201,6 +214,6 @@ class SwarmChecks:
             # a check that failed before gets a warning if the change was no repair
             is_reported = answer.is_check and (answer.service in changed or not target.address)
             is_new = answer.service in self._released and self._before.is_unproved(answer)
-            if self._before.must_pass(answer) or is_reported or is_new:
+            if self._before.must_pass(answer) or is_reported or is_new or self._is_checked(answer):
                 relevant.append(target)
         return relevant

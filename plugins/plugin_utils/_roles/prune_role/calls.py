@@ -56,6 +56,8 @@ def record_role(run: Run, role: str, manager: str) -> None:
     if role == "attachments":
         by_host = {host: _attachments(run, host) for host in run.active}
         _record(replace(call, by_host=by_host))
+    elif role == "stacks":
+        _record(replace(call, present=names(present(run.site[manager].stacks_list))))
     elif role in ("networks", "services"):
         acting = run.site[manager]
         entries = acting.value(f"{role}_list")

@@ -96,6 +96,7 @@ def services_options(run: Run) -> Json | None:
     warned = {"_warned": True} if _first_phase(run) == {"role": "services", "tasks": "update"} else {}
     return {
         **warned,
+        **({"_judged_together": True} if run.in_site else {}),
         "services": with_definer(run, "services_list", own.services_list),
         "planned": {**planned_objects(run), **newest},
         **_references(run, "services"),

@@ -22,6 +22,7 @@ from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import missing_networks
 from ..stacks_role.shared_run import SHARED, current_shares
 from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
+from .contradictions import entries_against_stacks
 from .options import services_options, stacks_options
 
 LATER = {"services": "await_services", "stacks": "await_stacks"}
@@ -29,7 +30,8 @@ LATER = {"services": "await_services", "stacks": "await_stacks"}
 
 
 def _problems(run: Run) -> list[str]:
-    return [*service_problems(run), *address_problems(run), *missing_networks(run, run.own.services_list), *failed_node_problems(run)]
+    of_networks = [*service_problems(run), *address_problems(run), *missing_networks(run, run.own.services_list)]
+    return [*of_networks, *entries_against_stacks(run), *failed_node_problems(run)]
 
 
 def _after_deploy(run: Run, result: Json) -> Json:

@@ -4,10 +4,10 @@
 
 """The entries of swarm_backups that cannot work, as far as the inventory shows it. A node also asks the running task."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from ....module_utils._base.core.image_name import ImageName
-from ....module_utils._base.core.similar import by_short_name, similar_name
+from ....module_utils._base.core.similar import by_short_name
 from ....module_utils._base.core.table import Document, Json
 from ....module_utils._services.local_data.data_steps import unmounted_volumes
 from ....module_utils._services.local_data.database_mounts import Files
@@ -15,6 +15,7 @@ from ....module_utils._services.spec.local_data import is_within
 from ..._model.run import Run
 from ..checks_role.answers import defined_services
 from ..entries import present
+from ..exclusive import prune_follows
 
 DATABASE_OF_IMAGE = {"postgres": "postgres", "mariadb": "mariadb", "mysql": "", "percona": "", "mongo": "", "redis": ""}
 """The option `database` for well-known images, "" if there is none."""
@@ -24,43 +25,23 @@ _OWN_DUMP = "`command` and `restore_command`"
 
 
 def backup_problems(run: Run) -> list[str]:
-    """Return why backups cannot give a usable snapshot."""
-    return _judged(run, of_later_plays=False)
-
-
-def awaited_backups(run: Run) -> list[str]:
-    """Return the same for the backups whose service a later play of the user can still deploy."""
-    return _judged(run, of_later_plays=True)
-
-
-def _judged(run: Run, of_later_plays: bool) -> list[str]:
-    """One host judges the backups, since that needs all services."""
+    """Return why backups cannot give a usable snapshot. One host judges them, since that needs all services."""
     backups = present(run.own.volume_backups_list)
     if run.selection or not backups or run.host != (run.hosts.manager or run.host):
         return []
     knows_swarm = run.planning and run.reports and not run.own_play and not run.info.get("_assumed")
-    running = [service["name"] for service in run.info.get("services") or ()] if knows_swarm else None
-    defined = defined_services(run)
-    known = {None, *(running or ()), *(service["name"] for service in defined)}
-    can_wait = bool(knows_swarm) and run.has_later_plays()
-    chosen = [backup for backup in backups if (can_wait and backup.get("service") not in known) == of_later_plays]
-    return list(unworkable(chosen, defined, running))
+    return list(unworkable(backups, defined_services(run), judged_later=bool(knows_swarm or prune_follows(run))))
 
 
-def unworkable(backups: Sequence[Document], defined: Sequence[Document], running: Collection[str] | None) -> Iterator[str]:
-    """Compare backups with the services of the inventory, and with the names of those in the swarm if they are known."""
+def unworkable(backups: Sequence[Document], defined: Sequence[Document], judged_later: bool) -> Iterator[str]:
+    """Compare backups with the services of the inventory. An unknown service can be `judged_later`, when the swarm has all of them."""
     services = {service["name"]: service for service in defined if service.get("state") != "absent"}
-    absent = {service["name"] for service in defined}.difference(services)
-    names = frozenset(running or ()).union(services) - absent
-    full_names = by_short_name(names)
+    full_names = by_short_name(frozenset(services))
     for backup in backups:
         where = f"swarm_backups ({backup['name']})"
         service = backup.get("service")
-        of_stack = full_names.get(service or "")
-        if service and service not in names and (running is not None or of_stack):
-            meant = of_stack or similar_name(service, names)
-            fix = f"Did you mean {meant}?" if meant else "Correct `service`, or remove the backup until the service is deployed."
-            yield f"{where}: the swarm has no service {service} after this run, so nothing is saved. {fix}"
+        if service not in services and service in full_names and not judged_later:
+            yield f"{where}: the inventory has no service {service}, so nothing is saved. Did you mean {full_names[service]}?"
         elif backup.get("database") and service in services:
             mistake = _database_mistake(backup["database"], services[service])
             if mistake:
