@@ -9,13 +9,14 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError, sentence
+from ...module_utils._base.core.plan import ROUTE_LABELS
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.nodes.model import DATA_LABELS, WINDOWS
 from ...module_utils._cluster.nodes.own_labels import without_record
 from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes, with_left_nodes_down
 from ...module_utils._networks.definitions.model import SHORT_ID
-from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
+from ...module_utils._operations.swarm.read_documents import MANAGED, VIRTUAL_ADDRESSES
 from .._model.groups import MANAGERS, SWARM, WORKERS
 from .model import Host, filled
 
@@ -89,7 +90,7 @@ def members(nodes: Sequence[Node], hosts: Sequence[Host], notes: list[str]) -> d
         found[name] = (node, read.get(node["id"]))
     unread = [name for name, (_node, host) in found.items() if host is None]
     if unread:
-        what = "containers, volumes, local networks and the address for container traffic"
+        what = "containers, volumes, local networks, address for container traffic, and variables of the roles engine and host"
         notes.append(f"{', '.join(unread)}: a manager does not know their {what}. To read them, add these hosts to -i.")
     return found
 
@@ -112,6 +113,24 @@ def virtual_address_notes(hosts: Sequence[Host]) -> list[str]:
                 "Stop keepalived on a host before you remove its node, or use swarm_floating_addresses instead."
             )
     return notes
+
+
+def left_out_notes(hosts: Sequence[Host], services: Sequence[Json]) -> list[str]:
+    """Return a note for each thing on the hosts that has no variable, and for the edge, whose hosts need not be nodes."""
+    places: dict[str, list[str]] = {}
+    for host in hosts:
+        for subject in host.documents.get(MANAGED, {}).get("left_out", ()):
+            places.setdefault(subject, []).append(host.name)
+    notes = [f"{subject} on {', '.join(names)}: no variable has this, so it stays as it is." for subject, names in places.items()]
+    specs = [service["Spec"] for service in services]
+    if routed := sorted(spec["Name"] for spec in specs if any(label.startswith(ROUTE_LABELS) for label in spec.get("Labels") or ())):
+        notes.append(f"The edge with the routes of {', '.join(routed)}: add its hosts to the group edge, or no run updates them.")
+    return notes
+
+
+def host_variables(host: Host) -> Json:
+    """Return what earlier runs have set on a host. Its next `site` would otherwise remove it, or report it as drift."""
+    return filled(host.documents.get(MANAGED, {}).get("variables", {}))
 
 
 def host_tree(found: Mapping[str, tuple[Node, Host | None]]) -> Json:

@@ -19,7 +19,7 @@ from ...module_utils._services.spec.references import config_names
 from .compose_service import own_labels
 from .containers import host_objects
 from .credentials import to_review
-from .hosts import host_tree, live_manager, members, node_variables, virtual_address_notes
+from .hosts import host_tree, host_variables, left_out_notes, live_manager, members, node_variables, virtual_address_notes
 from .model import Host, accepted, filled, without_defaults
 from .networks import check_complete, ingress_network, local_networks, short_network, swarm_networks
 from .private import Private, add_variable, marked, private, with_texts
@@ -78,6 +78,7 @@ def adopt(hosts: Sequence[Host]) -> Adopted:
     check_complete(manager)
     found = members(READERS["nodes"](cast(Engine, manager)), hosts, result.notes)
     result.notes += virtual_address_notes([host for _node, host in found.values() if host])
+    result.notes += left_out_notes(hosts, manager.get("/services"))
     result.add(HOSTS, host_tree(found))
     variables = filled({"swarm_settings": _settings(manager, result.notes), "swarm_ingress": ingress_network(manager, result.notes)})
     lists = _objects(manager, result)
@@ -87,6 +88,7 @@ def adopt(hosts: Sequence[Host]) -> Adopted:
     for name, (node, host) in found.items():
         own: Json = {}
         if host:
+            own.update(host_variables(host))
             own.update(local_networks(name, host, result.notes))
             own.update(host_objects(name, host, mounted, result.notes))
         for entry in own.get("swarm_containers", ()):

@@ -123,13 +123,12 @@ def find_files(names: Sequence[str], template: Template | None) -> list[str]:
 
 def _check_beside_inventory(name: str, sources: Sequence[str]) -> None:
     """Raise SwarmError if the current directory can be that of another project. A source is a file or a folder."""
-    beside: list[str] = []
     for source in filter(os.path.exists, sources):
         places = [os.path.abspath(os.path.join(folder, name)) for folder in (source, os.path.dirname(source))]
-        beside += [place for place in places if os.path.isfile(place)][:1]
-    if beside and os.path.exists(name) and not any(os.path.samefile(name, place) for place in beside):
-        fix = "Give its full path, for example with inventory_dir."
-        raise SwarmError(f"the file {name} can be {os.path.abspath(name)} or {beside[0]}, beside the inventory. {fix}")
+        beside = next(filter(os.path.isfile, places), "")
+        if beside and os.path.exists(name) and not os.path.samefile(name, beside):
+            fix = "Give its full path, for example with inventory_dir."
+            raise SwarmError(f"the file {name} can be {os.path.abspath(name)} or {beside}, beside the inventory. {fix}")
 
 
 def _find_file(name: str, folders: Sequence[Path]) -> str:

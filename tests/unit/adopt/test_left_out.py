@@ -4,12 +4,23 @@
 
 """What adopt leaves out and names, and what it keeps because a person has chosen it."""
 
+import json
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.port_limits import LIMITS_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import LOG_LIMIT, RECORD_FILE, record_text
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.disk import prune_files
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.files import SYSCTL_FILE, sysctl_text
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.model import REQUESTED
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_managed
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import MANAGED
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.read import DEFAULTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import adopt
 from fakes.recorded_swarm import RecordedEngine
@@ -28,6 +39,32 @@ def adopted(engine: RecordedEngine, defaults: Any = None) -> tuple[dict[str, Any
     manager = host(engine)
     result = adopt([replace(manager, documents={**manager.documents, DEFAULTS: defaults})])
     return yaml.safe_load(result.files["host_vars/node1.yml"].replace(b"!unsafe ", b"")), "\n".join(result.notes)
+
+
+def test_what_earlier_runs_have_set_on_a_host_gets_variables_or_a_note(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    ours = {"insecure-registries": ["registry.lan:5000"], "proxies": {"http-proxy": "http://me:planted@proxy"}}
+    limited = {**ours, "log-opts": LOG_LIMIT}
+    files = {
+        DEFAULT_FILE: json.dumps({**limited, "mtu": 1400}),
+        RECORD_FILE: record_text(record_of(limited), {}),
+        SYSCTL_FILE: sysctl_text({"vm/a": ("1", "x"), "vm/swappiness": ("10", REQUESTED), "vm/b": ("1 2", REQUESTED), "vm/c": ("1", "x")}),
+        LIMITS_FILE: json.dumps({"published": [{"port": "9000"}]}),
+        **prune_files(7),
+    }
+    monkeypatch.setattr(read_managed, "PATHS", {"The edge": str(tmp_path), "swarm_backups": str(tmp_path / "none")})
+    engine = RecordedEngine()
+    engine.answers["/services"][0]["Spec"]["Labels"]["io.meshwork.edge.host"] = "shop.example"
+    manager = host(engine)
+    managed = read_managed.read_managed(SimpleNamespace(read=files.get))
+    result = adopt([replace(manager, documents={**manager.documents, MANAGED: managed})])
+    text, notes = result.files["host_vars/node1.yml"], result.files["NOT-ADOPTED.md"].decode()
+    variables = yaml.safe_load(text.replace(b"!unsafe ", b""))
+    assert b"planted" not in text and "http://me:planted@proxy" in result.vault.values()
+    assert {**variables["engine_daemon"], "proxies": ours["proxies"]} == ours
+    assert (variables["host_sysctls"], variables["host_prune_days"]) == ({"vm.swappiness": "10", "vm.b": "1 2"}, 7)
+    for subject in ("The edge on node1", "The edge with the routes of", "The keys mtu of daemon.json", "The limits of the ports 9000"):
+        assert subject in notes
+    assert "swarm_backups" not in notes
 
 
 def test_networks_and_volumes_of_others_are_named_and_have_no_entry() -> None:

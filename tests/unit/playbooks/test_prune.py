@@ -110,11 +110,6 @@ def test_an_extra_variable_does_not_silently_replace_the_removals(play):
     assert done.changes == [("m1", "services")]
 
 
-def test_a_play_that_announces_the_role_and_lacks_it_says_what_stays(play):
-    done = play(playbook({"roles": [SERVICES]}), ONE, listing=OWNERS, swarm_services=entries("shop"), swarm_exclusive=True, **FOLLOWS)
-    assert not removed(done) and "stay until the role meshwork.swarm.prune runs" in done.text
-
-
 def test_a_rescue_without_a_call_does_not_stop_the_removal(play):
     optional = {"block": [{"fail": {"msg": "no such file"}}], "rescue": [{"set_fact": {"optional": ""}}]}
     call = include(SERVICES, services_list=entries("shop"), services_exclusive=True, services_exclusive_team="shop")

@@ -18,7 +18,7 @@ from ..._base.core.context import HostContext
 from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.own_keys import Record
+from ..._base.core.own_keys import Record, own_settings
 from ..._base.core.plan import Plan, Step
 from ..._base.core.venv import POINTER
 from ..._base.core.work import Reconciliation
@@ -66,6 +66,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._role = None if context.role is None else parse_role(context.role, context.installed)
         self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
         self._listed = (context.role or {}).get("_listed")
+        self._first_file: str = (context.role or {}).get("_first_file", "")
         self._left_keys: Sequence[str] = ()
         self._given = params["settings"]
         self._needs = context.needs
@@ -105,7 +106,8 @@ class DaemonWork(Reconciliation[Daemon]):
         self._marker = self._read_marker().of(self._process(unit["MainPID"]) if running else "")
         before = settings or {}
         record = read_record(self._host.read(RECORD_FILE))
-        later = self._request_for_role(before, record, arguments, unit["MainPID"] if running else "")
+        has_variables = any("$" in word for word in unit["ExecStart"])
+        later = self._request_for_role(before, record, arguments, unit["MainPID"] if running else "", has_variables)
         after = merge(before, self.requested.settings)
         has_engine = self._host.has("dockerd")
         differ = not same_settings(before, after)
@@ -141,18 +143,25 @@ class DaemonWork(Reconciliation[Daemon]):
             daemon = replace(daemon, bridge=plan_default_bridge(before, self.requested.settings, arguments, local))
         return self._with_folders(daemon, after, unit["MainPID"])
 
-    def _request_for_role(self, current: Settings, record: Record, arguments: tuple[str, ...], pid: str) -> Settings:
+    def _request_for_role(self, current: Settings, record: Record, arguments: tuple[str, ...], pid: str, has_variables: bool) -> Settings:
         """Request the removal of our former keys, and the limit of the logs. Returns this limit if Docker must not restart for it."""
         if not self._role:
             return {}
         folder = open_folder(pid) or configured_folder(self._host, arguments, current)
         is_member = self._host.exists(f"{folder}/{STATE}")
-        is_new = self.requested.swarm and not is_member
-        settings, limit, ours, self._left_keys = role_settings(self._given, current, record, arguments, listed=self._listed, is_new=is_new)
-        self.requested = replace(self.requested, settings=settings, record=ours)
-        if is_member or not limit:
-            return {}
-        return limit if self._role.restart == "never" or read_containers(self._host, folder) else {}
+        # a variable of the unit can choose another log driver, and so can a script that the unit starts
+        flags = process_arguments(self._host, pid) if pid else ()
+        is_new = self.requested.swarm and bool(flags or not has_variables) and (not is_member or self._takes_over(current, record))
+        found = role_settings(self._given, current, record, (*arguments, *flags), listed=self._listed, is_new=is_new)
+        self.requested = replace(self.requested, settings=found.settings, record=found.record)
+        self._left_keys = found.left
+        if is_member:
+            return found.limit if "log-opts" not in current else {}
+        return found.limit if found.limit and (self._role.restart == "never" or read_containers(self._host, folder)) else {}
+
+    def _takes_over(self, current: Settings, record: Record) -> bool:
+        """Return whether this is the first `site` on a node. A program that has keys in the file could undo ours, and restart Docker."""
+        return bool(self._first_file) and not self._host.exists(self._first_file) and own_settings(current, record) == current
 
     def _read_version(self) -> tuple[int, ...]:
         self._version = self._version or read_version(self._host.output(Command(("dockerd", "--version"))))

@@ -36,7 +36,7 @@ def record_text(record: Record, previous: Record) -> str:
 def log_limit(requested: Settings, own: Settings, current: Settings, arguments: Sequence[str], is_new: bool) -> Settings:
     """Return the settings that limit the logs, unless the user or another program has chosen otherwise.
 
-    Only a new host gets them. It keeps them while they are ours, and loses them with another driver, which would refuse them.
+    Only a host that `is_new` to us gets them. It keeps them while they are ours, and loses them with a driver that would refuse them.
     """
     after = merge(current, with_removals(requested, own, current))
     options, given = after.get("log-opts", {}), requested.get("log-opts", {})

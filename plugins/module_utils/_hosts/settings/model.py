@@ -34,6 +34,8 @@ DOCKER_NEIGHBORS = 65536
 FAULTY_DRIVER = "vmxnet3"
 OFFLOADS = ("tx-checksum-ip-generic", "tx-udp_tnl-segmentation", "tx-udp_tnl-csum-segmentation")
 """The offloads of a network card that change packets inside VXLAN, by their names in ethtool (moby/moby#41775)."""
+REQUESTED = "requested by the option sysctls"
+"""The comment above such a parameter in our file."""
 
 
 @dataclass(frozen=True)
@@ -264,7 +266,7 @@ class Desired:
         """Return the kernel parameters that do not depend on the interfaces of the host. Those of the option `sysctls` have precedence."""
         sized = neighbor_parameters(self.nodes) if self.nodes is not None else ()
         defaults = [row for row in REQUIRED + sized if row.key not in self.sysctls]
-        own = tuple(Parameter(key, value, "requested by the option sysctls", module=_module_of(key)) for key, value in self.sysctls.items())
+        own = tuple(Parameter(key, value, REQUESTED, module=_module_of(key)) for key, value in self.sysctls.items())
         return (*defaults, *own)
 
 

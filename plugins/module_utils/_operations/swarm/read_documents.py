@@ -18,6 +18,7 @@ from ..._base.core.table import Json
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import UNIX, PlainEngine, unix_socket
 from ..._base.engine.releases import is_record
+from ..._base.system.host import Host
 from ..._cluster.membership.model import read_membership
 from ..._cluster.membership.read import joined_with
 from ..._hosts.floating_addresses.read_foreign import foreign_addresses
@@ -27,10 +28,11 @@ from ..._networks.definitions.read_config_only import with_stored_subnets
 from ..._networks.definitions.read_containers import without_automatic_addresses
 from ..._networks.definitions.read_overlays import network_names
 from ..._services.containers.read import DEFAULTS, read_defaults
+from .read_managed import read_managed
 
 JOINED_WITH, NETWORK_SPECS = "joined with", "network specs"
 """Keys beside the paths of the API: the options of the join, and the networks by ID as they were requested."""
-VIRTUAL_ADDRESSES = "virtual addresses"
+VIRTUAL_ADDRESSES, MANAGED = "virtual addresses", "managed"
 
 
 def read_packed(params: Mapping[str, Any]) -> Json:
@@ -58,6 +60,7 @@ def read_documents(engine: Engine) -> Json:
     found["/networks"] = with_stored_subnets(engine, found["/networks"] or ())
     found[DEFAULTS] = read_defaults() if engine.on_this_host else {}
     found[VIRTUAL_ADDRESSES] = foreign_addresses() if engine.on_this_host else {}
+    found[MANAGED] = read_managed(Host()) if engine.on_this_host else {}
     if not read_membership(info).live_manager:
         return found
     found.update({path: engine.get(path) or [] for path in ("/nodes", "/services", "/secrets", "/configs")})

@@ -11,6 +11,7 @@ from ....module_utils._base.core.own_keys import record_of
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.values import host_part
 from ....module_utils._hosts.daemon.role import VARIABLES
+from ....module_utils._hosts.settings.files import SYSCTL_FILE
 from ....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ..._members.rolling_restart import DRAINED
 from ..._model.removals import with_kept
@@ -64,6 +65,9 @@ def configure_engine(run: Run) -> Json:
     listed = keys_of_inventory(run, run.host, "engine_daemon")
     if listed is not None:
         role["_listed"] = record_of(listed)
+    if run.with_plan and run.selects("host"):
+        # each host that `site` has configured has this file
+        role["_first_file"] = SYSCTL_FILE
     options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)

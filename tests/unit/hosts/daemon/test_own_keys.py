@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_start import RolledBack
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE, STATE
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import merge
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import (
     LOG_LIMIT,
@@ -121,6 +121,38 @@ def test_a_choice_about_logs_gets_no_limit(current, given, arguments):
 def test_a_docker_in_use_does_not_restart_for_the_limit(later, restart):
     plan = plan_daemon(RequestedDaemon(DEFAULT_FILE, LIMITED), Daemon(running=True, later=later))
     assert (plan.after.settings, plan.after.restart) == (LIMITED, restart)
+
+
+def limit_of(files, settings=None, pid="7", has_variables=False):
+    """Return what the first `site` writes on a host with these files, and which part of it waits for the next start of Docker."""
+    options = {name: spec["default"] for name, spec in apply.options().items()}
+    host = SimpleNamespace(read=files.get, exists=files.__contains__)
+    module = SimpleNamespace(params={**options, "_role": {"_first_file": "/configured", "restart": "never"}}, check_mode=True)
+    work = apply.DaemonWork(module, host)
+    later = work._request_for_role(settings or {}, {}, ("--data-root=/data",), pid, has_variables)
+    return work.requested.settings, later
+
+
+@pytest.mark.parametrize(
+    ("files", "settings", "limit"),
+    [
+        ({}, {}, LIMITED),
+        pytest.param({"/configured": ""}, {}, {}, id="site has configured it, as in a managed swarm before adopt"),
+        pytest.param({}, {"mtu": 1400}, {}, id="another program writes the file"),
+        pytest.param({"/proc/7/cmdline": "dockerd\0--log-driver=journald"}, {}, {}, id="a script adds a flag"),
+    ],
+)
+def test_an_existing_node_gets_the_limit_without_a_restart(monkeypatch, files, settings, limit):
+    monkeypatch.setattr(apply, "open_folder", lambda _pid: "/data")
+    assert limit_of({f"/data/{STATE}": "", **files}, settings) == (limit, limit)
+
+
+@pytest.mark.parametrize(
+    ("pid", "flag", "limit"), [("", "", {}), ("7", "--log-driver=journald", {}), ("7", "--debug", LIMITED)], ids=["stopped", "set", "other"]
+)
+def test_a_variable_of_the_unit_can_choose_the_log_driver(monkeypatch, pid, flag, limit):
+    monkeypatch.setattr(apply, "open_folder", lambda _pid: "/data")
+    assert limit_of({"/proc/7/cmdline": f"dockerd\0{flag}"}, pid=pid, has_variables=True)[0] == limit
 
 
 def test_after_a_rollback_a_dropped_key_is_ours_again(tmp_path, monkeypatch):

@@ -1,0 +1,262 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Nothing disappears without its owner or consent, for each origin of a variable, kind of thing, history and edit.
+
+Ansible resolves each origin once, with a marker in place of the value. The cells put their values there, and run in this process.
+"""
+
+import json
+from dataclasses import replace
+from unittest.mock import patch
+
+import pytest
+import yaml
+from ansible.template import trust_as_template
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import without_record
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import merge
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import role_settings
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.gaps import Gap
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model import removals
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options, stacks_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
+from fakes import containers
+from fakes.container_host import Host
+from fakes.playing import CHECKOUT
+from fakes.site import inventory_with
+
+from ..operations.test_changed_addresses import swarm
+
+pytestmark = pytest.mark.playbook
+NAME, ORIGINAL, EDITED = "swarm_services", "original", "edited"
+PROBE = """
+import json, pathlib
+from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run
+
+class ActionModule(ActionBase):
+    def run(self, tmp=None, task_vars=None):
+        run = current_run(self, task_vars)
+        sides = {"task": run.own.raw, "inventory": run.inventory.variables_of(run.host)}
+        seen = {side: {name: raw[name] for name in ("swarm_services", "indirect") if name in raw} for side, raw in sides.items()}
+        pathlib.Path("seen.json").write_text(json.dumps({**seen, "has_gap": bool(run.removal_obstacle)}))
+        return {}
+"""
+PLAY = {"hosts": "m1", "gather_facts": False, "tasks": [{"probe": None}]}
+OF_INVENTORY = "inventory/group_vars/all.yml"
+LAYOUTS = {
+    "inventory": {OF_INVENTORY: {NAME: EDITED}},
+    "play": {"plays/play.yml": [{**PLAY, "vars": {NAME: EDITED}}]},
+    "role": {
+        "plays/play.yml": [{**PLAY, "tasks": [], "roles": ["shop"]}],
+        "plays/roles/shop/vars/main.yml": {NAME: EDITED},
+        "plays/roles/shop/tasks/main.yml": PLAY["tasks"],
+    },
+    "-e": {"extra.yml": {NAME: EDITED}},
+    "indirect": {OF_INVENTORY: {NAME: "{{ indirect }}", "indirect": ORIGINAL}, "plays/play.yml": [{**PLAY, "vars": {"indirect": EDITED}}]},
+    "import": {"plays/play.yml": [{"import_playbook": "other.yml", "vars": {NAME: EDITED}}], "plays/other.yml": [PLAY]},
+    "beside the playbook": {"plays/group_vars/all.yml": {NAME: EDITED}},
+    "skipped file": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/m1.yml": None},
+    "another inventory": {OF_INVENTORY: {"other": 1}},
+}
+"""The files of each origin. None is a link without a target."""
+IN_SITE = ("inventory", "-e", "import", "skipped file", "another inventory")
+FIRST = {"task": {NAME: EDITED}, "inventory": {NAME: EDITED}, "has_gap": False}
+FULL = ("A", "B")
+EDITS = {"omit": (), "shorten": ("A",), "replace": ("C",)}
+
+
+@pytest.fixture(scope="module")
+def origins(ansible, tmp_path_factory):
+    """Return what a task and the inventory have in each origin."""
+    found = {}
+    for origin, layout in LAYOUTS.items():
+        folder = tmp_path_factory.mktemp("origin")
+        usual = {"inventory/hosts.yml": {"swarm_managers": {"hosts": {"m1": None}}}, OF_INVENTORY: {NAME: ORIGINAL}}
+        files = {**usual, "plays/play.yml": [PLAY], "extra.yml": {"other": 1}, "plays/action_plugins/probe.py": PROBE, **layout}
+        for name, content in files.items():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            if content is None:
+                (folder / name).symlink_to("missing.yml")
+            else:
+                (folder / name).write_text(content if isinstance(content, str) else yaml.safe_dump(content))
+        (folder / "ansible_collections").symlink_to(CHECKOUT / ".build/collections/ansible_collections")
+        ended = ansible.play(["-i", "inventory", "-e", "@extra.yml", "plays/play.yml"], folder)
+        assert ended.returncode == 0, ended.output
+        found[origin] = json.loads((folder / "seen.json").read_text())
+    return found
+
+
+class Kind(Host):
+    """A swarm with things of one kind, whose parts have the names A, B and C.
+
+    `value` returns the variable with these parts. The docker CLI, a module and a role each create or change them.
+    """
+
+    def __init__(self, run_module, folder):
+        super().__init__(run_module)
+        self.folder = folder
+
+    def run_origin(self, seen, parts, in_site):
+        values = {ORIGINAL: self.value(FULL), EDITED: self.value(parts), "{{ indirect }}": trust_as_template("{{ indirect }}")}
+        task, inventory = (
+            {name.replace(NAME, self.variable): values[marker] for name, marker in seen[side].items()} for side in ("task", "inventory")
+        )
+        play = None if in_site else OwnPlay(self.role_name)
+        run = replace(swarm("m1", {}, **task), planning=in_site, own_play=play, inventory=inventory_with(**inventory))
+        with patch.object(removals, "inventory_gaps", lambda _own: [Gap("host_vars/m1.yml", "")] if seen["has_gap"] else []):
+            self.role(run)
+
+    def create_service(self, name, parts, labels):
+        template = {"ContainerSpec": {"Image": "shop:1", "Env": [f"{part}=1" for part in parts]}}
+        spec = {"Name": name, "Labels": labels, "TaskTemplate": template, "Mode": {"Replicated": {"Replicas": 1}}}
+        self.engine.do(Call("POST", "/services/create", body=spec))
+
+
+class Service(Kind):
+    variable, role_name = "swarm_services", "services"
+    options = staticmethod(services_options)
+
+    def value(self, parts):
+        return [{"name": "web", "image": "shop:1", **({"env": dict.fromkeys(parts, "1")} if parts else {})}]
+
+    def cli(self):
+        self.create_service("web", FULL, {})
+
+    def module(self, entries):
+        self.run(self.role_name, self.engine, {self.role_name: entries})
+
+    def role(self, run):
+        if options := self.options(run):
+            self.module(options[self.role_name])
+
+    def parts(self):
+        specs = [service["Spec"]["TaskTemplate"]["ContainerSpec"] for service in self.engine.get("/services")]
+        return {line[0] for spec in specs for line in spec.get("Env") or ()}
+
+
+class Container(Service):
+    variable, role_name = "swarm_containers", "containers"
+    options = staticmethod(create_containers)
+
+    def cli(self):
+        containers.pull(self.engine, "shop:1")
+        containers.create(self.engine, "web", {"Image": "shop:1", "Env": ["A=1", "B=1"], "HostConfig": {"NetworkMode": "default"}})
+        containers.start(self.engine, "web")
+
+    def parts(self):
+        return {line[0] for name in self.names for line in self[name]["Config"].get("Env") or () if line[1] == "="}
+
+
+class Stack(Kind):
+    """Its parts are its services. The file without any has the service D, since a stack cannot be empty."""
+
+    variable, role_name = "swarm_stacks", "stacks"
+
+    def value(self, parts):
+        file = self.folder / f"compose{''.join(parts)}.yml"
+        file.write_text(yaml.safe_dump({"services": {part: {"image": "shop:1"} for part in parts or "D"}}))
+        return [{"name": "shop", "files": [str(file)]}]
+
+    def cli(self):
+        for part in FULL:
+            self.create_service(f"shop_{part}", (), {STACK_LABEL: "shop"})
+
+    def module(self, entries, **context):
+        request = load_stacks({"stacks": entries, "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 30, **context})
+        with patch.object(client, "Engine", lambda _host, _timeout: self.engine):
+            plans = plan_modules(request.entries)
+        assert not request.problems
+        if not any(plan["problems"] for plan in plans.values()):
+            apply_stacks(request, plans, True, lambda name, options: self.run(name, self.engine, options))
+
+    def role(self, run):
+        if options := stacks_options(run):
+            self.module(options["stacks"], **{name: options.get(name) for name in ("_inventory_stacks", "_has_gap")})
+
+    def parts(self):
+        return {service["Spec"]["Name"].removeprefix("shop_") for service in self.engine.get("/services")} - {"D"}
+
+
+class Label(Kind):
+    variable, role_name = "swarm_labels", "nodes"
+
+    @property
+    def node(self):
+        return next(iter(self.engine.managed().nodes.values()))
+
+    def value(self, parts):
+        return dict.fromkeys(parts, "1")
+
+    def cli(self):
+        self.node["Spec"]["Labels"] = self.value(FULL)
+
+    def module(self, labels):
+        assert not self.run("nodes", self.engine, {"nodes": [{"id": self.node["ID"], "labels": labels}]})["failed"]
+
+    def role(self, run):
+        self.module(update_nodes(run)["nodes"][0].get("labels"))
+
+    def parts(self):
+        return set(without_record(self.node["Spec"].get("Labels") or {}))
+
+
+class DaemonKey(Label):
+    variable, role_name = "engine_daemon", "engine"
+    settings = record = record_of({})
+
+    def cli(self):
+        self.module(self.value(FULL))
+
+    def module(self, settings):
+        self.settings = merge(self.settings, settings)
+
+    def role(self, run):
+        options = configure_engine(run)
+        found = role_settings(options["settings"], self.settings, self.record, (), listed=options["_role"].get("_listed"), is_new=False)
+        self.module(found.settings)
+        self.record = found.record
+
+    def parts(self):
+        return set(self.settings)
+
+
+@pytest.mark.parametrize("edit", EDITS)
+@pytest.mark.parametrize("history", ["new", "cli", "version 1", "ours"])
+@pytest.mark.parametrize("kind", [Service, Stack, Container, Label, DaemonKey])
+@pytest.mark.parametrize("origin", [*LAYOUTS, "module"])
+def test_only_the_whole_inventory_removes_what_it_has_set(origins, run_module, tmp_path, origin, kind, history, edit):
+    things, parts = kind(run_module, tmp_path), EDITS[edit]
+    if history == "cli":
+        things.cli()
+    elif history == "version 1":
+        things.module(things.value(FULL))
+    elif history == "ours":
+        things.run_origin(FIRST, FULL, in_site=True)
+    assert things.parts() == (set() if history == "new" else set(FULL))
+
+    if origin == "module":
+        things.module(things.value(parts))
+    else:
+        things.run_origin(origins[origin], parts, origin in IN_SITE)
+
+    empties_stack = kind is Stack and "A" not in parts
+    if history == "new":
+        assert things.parts() == (set() if origin == "another inventory" else set(parts))
+    elif (origin, history) == ("inventory", "ours") and not empties_stack:
+        assert things.parts() == set(parts)
+    elif origin == "module" and kind in (Service, Container) and parts and (kind, history) != (Container, "cli"):
+        # a dictionary that a task names is exact, but no task recreates the container of another tool unasked
+        assert things.parts() == set(parts)
+    else:
+        assert things.parts() >= set(FULL)
