@@ -48,8 +48,8 @@ class Notes:
         self.registry.builds[TAG] = "two"
         self.registry.missing.add(self.first)
 
-    def set_nodes(self, availability: str, *names: str, **options: object) -> Json:
-        return self.run("nodes", self.engine, {"nodes": [{"name": name, "availability": availability} for name in names], **options})
+    def set_nodes(self, availability: str, *names: str) -> Json:
+        return self.run("nodes", self.engine, {"nodes": [{"name": name, "availability": availability} for name in names]})
 
 
 @pytest.fixture
@@ -139,6 +139,18 @@ def test_the_drain_of_a_reboot_is_an_interruption_if_it_moves_a_task(notes: Note
     result = read_impact(SimpleNamespace(params={**params, "docker_host": "tcp://127.0.0.1:9", "timeout": 1, OPEN_ENGINE: notes.engine}))
     assert (DEPLOY in str(result["problems"])) == (node == "node1" and not is_allowed)
     assert ("no longer has its build" in str(result["downtimes"])) == is_allowed
+
+
+def test_a_drain_of_the_inventory_needs_consent_if_it_moves_a_task_with_a_lost_build(notes: Notes) -> None:
+    def drain(node: str, keeps_services: bool = True) -> Json:
+        options = {"nodes": [{"name": node, "availability": "drain"}], "_site": {"keeps_services": keeps_services}}
+        return notes.run("nodes", notes.engine, options, check=True)
+
+    assert not drain("node1")["failed"]
+    notes.clean_up()
+    message = drain("node1")["msg"]
+    assert message.index(DEPLOY) < message.index("swarm_allow_interruption") and "set the availability" not in message
+    assert not drain("node2")["failed"] and not drain("node1", keeps_services=False)["failed"]
 
 
 def test_status_shows_a_moved_tag_and_a_lost_build(notes: Notes) -> None:
