@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -27,6 +27,7 @@ from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps
 from .drain import newly_drained, stopped_services, with_moves
 from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
+from .read_lost_builds import lost_builds
 from .read_storage import list_services
 from .workload import Service
 
@@ -45,6 +46,7 @@ class NodesWork(nodes.NodesWork):
         self._accepted, self._storage = module.params["accept_data_loss"], ClusterContext.of(module.params).storage
         # the task of a user names the drain itself, while a line of an inventory can reach many hosts
         self._may_interrupt = not ClusterContext.of(module.params).site.get("keeps_services")
+        self._params = module.params
         self._services: Sequence[Service] = ()
         self._paused: list[str] = []
         self._failures: list[str] = []
@@ -103,9 +105,15 @@ class NodesWork(nodes.NodesWork):
             return
         changed = {step.item for step in holds}
         services = [service for service in self._services if f"service {service.name}" not in changed]
-        # the same run can activate or label another node
-        after = {node.id: replace(node, document=write(NODE, node.values, node.document)) for node in plan.after if node.id not in lasting}
-        yield from stopped_services([after.get(node.id, node) for node in plan.before], services, lasting)
+        yield from stopped_services(_nodes_at_drain(plan, lasting), services, lasting)
+
+    def examine(self, plan: Plan[Nodes]) -> Plan[Nodes]:
+        """A task that moves to a node which cannot get its image is an interruption, too."""
+        lasting = {node.id: DRAIN for node in newly_drained(plan, self.drained) if self._away[node.id] == DRAIN}
+        if self._may_interrupt or not lasting:
+            return plan
+        lost = lost_builds(self.engine, self._params, _nodes_at_drain(plan, lasting), self._services, [lasting])
+        return replace(plan, problems=(*plan.problems, *lost))
 
     def apply(self, step: Step) -> None:
         """Apply one step. After a failed move, the other moves end first. Then the nodes are active again, and none is drained."""
@@ -136,3 +144,9 @@ class NodesWork(nodes.NodesWork):
             if node.id in self._paused:
                 spec = {**node.document["Spec"], "Availability": "active"}
                 self.engine.do(Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, spec))
+
+
+def _nodes_at_drain(plan: Plan[Nodes], drained: Collection[str]) -> list[Item]:
+    """Return the nodes as the drain finds them. The same run can activate or label another one."""
+    after = {node.id: replace(node, document=write(NODE, node.values, node.document)) for node in plan.after if node.id not in drained}
+    return [after.get(node.id, node) for node in plan.before]

@@ -16,6 +16,7 @@ from ..._model.variables import Variables
 from ..._results.common import NODES_INFO
 from ..._results.hosts import NODES_CHOICE, NodesChoice
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
+from ..registry_logins import registry_logins
 from ..whole_entries import keys_of_inventory
 from .availability import listed_node
 
@@ -113,6 +114,8 @@ def update_nodes(run: Run) -> Json:
         "demoted_later": [entry["id"] for entry in entries if "role" not in entry],
         "keeps_services": drains and not run.own.value("swarm_allow_interruption"),
     }
+    if facts["keeps_services"]:
+        options.update(registry_logins(run))
     site = {name: value for name, value in facts.items() if value}
     return {**options, "_site": site} if site else options
 
