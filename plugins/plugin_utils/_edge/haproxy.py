@@ -6,6 +6,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import batched
 from typing import Any
 
 from ...module_utils._hosts.haproxy.model import RUN, endpoint, section
@@ -14,6 +15,9 @@ type Shown = Mapping[str, Any]
 SEND_PROXY = {"": "", "v1": " send-proxy check-send-proxy", "v2": " send-proxy-v2 check-send-proxy"}
 RETRIES_PER_SERVER = 3
 UNLESS_HTTPS = "unless { req.hdr(X-Forwarded-Proto) -m str https }"
+HOST_NAME = "req.hdr(host),field(1,:),lower"
+VALUES_PER_LINE = 50
+"""HAProxy reads at most 64 words of a line."""
 HEAD = """\
 # Managed by meshwork.swarm. To change it, edit the labels of the services or the variables of the role `edge`.
 global
@@ -59,14 +63,14 @@ class Settings:
     extra_config: str
 
 
-def configuration(settings: Settings, routes: Shown, source: str, digest: str) -> str:
+def configuration(settings: Settings, routes: Shown, source: str, digest: str, unredirected: Sequence[str] = ()) -> str:
     """Return the configuration of HAProxy.
 
     `source` loads the certificates. With their `digest` in the text, a renewal is a change, and HAProxy is reloaded.
     """
     sections = []
     if settings.http_port or source:
-        sections.append(section("frontend edge:http", *_http(settings, source, digest), *_rules(routes["rules"])))
+        sections.append(section("frontend edge:http", *_http(settings, source, digest, unredirected), *_rules(routes["rules"])))
         missing = 'http-request return status 404 content-type text/plain string "No service matches this host name and path."'
         sections.append(section("backend edge:not_found", missing))
     for listener in routes["listeners"]:
@@ -89,29 +93,38 @@ def _binds(settings: Settings, port: int, more: str = "") -> list[str]:
     return lines
 
 
-def _http(settings: Settings, source: str, digest: str) -> Iterator[str]:
+def _http(settings: Settings, source: str, digest: str, unredirected: Sequence[str]) -> Iterator[str]:
     yield from ("option httplog", "option forwardfor")
     if settings.http_port:
         yield from _binds(settings, settings.http_port)
     if source:
         yield f"# digest of {settings.certificates}: {digest}"
         yield from _binds(settings, settings.https_port, f" ssl {source} alpn h2,http/1.1")
-    untrusted = f" unless {{ src {' '.join(settings.trusted_proxies)} }}" if settings.trusted_proxies else ""
+    yield from _acl("trusted_proxy", "src", settings.trusted_proxies)
+    untrusted = " unless trusted_proxy" if settings.trusted_proxies else ""
     yield from (f"http-request del-header {header}{untrusted}" for header in ("X-Forwarded-For", "X-Forwarded-Proto"))
     yield "http-request set-header X-Forwarded-Proto https if { ssl_fc }"
     yield "http-request set-header X-Forwarded-Proto http unless { req.hdr(X-Forwarded-Proto) -m found }"
     if settings.redirect_to_https:
+        yield from _acl("no_certificate", f"{HOST_NAME} -m str", unredirected)
+        unless = f"{UNLESS_HTTPS} || no_certificate" if unredirected else UNLESS_HTTPS
         # a redirect keeps the port in the Host header, which is the HTTP port
-        yield rf"http-request replace-header Host ^(.*):[0-9]+$ \1 {UNLESS_HTTPS}"
+        yield rf"http-request replace-header Host ^(.*):[0-9]+$ \1 {unless}"
         if source and settings.https_port != 443:
-            yield rf"http-request replace-header Host ^(.*)$ \1:{settings.https_port} {UNLESS_HTTPS}"
-        yield f"http-request redirect scheme https code 308 {UNLESS_HTTPS}"
+            yield rf"http-request replace-header Host ^(.*)$ \1:{settings.https_port} {unless}"
+        yield f"http-request redirect scheme https code 308 {unless}"
+
+
+def _acl(name: str, criterion: str, values: Sequence[str]) -> Iterator[str]:
+    """Yield the lines of a condition that one of the values meets."""
+    for part in batched(values, VALUES_PER_LINE, strict=False):
+        yield f"acl {name} {criterion} {' '.join(part)}"
 
 
 def _rules(rules: Sequence[Shown]) -> Iterator[str]:
     for rule in rules:
         host = f"end {rule['host'][1:]}" if rule["host"].startswith("*") else f"str {rule['host']}"
-        condition = f" {{ req.hdr(host),field(1,:),lower -m {host} }}" if rule["host"] else ""
+        condition = f" {{ {HOST_NAME} -m {host} }}" if rule["host"] else ""
         condition += f" {{ path,concat(/) -m beg {rule['path']}/ }}" if rule["path"] else ""
         yield f"use_backend {rule['backend']}" + (f" if{condition}" if condition else "")
     yield "default_backend edge:not_found"

@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int, check_type_list
 
+from ...module_utils._cluster.membership.certificate import dns_names
 from ...module_utils._hosts.haproxy.model import FILE, FOLDER, UNIT, completed
 from .._runtime.known_secrets import censored_message
 from .haproxy import Settings, configuration
@@ -51,7 +52,9 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     routes = plan_edge(swarm["nodes"], swarm["services"], swarm["tasks"], addresses, reserved, on_node, node_id, used, occupied)
     certificates = host.get("certificates") or {}
     source, files, links = _certificates(settings.certificates, certificates)
-    text = configuration(settings, routes, source, certificates.get("digest", ""))
+    certified = {name for pem in certificates.get("public") or () for name in dns_names(pem)}
+    unredirected = _without_certificate(settings, routes, certified)
+    text = configuration(settings, routes, source, certificates.get("digest", ""), unredirected)
     text = completed(text, swarm.get("membership", {}).get("cluster_id", ""), addresses_by_hostname(swarm["nodes"], addresses))
     ports = []
     if check_type_bool(variables["open_firewall"]):
@@ -61,10 +64,22 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     warnings = [*_unused_addresses(addresses, swarm["nodes"]), *shared_ports(current, backends)]
     warnings += [f"Another program answers at {place}, so HAProxy does not use it. Stop it, or publish another port." for place in occupied]
     lines = [censored_message(line) for line in sorted(map(_route_line, backends))]
+    lines += [censored_message(f"  {name} is not redirected to HTTPS, because no certificate has this name") for name in unredirected]
     written = {"files": files, "links": links, "configuration": text, "routes": lines, "has_secret": censored_message(text) != text}
     swarm_id = swarm.get("membership", {}).get("cluster_id", "")
     problems = routes["problems"] or _routes_of_other_swarm(host.get("configured") or {}, swarm_id, routes)
     return {"problems": problems, "warnings": warnings, "ports": ports, **written}
+
+
+def _without_certificate(settings: Settings, routes: Shown, certified: Collection[str]) -> list[str]:
+    """Return the names of routes whose clients a redirect would lead to a certificate error.
+
+    A proxy in front has its own certificates, and one without any name is no more wrong for one route than for another.
+    """
+    if not settings.redirect_to_https or settings.trusted_proxies or not certified:
+        return []
+    names = {rule["host"] for rule in routes["rules"] if rule["host"] and not rule["host"].startswith("*")}
+    return sorted(name for name in names if name not in certified and f"*.{name.partition('.')[2]}" not in certified)
 
 
 def _routes_of_other_swarm(configured: Shown, swarm_id: str, routes: Shown) -> list[str]:

@@ -13,6 +13,7 @@ from __future__ import annotations
 import binascii
 import ssl
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timezone
 from typing import Any
@@ -26,6 +27,7 @@ BACKDATED = 3600.0
 
 _SEQUENCE, _CONTEXT_0, _UTC_TIME = 0x30, 0xA0, 0x17
 _COMMON_NAME, _ORGANIZATION, _UNIT = b"\x55\x04\x03", b"\x55\x04\x0a", b"\x55\x04\x0b"
+_EXTENSIONS, _DNS_NAME, _ALTERNATIVE_NAMES = 0xA3, 0x82, b"\x55\x1d\x11"
 _VALIDITY, _SUBJECT = 3, 4
 _END = "-----END CERTIFICATE-----"
 
@@ -60,6 +62,17 @@ def validity(der: bytes) -> tuple[float, float]:
     _tag, period = _fields(der)[_VALIDITY]
     not_before, not_after = (_time(tag, value) for tag, value in _elements(period))
     return not_before, not_after
+
+
+def dns_names(pem: str) -> list[str]:
+    """Return the DNS names for which any certificate is valid (RFC 5280 4.2.1.6). A broken one has none."""
+    with suppress(ValueError, IndexError, StopIteration):
+        extensions = _only_element(dict(_fields(ssl.PEM_cert_to_DER_cert(pem))).get(_EXTENSIONS, b""), _SEQUENCE)
+        for _tag, extension in _elements(extensions):
+            (_oid, name), *_critical, (_octets, value) = _elements(extension)
+            if name == _ALTERNATIVE_NAMES:
+                return [text.decode().lower() for tag, text in _elements(_only_element(value, _SEQUENCE)) if tag == _DNS_NAME]
+    return []
 
 
 def _fields(der: bytes) -> list[tuple[int, bytes]]:

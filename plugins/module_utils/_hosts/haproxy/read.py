@@ -9,6 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 from collections.abc import Mapping
 from dataclasses import asdict
 from pathlib import Path
@@ -22,6 +23,8 @@ from .send import failing_backends, open_endpoints, running_digest
 
 CHAIN, KEY = "fullchain.pem", "privkey.pem"
 """The files of a certificate in the directories of certbot."""
+_CERTIFICATE = re.compile(rb"-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----")
+"""The first one in a file is that of the server. The file can also have its key."""
 ADDITIONS = (".key", ".issuer", ".ocsp", ".sctl")
 """HAProxy does not take files with these extensions for certificates."""
 
@@ -50,7 +53,7 @@ def read_sockets() -> str:
 
 
 def read_certificates(given: str) -> dict[str, Any]:
-    """Return a `digest` that changes with each renewal, and the certificates in this file or directory that must be `linked`.
+    """Return a `digest` that changes with each renewal, the `public` certificates in this file or directory, and those to be `linked`.
 
     HAProxy looks for a key only in FILE and FILE.key. If it would miss one, all certificates are linked. Raises CommandFailed.
     """
@@ -58,13 +61,15 @@ def read_certificates(given: str) -> dict[str, Any]:
     try:
         pairs = [(folder.name, folder / CHAIN, folder / KEY) for folder in _certbot_folders(path)] or _with_other_keys(path)
         files = [file for _name, chain, key in pairs for file in (chain, key)] or _loaded_by_haproxy(path)
+        found = [_CERTIFICATE.search(file.read_bytes()) for file in sorted(files) if file.is_file()]
         sums = [(str(file), _file_digest(file)) for file in files]
     except OSError as error:
         raise CommandFailed(
             f"edge_certificates: cannot read {error.filename} ({error.strerror}). Run the role with `become: true`."
         ) from None
     linked = [{"name": name, "chain": str(chain), "key": str(key)} for name, chain, key in pairs]
-    return {"digest": hashlib.sha256(json.dumps(sorted(sums)).encode()).hexdigest(), "linked": linked}
+    public = [match[0].decode() for match in found if match]
+    return {"digest": hashlib.sha256(json.dumps(sorted(sums)).encode()).hexdigest(), "public": public, "linked": linked}
 
 
 def _file_digest(path: Path) -> str:

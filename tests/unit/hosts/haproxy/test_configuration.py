@@ -54,7 +54,8 @@ def test_forwarded_headers_of_trusted_proxies_are_kept() -> None:
     """A trusted proxy can terminate HTTPS itself. A redirect of its requests would never end."""
     lines = configuration(edge_trusted_proxies=["192.0.2.0/24", "2001:db8::/32"], edge_redirect_to_https=True)
     for header in ("X-Forwarded-For", "X-Forwarded-Proto"):
-        assert f"http-request del-header {header} unless {{ src 192.0.2.0/24 2001:db8::/32 }}" in lines
+        assert f"http-request del-header {header} unless trusted_proxy" in lines
+    assert "acl trusted_proxy src 192.0.2.0/24 2001:db8::/32" in lines
     own = [
         "http-request set-header X-Forwarded-Proto https if { ssl_fc }",
         "http-request set-header X-Forwarded-Proto http unless { req.hdr(X-Forwarded-Proto) -m found }",
