@@ -92,6 +92,14 @@ manifest:
       description: The nodes of the swarm, each with its C(id), C(hostname), C(role) and C(address).
       type: list
       elements: dict
+    services:
+      description: The names of the services.
+      type: list
+      elements: str
+    secrets:
+      description: The names of the secrets.
+      type: list
+      elements: str
 steps:
   description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
@@ -101,6 +109,7 @@ steps:
 
 import time
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
@@ -145,7 +154,11 @@ class BackupWork(Reconciliation[Source]):
         nodes, swarm = list_nodes(self.engine), read_swarm(self.engine.get("/swarm"))
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         saved = read_saved_availability(Host()).of(membership.node_id)
-        return Source(membership, describe_state(membership, swarm, nodes, now, saved), nodes)
+        manifest = describe_state(membership, swarm, nodes, now, saved)
+        return Source(membership, replace(manifest, services=self._names("/services"), secrets=self._names("/secrets")), nodes)
+
+    def _names(self, path: str) -> list[str]:
+        return sorted(document["Spec"]["Name"] for document in self.engine.get(path) or ())
 
     def plan(self, found: Source) -> Plan[Source]:
         self._manifest = self._manifest or found.manifest

@@ -38,7 +38,8 @@ options:
     required: true
   replace:
     description:
-      - Replace the state of another swarm on this host. The old state is moved to another folder, not deleted.
+      - Replace the state on this host, also a newer one of the same swarm. The old state is moved to another folder, not deleted.
+      - With V(true), each run restores the archive again.
     type: bool
     default: false
   unlock_key:
@@ -98,6 +99,14 @@ manifest:
       description: The nodes of the swarm, each with its C(id), C(hostname), C(role) and C(address).
       type: list
       elements: dict
+    services:
+      description: The names of the services. Archives of versions before 3.0.0 lack this key.
+      type: list
+      elements: str
+    secrets:
+      description: The same for the secrets.
+      type: list
+      elements: str
 steps:
   description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
@@ -110,6 +119,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import ClusterContext
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
@@ -121,11 +131,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.local_
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import (
     StateFolder,
-    check_archive_key,
+    archived_key,
     read_archive,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply_isolation import isolate
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import show_manifest
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply_isolation import is_isolated, isolate
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply_key import decrypted
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import Restored, show_manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.plan import RequestedState, Target, plan_restore
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import show_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.read import own_membership, state_folder
@@ -149,16 +160,18 @@ class RestoreWork(Reconciliation[Target]):
             raise SwarmError(f"{self.requested.path}: this host has no such file. Copy the archive there first.")
         self._manifest = read_archive(self.requested.path, self._digest, params["checksum"].lower())
         if self._manifest.autolock and self.requested.unlock_key:
-            check_archive_key(self.requested.path, self.requested.unlock_key)
+            decrypted(archived_key(self.requested.path), self.requested.unlock_key)
         self._gwbridge = find_gwbridge(Host())
         self._old_state = time.strftime("swarm-before-%Y%m%dT%H%M%SZ", time.gmtime())
+        self._has_restored = False
 
     def read(self) -> Target:
         folder = state_folder(self.engine)
         membership, occupied = own_membership(self.engine, settled=False), StateFolder(folder).occupied(self._digest)
-        if membership.state != "inactive":
-            return Target(membership, self._manifest, folder, occupied)
-        return Target(membership, self._manifest, folder, occupied, read_local_addresses(self.engine))
+        local = read_local_addresses(self.engine) if membership.state == "inactive" else LocalAddresses()
+        is_from_archive = StateFolder(folder).restored().checksum == self._digest
+        # the role ends the isolation when the services without data are stopped
+        return Target(membership, self._manifest, folder, occupied, local, is_from_archive, self._has_restored or is_isolated())
 
     def plan(self, found: Target) -> Plan[Target]:
         self._folder = StateFolder(found.folder)
@@ -191,6 +204,8 @@ class RestoreWork(Reconciliation[Target]):
         """Extract the archive. If that fails, start the Engine. The host is not in a swarm then."""
         try:
             self._folder.restore(self.requested.path, self._digest, self.requested.unlock_key if self._manifest.autolock else "")
+            self._folder.record(Restored(self._digest, self._manifest.created, self._manifest.hostname))
+            self._has_restored = True
         except SwarmError:
             apply_service.control(apply_service.START, self.deadline)
             raise

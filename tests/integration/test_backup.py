@@ -126,6 +126,25 @@ def test_the_swarm_is_restored_on_a_new_machine_with_the_same_address(cluster: M
     assert not any(result.changed for result in again.of("restore") + again.of("cluster"))
 
 
+@pytest.mark.usefixtures("rebuilt")
+def test_restore_replace_replaces_the_state_of_the_manager_that_made_the_backup(
+    cluster: Machines, ansible: Ansible, tmp_path: Path
+) -> None:
+    manager = cluster.manager
+    ansible.playbook("backup.yml", "-e", f"backup_folder={tmp_path} backup_allow_interruption=true backup_encrypt=false").succeeded()
+    (archive,) = tmp_path.glob("*.tar.gz")
+    before = objects(cluster, manager)
+    cluster.shell(manager, "echo later | docker config create after-the-backup -; rm -rf /var/lib/docker/swarm-before-*")
+    assert ansible.playbook("restore.yml", "--check", "-e", f"restore_archive={archive}").succeeded().shows("is intact")
+    words = ("-e", f"restore_node={manager}", "-e", f"restore_archive={archive}")
+    assert "set restore_replace" in ansible.playbook("restore.yml", *words).refused()
+    ansible.playbook("restore.yml", *words, "-e", f"restore_replace={manager}").succeeded()
+    assert objects(cluster, manager) == before
+    assert len(cluster.shell(manager, "ls -d /var/lib/docker/swarm-before-*/raft").split()) == 1
+    ansible.playbook("site.yml").succeeded()
+    answers(cluster)
+
+
 @pytest.fixture
 def lost(cluster: Machines) -> Iterator[str]:
     """The first host, which is stopped. Afterwards, it starts as a new machine."""

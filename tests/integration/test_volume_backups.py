@@ -7,9 +7,11 @@
 import json
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
+from fakes import sqlite_writer
 from stories.machines import Machines, eventually
 from stories.packages import offer
 from stories.playing import Ansible, Run
@@ -223,6 +225,28 @@ def test_an_undo_reverts_the_last_restore_and_names_a_move(lab: Machines, ansibl
     refused = play(ansible, "undo_restore", variables=backup)
     assert refused.returncode, refused.output
     assert refused.shows(f"is its move to {NEW}"), refused.output
+
+
+@pytest.mark.parametrize("mode", ["delete", "wal"])
+def test_a_busy_sqlite_database_is_intact_after_its_restore(lab: Machines, ansible: Ansible, mode: str) -> None:
+    name, folder = f"saved-{mode}", f"{FOLDER}-{mode}"
+    backup = {"name": name, "folders": [folder], "repository": COMMON["repository"], "password": PASSWORD}
+    variables = {"swarm_backups": [backup], "swarm_services": []}
+    play(ansible, "site", "--tags", "volume_backups", variables=variables, timeout=600).succeeded()
+    try:
+        lab.shell(OLD, f"mkdir -p {folder}; cat >{folder}.py", stdin=Path(sqlite_writer.__file__).read_text())
+        # the writer ends with its input
+        begun = f"until grep -qs writing {folder}.log; do sleep 0.2; done; chown 999:998 {folder}/wiki.db"
+        writer = f"python3 {folder}.py {folder}/wiki.db journal_mode={mode} >{folder}.log"
+        lab.shell(OLD, f"({begun}; systemctl start meshwork-backup-{name} >&2) | {writer}", timeout=240)
+        assert len(snapshots(lab, name)) == 1
+        lab.shell(OLD, f"echo damaged >{folder}/wiki.db")
+        play(ansible, "restore_volume", variables={**variables, "restore_volume_backup": name, "restore_volume_node": OLD}).succeeded()
+        assert lab.shell(OLD, f"cd {folder}; stat -c '%n %u %g' *") == "wiki.db 999 998\n"
+        check = "import sqlite3; print(*sqlite3.connect('wiki.db').execute('PRAGMA integrity_check').fetchone())"
+        assert lab.shell(OLD, f"cd {folder}; python3", stdin=check) == "ok\n"
+    finally:
+        play(ansible, "site", "--tags", "volume_backups", variables={"swarm_backups": [{"name": name, "state": "absent"}]}).succeeded()
 
 
 def test_the_pin_follows_a_new_hostname(lab: Machines, ansible: Ansible) -> None:

@@ -6,7 +6,7 @@
 
 from ansible.errors import AnsibleError
 
-from .ansible_internals import encrypted, has_vault_password
+from .ansible_internals import encrypting_password, has_vault_password
 from .vault import PASSWORD_OPTIONS
 
 
@@ -16,7 +16,14 @@ def encryption_problem(subject: str, variable: str) -> str:
         fix = f"Add {PASSWORD_OPTIONS}. To accept cleartext, add `-e {variable}=false`."
         return f"{subject} in cleartext, because this run has no vault password. {fix}"
     try:
-        encrypted(b"")
+        password = encrypting_password()
     except AnsibleError as error:
         return f"Ansible cannot encrypt: {str(error).rstrip('.')}. Correct vault_encrypt_identity in ansible.cfg."
+    if password.identity in password.rivals:
+        fix = "Give only one, or give each its own ID with --vault-id and set vault_encrypt_identity in ansible.cfg."
+        return f"This run has several vault passwords with the ID {password.identity}, and cannot know which one must encrypt. {fix}"
+    if password.rivals:
+        names = ", ".join(dict.fromkeys((password.identity, *password.rivals)))
+        fix = "Name it with vault_encrypt_identity in ansible.cfg, or with ANSIBLE_VAULT_ENCRYPT_IDENTITY."
+        return f"This run has the vault passwords {names}, and cannot know which one must encrypt. {fix}"
     return ""

@@ -43,10 +43,26 @@
   run_once: true
   when: backup_host not in ansible_play_hosts
 
-- name: Check that the archive will be encrypted
-  meshwork.swarm._decide:
-    what: check_backup_encryption
+- name: Read the unlock key
+  meshwork.swarm.cluster_info:
+    gather: [unlock_key]
+  register: __backup_key
   run_once: true
+  delegate_to: "{{ live_manager_host }}"
+  no_log: true
+  when: hostvars[live_manager_host].live_manager_info.swarm.autolock_managers | default(false)
+
+- name: Check the password and the unlock key of the archive
+  block:
+    - name: Check that the archive will be encrypted, and that its owner can open it
+      meshwork.swarm._decide:
+        what: check_backup_encryption
+      run_once: true
+  always:
+    - name: Delete the unlock key from the facts
+      ansible.builtin.set_fact:
+        __backup_key: {}
+      no_log: true
 
 # before the drain: the module refuses a backup that costs the majority
 - name: Check that Docker can stop on the manager

@@ -10,7 +10,7 @@ argument_specs:
       - Run the playbook C(site) afterwards, which joins the other hosts.
     options:
       restore_node:
-        description: The host that gets the state. Required.
+        description: The host that gets the state. Optional with C(--check).
         type: str
         default: ""
       restore_archive:
@@ -33,7 +33,7 @@ argument_specs:
         type: str
         default: ""
       restore_replace:
-        description: Set it to the value of O(restore_node) to replace the state of another swarm on that host.
+        description: Set it to the value of O(restore_node) to replace the state on that host.
         type: str
         default: ""
       restore_unlock_key:

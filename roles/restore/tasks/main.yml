@@ -4,59 +4,27 @@
 ---
 - name: Check the host and the archive
   ansible.builtin.assert:
-    that: restore_node in ansible_play_hosts and restore_archive | length > 0 and restore_replace in ['', restore_node]
+    that:
+      - restore_node in ansible_play_hosts or (ansible_check_mode and restore_node | length == 0)
+      - restore_archive | length > 0 and restore_replace in ['', restore_node]
     fail_msg: >-
       Set a host that answers and an archive, for example -e restore_node=manager1 -e restore_archive=swarm-backups/ID-TIME.tar.gz.
-      To replace the state of another swarm on this host, add -e restore_replace=manager1. Nothing was changed.
+      To replace the state that this host has, add -e restore_replace=manager1. Nothing was changed.
     quiet: true
   run_once: true
 
-- name: Start Docker, in case an interrupted run stopped it
-  ansible.builtin.systemd_service:
-    name: docker.service
-    state: started
-  when: inventory_hostname == restore_node
-
-- name: Find live managers, also outside of --limit
-  ansible.builtin.include_role:
-    name: meshwork.swarm.live_manager
-  vars:
-    # the hosts can still have the state of the lost swarm
-    live_manager_needs: []
-    __live_manager_may_be_lost: "{{ inventory_hostname != restore_node }}"
-
-- name: Check that no other swarm is running
-  ansible.builtin.assert:
-    that: __restore_running | length == 0
-    fail_msg: >-
-      {{ __restore_running | join(', ') }}: managers of a running swarm, and a restore would create a second one. To replace a lost manager, run site.
-      To return to the state of the archive, remove the running swarm first with the playbook reset. Nothing was changed.
-    quiet: true
-  vars:
-    __restore_running: "{{ live_manager_view.all_managers | reject('equalto', restore_node) }}"
+# before any advice to remove a swarm
+- name: Open the archive
+  meshwork.swarm._decide:
+    what: open_archive
+  register: __restore_opened
   run_once: true
 
-- name: Install the libraries that decrypt the swarm state
-  ansible.builtin.include_role:
-    name: meshwork.swarm.maintenance
-    tasks_from: packages
-  vars:
-    maintenance_packages: "{{ restore_packages }}"
-  when:
-    - inventory_hostname == restore_node
-    - restore_install | bool
-    - restore_unlock_key | length > 0
+- name: Show what the archive has
+  meshwork.swarm._show:
+    msg: "{{ __restore_opened.lines }}"
+  run_once: true
 
-- name: Read the moves and restores of data that the hosts remember
-  meshwork.swarm._data_node:
-    step: read
-  register: __restore_stored
-  ignore_unreachable: true
-  when: not (live_manager_info._lost | default(false))
-
-- name: Restore the swarm state
-  ansible.builtin.include_tasks: state.yml
-  when:
-    - inventory_hostname == restore_node
-    # in check mode, the libraries can be missing
-    - not ansible_check_mode or maintenance_installed | default({}) is not changed
+- name: Restore the archive on its host
+  ansible.builtin.include_tasks: hosts.yml
+  when: restore_node | length > 0

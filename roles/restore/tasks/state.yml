@@ -5,13 +5,9 @@
 - name: Find the archive on the controller
   meshwork.swarm._decide:
     what: find_archive
-  vars:
-    __restore_current: "{{ lookup('ansible.builtin.env', 'PWD') }}"
   register: __restore_source
 
 - name: Restore the swarm state
-  vars:
-    __restore_checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source.path ~ '.sha256').lstrip('\uFEFF').split() | first }}"
   block:
     # other users could read a new file before it gets its mode
     - name: Create a file that only its owner can read
@@ -37,7 +33,7 @@
         step: send
         src: "{{ __restore_source.path }}"
         dest: "{{ restore_host_path }}"
-        checksum: "{{ __restore_checksum }}"
+        checksum: "{{ __restore_source.checksum }}"
       register: __restore_decrypted
       check_mode: false
       diff: false
@@ -51,7 +47,7 @@
     - name: Restore the archive
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
-        checksum: "{{ __restore_decrypted.checksum | default(__restore_checksum) }}"
+        checksum: "{{ __restore_decrypted.checksum | default(__restore_source.checksum) }}"
         _isolation:
           note: "{{ restore_noted.note | default({}) }}"
           data_path_port: "{{ (cluster_settings | default(swarm_settings)).data_path_port | default(4789, true) }}"
@@ -150,8 +146,13 @@
 
 - name: Show the result
   meshwork.swarm._show:
-    result: >-
-      {{ inventory_hostname }} {{ 'would be' if ansible_check_mode else 'is' }} the only manager of the restored swarm.
-      Nodes that know its address reconnect within a minute. Services whose data it lacks stay stopped.
+    result: "{{ __restore_now if restore_result is changed or live_manager_info.host._is_restoring | default(false) else __restore_earlier }}"
     omitted: "{{ restore_following.omitted }}"
     next: "{{ restore_following.next }}"
+  vars:
+    __restore_now: >-
+      {{ inventory_hostname }} {{ 'would be' if ansible_check_mode else 'is' }} the only manager of the restored swarm.
+      Nodes that know its address reconnect within a minute. Services whose data it lacks stay stopped.
+    __restore_earlier: >-
+      An earlier run has restored this archive on {{ inventory_hostname }}, and the changes since then stay.
+      To restore it again, add -e restore_replace={{ inventory_hostname }}.

@@ -3,9 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks of playbooks before the first change: hosts in another swarm, and hosts outside of --limit."""
 
+from pathlib import Path
 from typing import Any
 
 import pytest
+from fakes.archives import archive_in
 
 from .conftest import CHECKOUT, Node, Play
 
@@ -163,8 +165,8 @@ def test_an_inventory_without_hosts_is_an_error(play: Play) -> None:
     assert done.returncode == 2, done.output
 
 
-def test_no_backup_is_restored_if_the_swarm_has_a_leader(play: Play) -> None:
-    done = play("restore", {**THREE, "new": NEW}, "--limit", "new", restore_node="new", restore_archive="x.tar.gz")
+def test_no_backup_is_restored_if_the_swarm_has_a_leader(play: Play, tmp_path: Path) -> None:
+    done = play("restore", {**THREE, "new": NEW}, "--limit", "new", restore_node="new", restore_archive=str(archive_in(tmp_path)))
     assert "m1, m2, m3: managers of a running swarm" in done.text
     assert [module for _host, module in done.changes] == ["systemd_service"]
 

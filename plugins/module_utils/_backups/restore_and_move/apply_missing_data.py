@@ -21,8 +21,11 @@ from ..._base.core.table import Document, Json
 from ..._base.core.waiting import look_until
 from ..._base.engine import client
 from ..._base.engine.lock import SwarmLock
+from ..._cluster.archives.apply import StateFolder
 from ..._cluster.archives.apply_isolation import end_isolation, interrupted_note, is_isolated
 from ..._cluster.membership.apply_manager import ManagerWork
+from ..._cluster.membership.model import instant
+from ..._cluster.membership.read import state_folder
 from ..._cluster.nodes.read import list_nodes
 from ..._operations.maintenance.read_storage import read_storage
 from ..._operations.maintenance.workload import Service, read_services
@@ -52,6 +55,16 @@ def note_volumes(module: Any) -> Json:
     folders = _volume_folders(client.connect(module.params))
     volumes = {name: not folder or files.has_content(folder) for name, folder in folders.items()}
     return {"note": interrupted_note() or {"volumes": volumes, "time": time.time()}}
+
+
+def _original_volumes(engine: client.Engine) -> set[str]:
+    """List the volumes that this machine already had when the archive was made on it."""
+    restored = StateFolder(state_folder(engine)).restored()
+    archived = instant(restored.created)
+    if not archived or restored.hostname != engine.get("/info")["Name"]:
+        return set()
+    created = {volume["Name"]: instant(volume.get("CreatedAt") or "") for volume in engine.get("/volumes").get("Volumes") or ()}
+    return {name for name, moment in created.items() if moment and moment <= archived}
 
 
 def _is_newer(folder: str, moment: float) -> bool:
@@ -91,6 +104,7 @@ class HoldWork(ManagerWork[Restored]):
         self._is_new = is_isolated()
         self._managers = {node["id"] for node in module.params["nodes"] if node["role"] == "manager"}
         self._moved: Mapping[str, str] = module.params["moved"] if self._is_new else {}
+        self._originals = _original_volumes(self.engine)
         self._warn = module.warn
 
     def read(self) -> Restored:
@@ -116,6 +130,9 @@ class HoldWork(ManagerWork[Restored]):
         databases = database_mounts(service.spec)
         empty = []
         for data in service.data:
+            # it is as the service has left it. Only a database is never empty
+            if data.source in self._originals and data not in databases:
+                continue
             is_new_database = self._is_new and data.kind == "folder" and data in databases and _is_newer(data.source, self._noted_at)
             if is_new_database or not any(self._contents(data.source)):
                 empty.append(data.source)

@@ -13,4 +13,4 @@ from typing import Any
 def upgraded_manifest(manifest: Mapping[str, Any]) -> dict[str, Any]:
     """Return a manifest with today's keys. The first format has `taken` for `created`, and no `availability`."""
     created = {"created": manifest["taken"]} if "taken" in manifest else {}
-    return {"availability": "", **created, **manifest}
+    return {"availability": "", "services": None, "secrets": None, **created, **manifest}

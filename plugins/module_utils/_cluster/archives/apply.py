@@ -13,20 +13,24 @@ import shutil
 import tarfile
 import time
 from collections.abc import Iterator
+from dataclasses import asdict
 from pathlib import Path
+from typing import IO
 
 from ..._base.core.docker_names import RAFT_FOLDER, STATE_FILE
 from ..._base.core.errors import CommandFailed, SwarmError
-from ..._base.core.formats import versioned
+from ..._base.core.formats import versioned, write_json
 from ..membership.read import DETACHED
-from .apply_key import KEY_FILE, decrypted, locked, remove_lock
-from .model import Manifest, OnDisk, read_manifest, show_manifest
+from .apply_key import KEY_FILE, locked, remove_lock
+from .model import Manifest, OnDisk, Restored, read_manifest, read_restored, show_manifest
 
 MANIFEST = "manifest.json"
 FOLDER = "swarm"
 """With this file, the Engine starts as a member of a swarm (moby daemon/cluster/utils.go)."""
 INCOMPLETE = ".restoring"
 """This file is in the state folder while a restore is incomplete. It contains the checksum of the archive."""
+RESTORED = ".restored"
+"""The record of the restore from which the state comes. Docker deletes it with the state."""
 
 
 def write_archive(path: str, folder: str, manifest: Manifest) -> None:
@@ -43,7 +47,7 @@ def write_archive(path: str, folder: str, manifest: Manifest) -> None:
             # most of the state is preallocated and empty, so the lowest level is enough
             with tarfile.open(fileobj=file, mode="w:gz", compresslevel=1) as archive:
                 archive.addfile(entry, io.BytesIO(described))
-                archive.add(folder, FOLDER, filter=_without_sockets)
+                archive.add(folder, FOLDER, filter=_only_state)
             file.flush()
             os.fsync(handle)
         os.replace(part, path)
@@ -51,30 +55,32 @@ def write_archive(path: str, folder: str, manifest: Manifest) -> None:
         raise CommandFailed(f"Cannot write the archive {path}: {error}") from None
 
 
-def _without_sockets(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
+def _only_state(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
     """Keep only files and folders, of which the state consists. The folder of a running swarm also has sockets."""
+    if entry.name == f"{FOLDER}/{RESTORED}":
+        return None
     return entry if entry.isfile() or entry.isdir() else None
 
 
-def check_archive_key(path: str, unlock_key: str) -> None:
-    """Raise SwarmError if the unlock key does not match the archive, and MissingLibrary if that cannot be checked."""
+def archived_key(path: str, content: IO[bytes] | None = None) -> str:
+    """Return the key file in an archive, whose `content` can be in memory. Raises CommandFailed."""
     try:
-        with tarfile.open(path) as archive:
+        with tarfile.open(path, fileobj=content) as archive:
             file = archive.extractfile(f"{FOLDER}/{KEY_FILE}")
-            decrypted(file.read().decode("ascii") if file else "", unlock_key)
+            return file.read().decode("ascii") if file else ""
     except (OSError, tarfile.TarError, KeyError, UnicodeDecodeError) as error:
         raise CommandFailed(f"Cannot read the key in {path}: {error}") from None
 
 
-def read_archive(path: str, digest: str, requested: str) -> Manifest:
+def read_archive(path: str, digest: str, requested: str, content: IO[bytes] | None = None) -> Manifest:
     """Return the manifest of an archive with the checksum `digest`. Raises SwarmError if this is not the requested checksum."""
     if digest != requested:
         raise SwarmError(f"{path}: its SHA-256 checksum is {digest}, not {requested}. Copy the archive again, or correct the checksum.")
     try:
-        with tarfile.open(path) as archive:
+        with tarfile.open(path, fileobj=content) as archive:
             file = archive.extractfile(MANIFEST)
             return read_manifest(json.load(file) if file else None, path)
-    except (OSError, tarfile.TarError, KeyError, ValueError) as error:
+    except (OSError, EOFError, tarfile.TarError, KeyError, ValueError) as error:
         raise SwarmError(f"{path}: this is not an archive of meshwork.swarm.backup ({error}). Use another file.") from None
 
 
@@ -93,6 +99,23 @@ class StateFolder:
             return False
         except OSError as error:
             raise CommandFailed(f"Cannot read {self.path}: {error.strerror}") from None
+
+    def restored(self) -> Restored:
+        """Read from which archive the state comes. The record is empty if no restore has written it. Raises SwarmError."""
+        path = self.path / RESTORED
+        try:
+            return read_restored(path.read_text(encoding="utf-8", errors="replace"), str(path))
+        except FileNotFoundError:
+            return Restored()
+        except OSError as error:
+            raise CommandFailed(f"Cannot read {path}: {error.strerror}") from None
+
+    def record(self, restored: Restored) -> None:
+        """Write the record of a restore. Raises CommandFailed."""
+        try:
+            (self.path / RESTORED).write_text(write_json("restore", asdict(restored)), encoding="utf-8")
+        except OSError as error:
+            raise CommandFailed(f"Cannot write {self.path / RESTORED}: {error.strerror}") from None
 
     def has_raft(self) -> bool:
         """Return whether the folder has the state of a manager, even if the Engine does not use it."""

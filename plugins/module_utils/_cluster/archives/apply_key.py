@@ -91,8 +91,7 @@ def decrypted(text: str, unlock_key: str) -> str:
     key = key_bytes(unlock_key)
     lines = text.split("\n")
     headers = [line.partition(": ")[::2] for line in lines if ": " in line]
-    # the library only accepts a PEM block without headers
-    first, *rest = _private_key("\n".join(line for line in lines if ": " not in line), key).split("\n")
+    first, *rest = private_key(text, key).split("\n")
     plain_headers = [f"{name}: {_header(name, value, key)}" for name, value in headers]
     return "\n".join([first, *plain_headers, "", *rest])
 
@@ -109,8 +108,10 @@ def key_bytes(unlock_key: str) -> bytes:
     return key
 
 
-def _private_key(pem: str, key: bytes) -> str:
-    """Return the decrypted private key as PKCS #8 in PEM. Raises SwarmError."""
+def private_key(text: str, key: bytes) -> str:
+    """Return the decrypted private key of a locked key file, as PKCS #8 in PEM. Raises SwarmError."""
+    # the library only accepts a PEM block without headers
+    pem = "\n".join(line for line in text.split("\n") if ": " not in line)
     try:
         private = load_pem_private_key(pem.encode("ascii"), key)
     except ValueError:

@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass, fields
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..._base.core.formats import readable
+from ..._base.core.formats import read_json, readable
 from ..._base.core.item import Item
 from ..._base.old_formats.archives import upgraded_manifest
 from ..membership.model import Membership
@@ -34,6 +34,7 @@ class Manifest:
 
     With `autolock`, the Raft log and the key in the archive are encrypted with the unlock key, which is not in the archive.
     In the archive, the node can be drained for the backup. `availability` is then the one that it had before.
+    `services` and `secrets` are names. They are None in the archives of versions before 3.0.0.
     """
 
     cluster_id: str
@@ -45,6 +46,17 @@ class Manifest:
     created: str
     nodes: tuple[ArchivedNode, ...] = ()
     availability: str = ""
+    services: Sequence[str] | None = None
+    secrets: Sequence[str] | None = None
+
+
+@dataclass(frozen=True)
+class Restored:
+    """The record of a restore: the checksum of the archive from which a state folder comes, and its time and its host."""
+
+    checksum: str = ""
+    created: str = ""
+    hostname: str = ""
 
 
 def describe_state(membership: Membership, swarm: Item, nodes: Sequence[Item], created: str, availability: str = "") -> Manifest:
@@ -72,7 +84,8 @@ def _member(node: Item) -> ArchivedNode:
 
 def show_manifest(manifest: Manifest) -> dict[str, Any]:
     """Return the manifest as JSON."""
-    return {**asdict(manifest), "nodes": [asdict(node) for node in manifest.nodes]}
+    known = {key: value for key, value in asdict(manifest).items() if value is not None}
+    return {**known, "nodes": [asdict(node) for node in manifest.nodes]}
 
 
 def read_manifest(document: Any, path: str) -> Manifest:
@@ -83,6 +96,14 @@ def read_manifest(document: Any, path: str) -> Manifest:
         return Manifest(**values)
     except (TypeError, KeyError, AttributeError):
         raise SwarmError(f"{path}: its manifest is not valid. Use an archive that meshwork.swarm.backup has created.") from None
+
+
+def read_restored(text: str, path: str) -> Restored:
+    """Parse the record of a restore. A damaged one says nothing. Raises SwarmError for a newer format."""
+    try:
+        return Restored(**_known(Restored, read_json("restore", text, path)))
+    except (ValueError, KeyError):
+        return Restored()
 
 
 def _known(kind: type, document: Mapping[str, Any]) -> dict[str, Any]:

@@ -21,11 +21,8 @@ from .model import Manifest
 
 BACKUP = "backup"
 RESTORE = "restore"
+REPLACE = "set restore_replace to the name of this host, or replace: true for the module"
 NOT_ENCRYPTED = "this file on the host has the secrets and the CA key in cleartext"
-ALREADY_THIS_NODE = (
-    "This host is already node {} of the archive, so nothing was restored. If its services are not those of the archive, remove the swarm "
-    "first with the playbook reset, and run again."
-)
 
 
 @dataclass(frozen=True)
@@ -94,13 +91,18 @@ def _majority_lost(nodes: Sequence[Item]) -> str:
 
 @dataclass(frozen=True)
 class Target:
-    """The state for the module restore: the membership of the host, and the archive. `occupied`: the state folder has other state."""
+    """The state for the module restore: the membership of the host, and the archive. `occupied`: the state folder has other state.
+
+    With `is_from_archive`, the folder has the record of a restore of this archive. With `is_under_way`, that restore has not ended.
+    """
 
     membership: Membership
     manifest: Manifest
     folder: str
     occupied: bool = False
     local: LocalAddresses = field(default_factory=LocalAddresses)
+    is_from_archive: bool = False
+    is_under_way: bool = False
 
 
 @dataclass(frozen=True)
@@ -114,9 +116,9 @@ class RequestedState:
 
 def plan_restore(requested: RequestedState, found: Target, old_state: str) -> Plan[Target]:
     """Restore the state of the archive. Other state in the folder is moved to the folder `old_state`."""
-    if found.membership.node_id == found.manifest.node_id and found.membership.state in ("active", "pending"):
-        return Plan(found, found, warnings=(ALREADY_THIS_NODE.format(found.manifest.node_id),))
-    after = replace(found, occupied=True, membership=_restored(found))
+    if _is_repeated(requested, found):
+        return Plan(found, found)
+    after = replace(found, occupied=True, membership=_restored(found), is_from_archive=True, is_under_way=True)
     problems = (*_no_key(requested, found), *_in_use(requested, found))
     steps = [Step("stop", RESTORE, "stop the Engine on this host", STOP, "its containers stop")]
     if found.occupied:
@@ -127,6 +129,17 @@ def plan_restore(requested: RequestedState, found: Target, old_state: str) -> Pl
     steps.append(Step("restore", RESTORE, description, Work(f"extract {requested.path}")))
     steps.append(Step("start", RESTORE, "start the Engine", START))
     return with_first_bridge(Plan(found, after, tuple(steps), problems), found.local)
+
+
+def _is_repeated(requested: RequestedState, found: Target) -> bool:
+    """Return whether this restore is already done. The node ID does not show that: the manager that made the backup has it, too."""
+    membership = found.membership
+    if not found.is_from_archive or membership.node_id != found.manifest.node_id or membership.state not in ("active", "pending"):
+        return False
+    if found.is_under_way:
+        return True
+    # a new cluster would be forced on a swarm that has got other managers since
+    return not requested.replace and all(node == membership.node_id for node, _address in membership.managers)
 
 
 def _restored(found: Target) -> Membership:
@@ -149,13 +162,13 @@ def _no_key(requested: RequestedState, found: Target) -> tuple[Problem, ...]:
 
 
 def _in_use(requested: RequestedState, found: Target) -> tuple[Problem, ...]:
-    if requested.replace:
+    if requested.replace or (found.is_from_archive and found.is_under_way):
         return ()
     membership = found.membership
     if membership.state != "inactive":
         reason = f"this host is in a swarm (state {membership.state}, node {membership.node_id or 'unknown'})"
-        fix = "make it leave the swarm (meshwork.swarm.membership, state: left), or set replace: true to move its state to another folder"
+        fix = f"to return to the state of the archive, {REPLACE}. To keep the current state after a lost majority, use the playbook recover"
         return (Problem(RESTORE, reason, fix),)
     if found.occupied:
-        return (Problem(RESTORE, f"{found.folder} is not empty", "set replace: true to move its contents to another folder"),)
+        return (Problem(RESTORE, f"{found.folder} is not empty", f"to move its contents to another folder, {REPLACE}"),)
     return ()

@@ -24,6 +24,7 @@ from ..._base.engine.client import Engine
 from ..._base.engine.plain import reading_engine
 from ..._base.system.host import Host
 from ..._base.system.port_limits import read_limits
+from ..._cluster.membership.model import instant
 from ..._cluster.membership.read_interfaces import interfaces
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ..._networks.definitions.read_overlays import overlays, with_services
@@ -126,9 +127,20 @@ def info_options() -> dict[str, Any]:
 
 def read_bound_services(engine: Engine) -> list[Json]:
     """List the replicated services that have constraints and local data."""
-    specs = [service["Spec"] for service in engine.get("/services") or ()]
-    bound = [_with_data(spec) for spec in specs if _can_be_bound(spec)]
-    return [service for service in bound if service["sources"]]
+    bound = {service["ID"]: _with_data(service["Spec"]) for service in engine.get("/services") or () if _can_be_bound(service["Spec"])}
+    # an empty volume is never the original one of a database
+    with_files = [key for key, service in bound.items() if set(service["sources"]).difference(service["databases"])]
+    if with_files:
+        for task in engine.get("/tasks", {"filters": {"service": with_files}}) or ():
+            _note_run(bound.get(task["ServiceID"], {}).get("last_runs", {}), task)
+    return [service for service in bound.values() if service["sources"]]
+
+
+def _note_run(last_runs: dict[str, float], task: Document) -> None:
+    """Keep for each node the last time at which it reported a container. Its volumes existed by then."""
+    if task.get("NodeID") and dig(task, ("Status", "ContainerStatus", "ContainerID")):
+        reported = instant(task["Status"].get("Timestamp") or "") or 0
+        last_runs[task["NodeID"]] = max(reported, last_runs.get(task["NodeID"], 0))
 
 
 def _can_be_bound(spec: Document) -> bool:
@@ -149,6 +161,7 @@ def _with_data(spec: Document) -> Json:
         # the name of a volume with a template is not known before its task starts
         "sources": [data.source for data in local_data(spec) if "{{" not in data.source],
         "databases": [data.source for data in database_mounts(spec)],
+        "last_runs": {},
     }
 
 
@@ -159,7 +172,7 @@ def read_volume_names(engine: Engine) -> list[str]:
 
 
 def read_machine(engine: Engine, sources: Sequence[str]) -> Json:
-    """Read the hostname of the future node, and which of these volumes and folders are missing or empty."""
+    """Read the hostname of the future node, and which of these volumes and folders are missing or empty, and since when."""
     volumes = {volume["Name"]: volume for volume in engine.get("/volumes").get("Volumes") or ()}
     empty = []
     for source in sources:
@@ -173,7 +186,8 @@ def read_machine(engine: Engine, sources: Sequence[str]) -> Json:
             is_empty = True
         if is_empty:
             empty.append(source)
-    return {"hostname": engine.get("/info")["Name"], "empty": empty}
+    created = {source: instant(volumes[source].get("CreatedAt") or "") for source in empty if source in volumes}
+    return {"hostname": engine.get("/info")["Name"], "empty": empty, "created": created}
 
 
 def _is_empty(path: str) -> bool:

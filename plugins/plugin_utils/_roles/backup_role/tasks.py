@@ -8,16 +8,18 @@ import os
 import re
 import shlex
 from collections import Counter
-from pathlib import PurePath
+from pathlib import Path, PurePath
 
 from ....module_utils._base.core.table import Json
 from ..._members.rolling_restart import DRAINED
 from ..._model.run import Run
 from ..._model.tasks import Outcome, decision, last_lines, next_command
+from ..._results.common import BACKUP_KEY
 from ..._results.operations import BACKUP_RESULT, BACKUP_SWARM
 from ..._runtime.ansible_internals import extra_variables, has_vault_password
 from ..._runtime.encryption import encryption_problem
 from ..maintenance_role.turns import Operation, plan_turns, reason_for_each_host
+from .password import password_name, password_problem
 
 DEFAULT_FOLDER = "swarm-backups"
 
@@ -28,7 +30,9 @@ def backup_outcome(run: Run) -> Outcome:
     host = run.own.text("backup_host")
     file, manifest = run.site[host].text("backup_file"), run.site[host].result(BACKUP_RESULT)["manifest"]
     done = [f"{file} contains the state of swarm {manifest['cluster_id']} at {manifest['created']}, from {host}."]
-    keys = [key for key, is_needed in (("the vault password", _encrypts(run)), ("the unlock key", manifest["autolock"])) if is_needed]
+    keys = [f"the {password_name()}"] if _encrypts(run) else []
+    if manifest["autolock"]:
+        keys.append("the unlock key")
     done.append(f"To restore it, you need {' and '.join(keys)}." if keys else "It has the secrets and the CA key in cleartext.")
     restore = f"restore -e restore_node={host} -e restore_archive={shlex.quote(file)}"
     return Outcome(done, ["The data in volumes, which swarm_backups saves."], [next_command("After a total loss", restore)])
@@ -52,13 +56,39 @@ def _encrypts(run: Run) -> bool:
 
 @decision()
 def check_backup_encryption(run: Run) -> Json:
-    """Return a problem if nothing would protect the secrets in the archive."""
-    if not run.own.value("backup_encrypt"):
-        return {}
-    if not has_vault_password() and run.info_of(run.live_manager).get("swarm", {}).get("autolock_managers"):
-        return {}
-    problem = encryption_problem("The archive would have all secrets and the CA key of the swarm", "backup_encrypt")
+    """Return a problem if nothing would protect the secrets in the archive, or if its owner could not open it."""
+    problem = _unlock_key_problem(run) or _vault_problem(run)
     return {"problems": [f"{problem} Nothing was changed."] if problem else []}
+
+
+def _has_autolock(run: Run) -> bool:
+    return bool(run.info_of(run.live_manager).get("swarm", {}).get("autolock_managers"))
+
+
+def _unlock_key_problem(run: Run) -> str:
+    """Only a running manager shows the key, and a restore follows the loss of all of them."""
+    if not _has_autolock(run):
+        return ""
+    saved = run.site[run.own.text("backup_host")].cluster_unlock_key.strip()
+    if saved and saved == run.result(BACKUP_KEY).get("unlock_key"):
+        return ""
+    state = "is not the current key" if saved else "is not set"
+    fix = "Save the output of `docker swarm unlock-key -q` as swarm_unlock_key."
+    return f"swarm_unlock_key {state}. With autolock, no restore can open the archive without the key. {fix}"
+
+
+def _vault_problem(run: Run) -> str:
+    if not run.own.value("backup_encrypt") or (_has_autolock(run) and not has_vault_password()):
+        return ""
+    if problem := encryption_problem("The archive would have all secrets and the CA key of the swarm", "backup_encrypt"):
+        return problem
+    folder = Path(controller_path(run.variable("backup_folder"), run.variable("__backup_current")))
+    swarm = _file_name(run.info_of(run.live_manager)["membership"]["cluster_id"])
+    return password_problem(run.own.raw, list(folder.glob(f"{swarm}-*.tar.gz")))
+
+
+def _file_name(text: str) -> str:
+    return re.sub("[^A-Za-z0-9-]", "", text)
 
 
 @decision(in_any_play=True)
@@ -66,7 +96,7 @@ def name_archive(run: Run) -> Json:
     """Return the path of a new archive. The host reports the parts of its name, so these must not lead to another directory."""
     folder = controller_path(run.variable("backup_folder"), run.variable("__backup_current"))
     manifest = run.result(BACKUP_RESULT)["manifest"]
-    name = re.sub("[^A-Za-z0-9-]", "", f"{manifest['cluster_id']}-{manifest['created']}")
+    name = _file_name(f"{manifest['cluster_id']}-{manifest['created']}")
     return {"path": f"{folder}/{name}.tar.gz", "encrypt": _encrypts(run)}
 
 

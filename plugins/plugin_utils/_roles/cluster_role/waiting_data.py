@@ -55,12 +55,25 @@ def judge_joins(run: Run, roles: dict[str, str]) -> tuple[list[str], list[str]]:
         accepted = run.site[run.hosts.manager].value("nodes_accept_data_loss")
         for service in waiting:
             lacking = [source for source in service["sources"] if source in machine["empty"] and _has_state(source)]
+            lacking = [source for source in lacking if not _is_original(run, service, machine, source)]
             if not lacking or not _suits(service, node) or service["name"] in accepted:
                 continue
             # one of several replicas can get its data from the others
             if service["had_node"] and service["replicas"] == 1:
                 problems.append(_problem(host, service["name"], lacking))
     return problems, []
+
+
+def _is_original(run: Run, service: Json, machine: Json, source: str) -> bool:
+    """Return whether an empty volume is the one on which the service ran: a node with this hostname had it at that time.
+
+    A folder can be the mount point of a missing share, and a database is never empty.
+    """
+    created = machine.get("created", {}).get(source)
+    if not created or source in service["databases"]:
+        return False
+    namesakes = [node["id"] for node in run.info_of(run.live_manager)["nodes"] if node["hostname"] == machine["hostname"]]
+    return any(created <= service.get("last_runs", {}).get(node, 0) for node in namesakes)
 
 
 def _has_state(source: str) -> bool:

@@ -21,19 +21,10 @@ from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import RESTORE_INFO, RESTORE_LIMITS
 from ..._results.operations import RESTORE_HELD, RESTORE_STORED
-from ..._runtime.vault import is_vault_file
-from ..backup_role.tasks import controller_path
 from ..entries import present
 from ..firewall_role.limits import NeededLimits, after_check, apply_limits, cut_to, limits_for, requested_limits
 from ..firewall_role.missed_ports import all_ports, listed_services
 from ..services_role.ports import ports_of, swarm_ports
-
-
-@decision(in_any_play=True)
-def find_archive(run: Run) -> Json:
-    """Return the path of the archive to restore, and whether it is in the vault."""
-    path = controller_path(run.variable("restore_archive"), run.variable("__restore_current"))
-    return {"path": path, "is_vault": is_vault_file(path)}
 
 
 @decision(in_any_play=True)

@@ -11,6 +11,7 @@ from types import SimpleNamespace
 from typing import Any, NamedTuple
 
 from ansible import constants
+from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing import vault
 from ansible.vars.manager import VariableManager
@@ -77,12 +78,61 @@ def has_vault_password() -> bool:
     return bool(_vault_secrets())
 
 
+class Password(NamedTuple):
+    """The password that encrypts. `is_named` if `vault_encrypt_identity` chose it. `rivals` are the IDs of others that fit as well."""
+
+    identity: str
+    is_named: bool
+    is_typed: bool
+    rivals: tuple[str, ...]
+
+
+@opens_vault
+def encrypting_password() -> Password:
+    """Describe the password of `vault_encrypt_identity`, else the first one. Raises AnsibleError."""
+    identity, secret = _encrypting_secret()
+    named = _named_identity()
+    rivals = tuple(name for name, other in _vault_secrets() if other.bytes != secret.bytes and named in ("", name))
+    return Password(identity, bool(named), isinstance(secret, vault.PromptVaultSecret), rivals)
+
+
 @opens_vault
 def encrypted(content: bytes) -> bytes:
-    """Return the content as a Vault file, with the password of `vault_encrypt_identity`, else the first one. Raises AnsibleError."""
-    configured = constants.config.get_config_value("DEFAULT_VAULT_ENCRYPT_IDENTITY")
-    identity, secret = vault.match_encrypt_secret(_vault_secrets(), configured)
+    """Return the content as a Vault file, with the `encrypting_password`. Raises AnsibleError."""
+    identity, secret = _encrypting_secret()
     return bytes(vault.VaultLib().encrypt(content, secret, identity))
+
+
+@opens_vault
+def is_encrypting_password(typed: bytes) -> bool:
+    """Return whether this is the `encrypting_password`."""
+    return bool(typed.strip() == _encrypting_secret()[1].bytes)
+
+
+@opens_vault
+def encrypting_password_opens(ciphertext: bytes) -> bool:
+    """Return whether the `encrypting_password` alone decrypts a file or a value, whatever its vault ID is."""
+    try:
+        data, *_header = vault.parse_vaulttext_envelope(ciphertext)
+        vault.VaultAES256().decrypt(data, _encrypting_secret()[1])
+    except AnsibleError:
+        return False
+    return True
+
+
+@opens_vault
+def ciphertext_of(value: Any) -> bytes:
+    """Return the encrypted form of a `!vault` string, b"" for another value."""
+    return str(vault.VaultHelper.get_ciphertext(value, with_tags=False) or "").encode()
+
+
+def _named_identity() -> str:
+    return str(constants.config.get_config_value("DEFAULT_VAULT_ENCRYPT_IDENTITY") or "")
+
+
+def _encrypting_secret() -> tuple[str, Any]:
+    identity, secret = vault.match_encrypt_secret(_vault_secrets(), _named_identity())
+    return str(identity), secret
 
 
 def _vault_secrets() -> list[Any]:
@@ -94,7 +144,7 @@ def _vault_secrets() -> list[Any]:
 def probe_passwords() -> None:
     """Check that the passwords of the run can be read."""
     _vault_secrets()
-    expect_members(vault, "VaultLib", "match_encrypt_secret")
+    expect_members(vault, "VaultLib", "VaultAES256", "PromptVaultSecret", "match_encrypt_secret", "parse_vaulttext_envelope")
 
 
 @hides_values

@@ -6,6 +6,8 @@
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply_isolation
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import StateFolder
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import Restored
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import AWAITS_LABEL
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.restore_role.tasks import (
     choose_restored_limits,
@@ -139,6 +141,27 @@ def test_what_an_early_task_has_written_does_not_count_as_the_data(restored, tmp
 @pytest.mark.parametrize("options", [{"volumes": {"db": True}}, {"is_new": False}], ids=["has data", "started since"])
 def test_a_service_is_not_held(restored, options):
     assert hold(restored, **options) == {} and restored.served().answers
+
+
+@pytest.mark.parametrize(
+    ("target", "year", "hostname", "held"),
+    [
+        ("/uploads", 2025, "node1", {}),
+        ("/uploads", 2027, "node1", {"db": 1}),
+        ("/uploads", 2025, "node2", {"db": 1}),
+        ("/var/lib/mysql", 2025, "node1", {"db": 1}),
+    ],
+    ids=["original", "newer than the archive", "other machine", "database"],
+)
+def test_only_the_original_volume_can_be_empty(tmp_path, monkeypatch, target, year, hostname, held):
+    mounts = [{"type": "volume", "source": "db", "target": target}]
+    swarm = DataSwarm(tmp_path, monkeypatch, mounts=mounts, image="app:1", placement={"constraints": ["node.role == manager"]})
+    swarm.engine.data_root = str(tmp_path)
+    (tmp_path / "swarm").mkdir()
+    StateFolder(str(tmp_path / "swarm")).record(Restored("0", "2026-01-01T00:00:00Z", hostname))
+    volume = {"Name": "db", "Driver": "local", "Mountpoint": str(swarm.volume("node1")), "CreatedAt": f"{year}-01-01T00:00:00Z"}
+    swarm.engine.volumes["db"] = volume
+    assert hold(swarm, volumes={"db": False}) == held
 
 
 def test_a_database_of_another_lost_manager_is_pinned_there(tmp_path, monkeypatch):

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest, Restored
 
 MANIFEST = Manifest(
     "c1", "n1", "node1", "10.0.0.11", "20.10.24", False, "2026-11-20T15:28:42Z", (ArchivedNode("n1", "node1", "manager", "10.0.0.11"),)
@@ -138,3 +138,13 @@ def test_the_modes_stay_with_the_default_filter_of_python_3_14(state: Path, tmp_
     apply.write_archive(archive, str(state), MANIFEST)
     apply.StateFolder(str(tmp_path / "new")).restore(archive, hashlib.sha256(Path(archive).read_bytes()).hexdigest())
     assert (tmp_path / "new/raft").stat().st_mode & 0o777 == 0o700
+
+
+def test_the_record_of_a_restore_is_in_no_later_archive_and_leaves_with_its_state(state: Path, tmp_path: Path) -> None:
+    folder, record = apply.StateFolder(str(state)), Restored("0" * 64, MANIFEST.created, "node1")
+    folder.record(record)
+    assert folder.restored() == record
+    apply.write_archive(str(tmp_path / "later"), str(state), MANIFEST)
+    folder.move_to("before")
+    folder.restore(str(tmp_path / "later"), "1" * 64)
+    assert folder.restored() == Restored()

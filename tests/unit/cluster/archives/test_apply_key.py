@@ -132,13 +132,13 @@ def test_the_key_of_an_archive_is_checked_before_the_restore(folder: Path, tmp_p
     path, new = str(tmp_path / "swarm.tar.gz"), tmp_path / "new"
     apply.write_archive(path, str(folder), Manifest("c1", "n1", "node1", "10.0.0.11", "20.10.24", True, "2026-11-20T15:28:42Z", ()))
     with pytest.raises(SwarmError, match="does not match the swarm state"):
-        apply.check_archive_key(path, OTHER)
-    apply.check_archive_key(path, UNLOCK)
+        apply_key.decrypted(apply.archived_key(path), OTHER)
+    apply_key.decrypted(apply.archived_key(path), UNLOCK)
     apply.StateFolder(str(new)).restore(path, hashlib.sha256(Path(path).read_bytes()).hexdigest(), UNLOCK)
     assert apply_key.locked(str(folder)) and not apply_key.locked(str(new))
     monkeypatch.setattr(apply_key, "HAS_NACL", False)
     with pytest.raises(MissingLibrary, match="python3-nacl"):
-        apply.check_archive_key(path, UNLOCK)
+        apply_key.decrypted(apply.archived_key(path), UNLOCK)
 
 
 def test_a_key_that_is_not_encrypted_needs_no_library(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plans for a backup and a restore: their order, and when they are refused."""
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import ArchivedNode, Manifest
@@ -73,7 +75,7 @@ def test_a_worker_cannot_be_backed_up() -> None:
     ("requested", "target", "actions", "problem"),
     [
         (RequestedState("/a"), Target(Membership(), manifest(), "/s"), ["stop", "restore", "start"], ""),
-        (RequestedState("/a"), Target(LIVE, manifest(), "/s", True), [], ""),
+        (RequestedState("/a"), Target(LIVE, manifest(), "/s", True), None, "is in a swarm (state active, node n1)"),
         (RequestedState("/a"), Target(Membership(), manifest(), "/s", True), None, "/s is not empty"),
         (RequestedState("/a"), Target(Membership("active", "n7"), manifest(), "/s", True), None, "is in a swarm (state active, node n7)"),
         (
@@ -97,10 +99,27 @@ def test_a_restore_replaces_other_state_only_if_that_is_requested(
         assert plan_restore(requested, plan.after, "before").steps == ()
 
 
-def test_a_host_that_is_already_the_node_of_the_archive_gets_a_warning() -> None:
-    """An interrupted restore is complete then. But the user can also expect the older state of the archive."""
-    (warning,) = plan_restore(RequestedState("/a", replace=True), Target(LIVE, manifest(), "/s", True), "before").warnings
-    assert "nothing was restored" in warning and "playbook reset" in warning
+AGAIN = ["stop", "move", "restore", "start"]
+GROWN = replace(LIVE, managers=(("n1", "10.0.0.11:2377"), ("n2", "10.0.0.12:2377")))
+
+
+@pytest.mark.parametrize(
+    ("membership", "record", "without_replace", "with_replace"),
+    [
+        (GROWN, "", None, AGAIN),
+        (GROWN, "under way", [], []),
+        (Membership(), "under way", AGAIN, AGAIN),
+        (LIVE, "ended", [], AGAIN),
+        (GROWN, "ended", None, AGAIN),
+    ],
+    ids=["made the backup", "interrupted", "interrupted outside of the swarm", "restored before", "has other managers since"],
+)
+def test_a_repeated_restore_is_known_by_its_record(
+    membership: Membership, record: str, without_replace: list[str] | None, with_replace: list[str]
+) -> None:
+    target = Target(membership, manifest(), "/s", True, is_from_archive=bool(record), is_under_way=record == "under way")
+    plans = [plan_restore(RequestedState("/a", replaces), target, "before") for replaces in (False, True)]
+    assert [None if plan.problems else [step.action for step in plan.steps] for plan in plans] == [without_replace, with_replace]
 
 
 def test_docker_gwbridge_avoids_the_ssh_client_before_the_restored_node_starts() -> None:
