@@ -30,7 +30,18 @@ from .results import failures, loaded_files
 from .short_output import handles_failure, short_error, without_origin
 from .templates import Unresolved, read_locked_files_as_empty, with_replacements
 from .variables import COLLECTION, Call, call_of, extra_variables, has_quotes, host_variables, role_of, with_gathered_facts, words_of
-from .vault_values import decrypted, encrypted, has_ciphertext, has_vault_password, loaded_variables, origin
+from .vault_values import (
+    ciphertext_of,
+    decrypted,
+    encrypted,
+    encrypting_password,
+    encrypting_password_opens,
+    has_ciphertext,
+    has_vault_password,
+    is_encrypting_password,
+    loaded_variables,
+    origin,
+)
 
 __all__ = [
     "COLLECTION",
@@ -38,9 +49,12 @@ __all__ = [
     "Unresolved",
     "UnsupportedAnsible",
     "call_of",
+    "ciphertext_of",
     "decrypted",
     "discard_output",
     "encrypted",
+    "encrypting_password",
+    "encrypting_password_opens",
     "extra_variables",
     "failures",
     "handles_failure",
@@ -53,6 +67,7 @@ __all__ = [
     "inventory_behind",
     "inventory_of",
     "inventory_variables",
+    "is_encrypting_password",
     "keep_packed_modules",
     "loaded_files",
     "loaded_variables",
