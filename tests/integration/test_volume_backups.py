@@ -235,10 +235,10 @@ def test_a_busy_sqlite_database_is_intact_after_its_restore(lab: Machines, ansib
     play(ansible, "site", "--tags", "volume_backups", variables=variables, timeout=600).succeeded()
     try:
         lab.shell(OLD, f"mkdir -p {folder}; cat >{folder}.py", stdin=Path(sqlite_writer.__file__).read_text())
-        # the writer ends with its input
+        # the writer ends with its input, which `true` keeps open during the backup
         begun = f"until grep -qs writing {folder}.log; do sleep 0.2; done; chown 999:998 {folder}/wiki.db"
         writer = f"python3 {folder}.py {folder}/wiki.db journal_mode={mode} >{folder}.log"
-        lab.shell(OLD, f"({begun}; systemctl start meshwork-backup-{name} >&2) | {writer}", timeout=240)
+        lab.shell(OLD, f"({begun}; systemctl start meshwork-backup-{name} >&2; true) | {writer}", timeout=240)
         assert len(snapshots(lab, name)) == 1
         lab.shell(OLD, f"echo damaged >{folder}/wiki.db")
         play(ansible, "restore_volume", variables={**variables, "restore_volume_backup": name, "restore_volume_node": OLD}).succeeded()
