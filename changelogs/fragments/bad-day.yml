@@ -9,7 +9,8 @@ minor_changes:
   - site, stack, service, restart, rollback - the last lines of a failed run list the steps that it has applied.
 bugfixes:
   - >-
-    services, stacks - a return to the last release that worked needs no consent, such as to the downtime of a change of its ports.
+    services, stacks - a return to the last release that worked needs no consent: not to the downtime of a change of its ports,
+    not to the removal of its settings by a role, and not to that of a service which the failed release has added.
   - >-
     services, stacks - a run no longer waits until its timeout for a service that it does not change, and that failed or had no node before.
     ``site`` completes and verifies its own work, and then fails with the name of this service. ``stack``, ``service``, ``restart`` and

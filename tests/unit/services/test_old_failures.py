@@ -83,6 +83,12 @@ def test_a_service_that_an_earlier_phase_has_disturbed_gets_the_whole_time(swarm
     assert "Timed out after 300 s" in swarm.run(BAD, _unready=[])["msg"]
 
 
+def test_a_task_that_only_names_a_service_waits_for_the_whole_time(swarm):
+    assert not swarm.run(BAD)["failed"]
+    swarm.crash("bad:1")
+    assert "Timed out after 300 s" in swarm.run({"name": "bad"})["msg"]
+
+
 def test_an_old_failure_that_starts_again_is_waited_for(swarm):
     assert not swarm.run(BAD)["failed"]
     swarm.crash("bad:1")

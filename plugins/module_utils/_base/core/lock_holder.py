@@ -109,7 +109,7 @@ class Lock(Protocol):
 
 
 class Offer:
-    """Offers locks to a rollback during one wait. Both methods raise LockLost if one has taken them."""
+    """Offers locks to a rollback during one wait. Its methods raise LockLost if one has taken them."""
 
     def __init__(self, locks: Sequence[Lock]) -> None:
         self._locks = locks
@@ -118,14 +118,15 @@ class Offer:
     def after(self, seconds: float) -> None:
         """Make or renew the offer, if the wait has lasted long enough."""
         if seconds >= OFFER_SECONDS:
-            self._set(True)
+            self.set(True)
 
     def withdraw(self) -> None:
         """End the offer, before the run acts on the result of its wait."""
         if self._is_made:
-            self._set(False)
+            self.set(False)
 
-    def _set(self, only_waits: bool) -> None:
+    def set(self, only_waits: bool) -> None:
+        """Make or end the offer, also that of an earlier module."""
         self._is_made = only_waits
         for lock in self._locks:
             lock.offer(only_waits)

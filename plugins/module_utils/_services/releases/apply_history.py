@@ -26,7 +26,7 @@ from .history import Deploy, History, Record, parse_record
 from .last_working import last_working
 from .old_records import LABEL
 from .read_history import Records
-from .unverified import CHECK, Unverified, is_unfinished, was_rolled_back
+from .unverified import CHECK, Unverified, is_older, is_unfinished, was_rolled_back
 
 
 class Recording:
@@ -68,7 +68,17 @@ class Recording:
         # one call reads the tasks of all
         self._listed.tasks([services[name]["ID"] for name in names])
         specs = {name: last_working(self._records.of_service(name), name, self._is_running) for name in names}
+        leaving = [item.name for item in requested.items if item.state == "absent" and item.name in requested.unasked]
+        specs.update(dict.fromkeys(filter(self._came_with_failure, leaving)))
         return {name: spec for name, spec in specs.items() if spec is None or changed_options(spec, services[name]["Spec"])}
+
+    def _came_with_failure(self, name: str) -> bool:
+        """Return whether a deploy of the last day has created a service, and has then failed at any service of its stack."""
+        if name not in self._records.services:
+            return False
+        history = self._records.of_service(name)
+        is_recent = not is_older(history.record.time, history.clock)
+        return history.member(name).is_created and is_recent and history.is_unfinished((), self._is_running)
 
     def with_reruns(self, requested: RequestedServices, found: Services) -> RequestedServices:
         """Return the request in which a job that runs again has the release of the services."""

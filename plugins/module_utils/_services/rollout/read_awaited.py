@@ -41,7 +41,9 @@ def _note_unready(run: Rollout, names: Sequence[str]) -> None:
     if run.context.unready is not None:
         run.state.unready.update({name: name in run.context.unready for name in names})
     else:
-        run.state.unready.update({service.name: not service.done for service in run.progress(names)})
+        # an entry with only a name asks for the wait itself, as after a reboot
+        defined = [name for name in names if name in run.verification.judged]
+        run.state.unready.update({service.name: not service.done for service in run.progress(defined)})
 
 
 def why_left_out(run: Rollout, service: Progress, found: Services) -> str:

@@ -8,10 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from time import monotonic
 from typing import Any
 
+from ..._base.core.lock_holder import HELD, Holder, Offer
 from ..._base.core.table import Document, Json
 from ..._base.engine.client import Engine, argument_spec
+from ..._base.engine.lock import SwarmLock
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
@@ -65,6 +68,12 @@ def run_remote_check(request: CheckRequest, remote_check: RemoteCheck) -> CheckR
     return CheckResults(await_answers(sender, lambda: remote_check.targets, before, request.seconds, request.repeat_seconds))
 
 
+def _kept_lock(engine: Engine, run: str) -> SwarmLock:
+    lock = SwarmLock(engine, Holder(run))
+    lock.resume(HELD)
+    return lock
+
+
 class SwarmChecks:
     """Sends the checks from a manager."""
 
@@ -80,6 +89,8 @@ class SwarmChecks:
         self._swarm: Swarm | None = None
         self._released: set[str] = set()
         self._overruled: set[str] = set()
+        self._began = monotonic()
+        self._offer = Offer([_kept_lock(engine, request.lock_of)] if request.lock_of else ())
 
     def run(self) -> CheckResults:
         """Send the requests, and return their answers."""
@@ -89,6 +100,8 @@ class SwarmChecks:
         answers = await_answers(sender, self._find_targets, self._before, request.seconds, request.repeat_seconds)
         is_worse = any(map(self._before.is_worse, answers))
         silent_ports = self._silent_ports(sender, answers, is_worse)
+        # what answers after a rollback says nothing about this release
+        self._offer.set(request.keeps_waiting)
         is_dead = bool(request.failing_ports(silent_ports))
         verified = not self._remote_checks and not (is_worse or is_dead or (request.requires_answer and self._overruled))
         if verified and request.verifies:
@@ -170,6 +183,7 @@ class SwarmChecks:
         if not self._engine.on_this_host or not (self._request.ports or self._checks.by_name):
             return []
         if self._rounds:
+            self._offer.after(monotonic() - self._began)
             self._services = self._engine.get("/services") or ()
         self._rounds += 1
         swarm = read_swarm(self._engine, self._services)

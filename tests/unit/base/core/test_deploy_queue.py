@@ -16,11 +16,13 @@ from ansible_collections.meshwork.swarm.plugins.action._lock import end_reservat
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_lock import HostLock, has_ended, this_process
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import HELD, STALE_SECONDS, Holder
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import HELD, STALE_SECONDS, Holder, LockLost
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import LOCK_SECONDS
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import SwarmLock
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckRequest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting.send_checks import SwarmChecks
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 
@@ -303,3 +305,13 @@ def test_a_run_keeps_a_lock_that_no_rollback_needs_or_may_have(
 def test_only_a_rollback_passes_a_deploy_that_waits(is_rollback: bool, deploy: Start, engine: FakeEngine) -> None:
     SwarmLock(engine, this_process(begin("deploy", deploy, engine), "services")).offer(only_waits=True)
     assert deploy("shop", 3).plan(is_rollback=is_rollback).get("locked", False) == is_rollback
+
+
+def test_a_comparison_verifies_nothing_after_a_rollback_has_taken_its_lock(deploy: Start, engine: FakeEngine) -> None:
+    request = CheckRequest(ports=False, only_services=[], lock_of=begin("site", deploy, engine)["id"])
+    rollback = rollback_lock(deploy, engine)
+    SwarmChecks(engine, replace(request, keeps_waiting=True)).run()
+    rollback.take_offer(lambda: True)
+    rollback.release(reserve=False)
+    with pytest.raises(LockLost):
+        SwarmChecks(engine, replace(request, verifies=["shop"])).run()
