@@ -134,6 +134,10 @@ class CheckRequest:
     """How much longer a program gets that listens on no port yet."""
     requires_answer: bool = False
     """Whether a release with a dead port stays unverified."""
+    lock_of: str = ""
+    """The run whose lock a rollback may take while the request waits."""
+    keeps_waiting: bool = False
+    """Whether this run waits for URLs afterwards."""
     only_started: bool = False
     """Whether the run deploys nothing. Then only the services that had 0 replicas count as `released`."""
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from ..._base.core.errors import at
 from ..._base.core.item import STACK_LABEL, Item
@@ -32,6 +33,7 @@ from ..spec.volume_names import check_volume_names
 from .draft import Draft
 from .model import RequestedServices, Services
 from .problems import missing_ingress, monitor_problems, option_conflicts, ports_of_several_services
+from .returns import is_return
 
 
 def check_services(draft: Draft, present: Sequence[Item], requested: RequestedServices, found: Services) -> None:
@@ -45,12 +47,15 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     traits = with_planned(found.traits, requested.planned_traits)
     # a rollback returns to a release with the flaws that this had
     refuses = not requested.rolls_back
-    _check_specs(draft, present, {**requested.former, **by_name}, traits, found, refuses)
+    # only new flaws are refused, and the last release that worked has none
+    returning = [step for step in draft.updates if is_return(found, step.name, step.call.body)]
+    known = {**by_name, **{step.name: replace(draft.after[step.name], document={"Spec": step.call.body}) for step in returning}}
+    _check_specs(draft, present, {**requested.former, **known}, traits, found, refuses)
     entries = {item.name: item for item in present}
     waits = requested.wait_timeout is not None
     for step in steps:
-        draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes))
-        draft.problems += declaration_problems(entries[step.name], step.call.body, by_name.get(step.name))
+        draft.note(*check_volume_names(entries[step.name], step.call.body, known.get(step.name), found.nodes))
+        draft.problems += declaration_problems(entries[step.name], step.call.body, known.get(step.name))
         if _starts_tasks(step):
             draft.problems += monitor_problems(entries[step.name], requested.wait_timeout, requested.timeout_name)
     of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins, requested.rolls_back)
@@ -60,8 +65,8 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
     for item in changed:
-        _check_env(draft, item, by_name.get(item.name), refuses and STACK_LABEL in (item.values.get("labels") or {}))
-    draft.note(*check_host_network(changed, by_name, draft.after))
+        _check_env(draft, item, known.get(item.name), refuses and STACK_LABEL in (item.values.get("labels") or {}))
+    draft.note(*check_host_network(changed, known, draft.after))
     draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
     if waits and not requested.only_possible:
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))

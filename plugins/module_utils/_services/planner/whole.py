@@ -25,9 +25,10 @@ from ..._base.core.wording import list_names
 from ..local_data.data_steps import left_data
 from ..spec.local_data import AWAITS_LABEL, is_pinned
 from ..spec.model import SERVICE, own_options
-from ..spec.spec import all_options
+from ..spec.spec import all_options, service_spec
 from ..spec.takeover import DEFINED_BY, INCOMPLETE, MEND_INVENTORY, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
 from .model import RequestedServices, Services
+from .returns import is_part_of_failure, is_return
 
 CONSTRAINTS = "placement.constraints"
 CRONJOB_LABEL = "swarm.cronjob.enable"
@@ -83,6 +84,8 @@ def check_takeover(
     consents = name in requested.consents and not of_stack and definer != INCOMPLETE
     if not definer or consents or _has_defined(definer, current, found):
         return []
+    if definer != INCOMPLETE and found.worked.get(name) and is_return(found, name, service_spec(written, True)):
+        return []
     own = {**current.values, "pinned": written.values.get("pinned", False)}
     if is_pinned(current.document["Spec"]):
         named = written.values.get(CONSTRAINTS, ())
@@ -115,6 +118,8 @@ def check_unasked(service: Item, remaining: Collection[Document], requested: Req
     reason = f"it is not in the files of stack {stack}"
     if requested.unasked[service.name] == INCOMPLETE:
         return [Problem(f"service {service.name}", reason, MEND_INVENTORY)]
+    if PART not in definers(service, found) and is_part_of_failure(found, service, requested.unasked):
+        return []
     data = [str(each) for each in left_data(service.document["Spec"], remaining, found.nodes, found.data.storage)]
     if requested.unasked[service.name] == BY_PROFILE:
         reason = f"no active profile of stack {stack} has it"

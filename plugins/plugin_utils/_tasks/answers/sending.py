@@ -23,6 +23,7 @@ from ..._roles.checks_role import answers as rules
 from ..._roles.checks_role.failed_checks import unchecked_services
 from ..._runtime.ansible_internals import without_log
 from ..._runtime.interpreter import execute_module
+from ..._runtime.lock_keeper import LockState
 from ..._runtime.this_run import describe_run, this_run
 from ..module_runs import DEPLOY, outcomes_of, together
 from .comparison import Comparison
@@ -47,8 +48,10 @@ class Requests:
 
     def ask_services(self, request: CheckRequest, is_last: bool = False) -> CheckResults:
         """Run the module. If the request `is_last` in a deploy and finds nothing worse, the same run releases the locks."""
-        options = {**connection_options(self.action), "request": asdict(request)}
         described = describe_run(self.variables)
+        if request.before and self._may_lose_lock:
+            request = replace(request, lock_of=described["id"])
+        options = {**connection_options(self.action), "request": asdict(request)}
         # the checks have headers
         with without_log(self.action):
             if "deploy" in described and self.run.host == self.run.live_manager:
@@ -61,6 +64,18 @@ class Requests:
         if result.get("failed"):
             raise SwarmError(f"{self.run.host}: the ports and checks cannot be tested: {result.get('msg')}")
         return CheckResults.read(result["check_results"])
+
+    @property
+    def _may_lose_lock(self) -> bool:
+        """Whether a rollback may take the lock from this task. An operation must reach its end."""
+        _since, lock = LockState().read()
+        return bool(lock and self.run.in_site and self.run.live_manager)
+
+    def offer_lock(self, only_waits: bool) -> None:
+        """Let a rollback take the lock while the controller waits, or end that. Raises SwarmError if one has."""
+        if self._may_lose_lock:
+            run = describe_run(self.variables)["id"]
+            self.ask_services(CheckRequest(ports=False, only_services=[], lock_of=run, keeps_waiting=only_waits))
 
     def ask_urls(self, request: CheckRequest, now: CheckResults, seconds: float) -> list[Answer]:
         """Send the checks that have a URL, for up to `seconds`."""

@@ -7,7 +7,6 @@
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import partial
 
 from ansible.utils.display import Display
 
@@ -64,8 +63,24 @@ def await_all(requests: Requests, request: CheckRequest, began: float, early: Ch
     if urls_work:
         return results, urls
     seconds = began + request.seconds - time.monotonic()
-    urls = await_aloud(partial(requests.ask_urls, request, results), request.before, seconds, has_failed=True)
-    return replace(results, verified=False), urls
+    return replace(results, verified=False), _await_urls(requests, request, results, seconds)
+
+
+def _await_urls(requests: Requests, request: CheckRequest, results: CheckResults, seconds: float) -> list[Answer]:
+    """Wait for the URLs. In a long wait, a rollback can take the lock."""
+    is_offered = False
+
+    def ask(part: float) -> list[Answer]:
+        nonlocal is_offered
+        if part > FIRST_SECONDS:
+            is_offered = True
+            requests.offer_lock(only_waits=True)
+        return requests.ask_urls(request, results, part)
+
+    urls = await_aloud(ask, request.before, seconds, has_failed=True)
+    if is_offered:
+        requests.offer_lock(only_waits=False)
+    return urls
 
 
 def await_services(
