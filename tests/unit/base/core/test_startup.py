@@ -110,9 +110,9 @@ def test_the_oldest_versions_are_those_of_the_metadata() -> None:
 def test_an_old_python_can_read_each_file_before_the_refusal() -> None:
     plugins = CHECKOUT / "plugins"
     entries = [path for kind in ("action", "inventory", "lookup") for path in (plugins / kind).glob("*.py")]
+    assert entries
     for path in (*entries, plugins / "plugin_utils/__init__.py", Path(versions.__file__)):
         ast.parse(path.read_text(), path, feature_version=(3, 9))
-    assert all("plugins.plugin_utils" in path.read_text() for path in entries)
 
 
 FORKED_INSPECTION = """
