@@ -32,8 +32,9 @@ OWNERS = {
 }
 
 
-def removed(done, module="services"):
-    calls = options_of(done, module)
+def removed(done, module="services", returncode=0):
+    assert done.returncode == returncode, done.output
+    calls = [call.options for call in done.calls if call.module == module]
     assert not any(options.get("exclusive") for options in calls)
     return [entry["name"] for options in calls for entry in options[module] if entry.get("state") == "absent"]
 
@@ -61,8 +62,8 @@ def test_the_entries_of_all_calls_and_of_the_inventory_stay(play):
 def test_a_team_removes_its_own_services_if_no_call_can_be_missing(play, arguments, gone):
     call = {"role": SERVICES, "services_list": entries("shop"), "services_exclusive": True, "services_exclusive_team": "shop"}
     done = play(playbook({"roles": [call, PRUNE], "tags": ["shop"]}), ONE, *arguments, listing=OWNERS, **FOLLOWS)
-    assert removed(done) == gone
-    assert ("can have left out a call" in done.text) == bool(arguments) == bool(done.returncode)
+    assert removed(done, returncode=2 if arguments else 0) == gone
+    assert ("can have left out a call" in done.text) == bool(arguments)
 
 
 @pytest.mark.parametrize("call", [{}, {"services_list": entries("blog"), "services_exclusive_team": "shop"}], ids=["empty", "other team"])
