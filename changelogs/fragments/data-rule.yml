@@ -12,6 +12,7 @@ breaking_changes:
     ``meshwork.swarm.concurrent``.
   - A new password or a new major version of PostgreSQL is refused for a standalone container, as for a service. The same labels accept it.
 bugfixes:
+  - An nginx in front of the files of another service can use ``start-first`` without a label.
   - The return to the last release that worked needs no label if the failed release has added or moved a mount.
   - A new secret and the recreation of a network pass the rule for data with the tasks and the storage, as a deploy does.
   - A tmpfs or an anonymous volume inside of a volume counts as hiding its files. The volume of a container can get another path.

@@ -73,7 +73,7 @@ def test_the_plan_refuses_to_hide_the_anonymous_volume_below_a_new_mount(lab: Ma
     lab.shell(NODE, "docker exec kept-db sh -c 'echo kept >/imgvol/m'")
     (volume,) = (each["Name"] for each in lab.inspect("container", "kept-db", NODE)["Mounts"])
     refused = site(ansible, "containers", {**db, "mounts": ["kept-data:/imgvol"]})
-    assert refused.returncode and refused.shows(f"in the anonymous volume {volume}")
+    assert refused.returncode and refused.shows(f"in volume {volume}")
     containers(ansible, {**db, "mounts": [{"source": volume, "target": "/imgvol"}]}).succeeded()
     assert lab.shell(NODE, "docker exec kept-db cat /imgvol/m") == "kept\n"
 

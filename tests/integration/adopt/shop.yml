@@ -33,7 +33,7 @@ services:
     deploy:
       endpoint_mode: dnsrr
       placement:
-        constraints: [node.labels.zone == a]
+        constraints: [node.hostname == node1, node.labels.zone == a]
 networks:
   front: {external: true}
   private:

@@ -52,6 +52,8 @@ FULL: dict[str, Any] = {
             "target": "/b",
             "type": "volume",
             "source": "contract",
+            # a service with data gets a pin, and refuses the second value of some options
+            "read_only": True,
             "volume_options": {"no_copy": True, "labels": {"a": "b"}, "driver": "local", "driver_opts": {"o": "size=1m"}, "subpath": "www"},
         },
         {"target": "/c", "type": "tmpfs", "tmpfs_options": {"size": "1M", "mode": "0700"}},
@@ -131,8 +133,8 @@ OTHER: dict[str, Any] = {
     "stop_signal": "SIGINT",
     "stop_grace_period": "6s",
     "mounts": [
-        {"target": "/b", "volume_options": {"labels": {}}},
-        {"target": "/c", "type": "bind", "source": "/srv", "bind_options": {"non_recursive": True}},
+        {"target": "/b", "read_only": True, "volume_options": {"labels": {}}},
+        {"target": "/c", "type": "bind", "source": "/srv", "read_only": True, "bind_options": {"non_recursive": True}},
     ],
     "secrets": [{"source": SECRETS[1]}],
     "configs": [{"source": CONFIGS[1], "target": "/etc/site", "mode": "0400"}],
@@ -193,8 +195,6 @@ BEFORE: dict[str, dict[str, Any]] = {
     # start-first conflicts with a port in host mode, a disabled health check with a test, and another mode of seccomp with a profile
     "update_config.order": {"publish": []},
     "healthcheck.disable": {"healthcheck.test": []},
-    # a service cannot leave the node of its volume
-    "placement.constraints": {"mounts": []},
     "seccomp.mode": {"seccomp.mode": "default", "seccomp.profile": None},
 }
 """Other options of a service with all options, so that this option can get its second value."""

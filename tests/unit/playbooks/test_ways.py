@@ -72,13 +72,14 @@ def limits_the_port_first(trip: Trip) -> bool:
 def keeps_the_data(trip: Trip) -> bool:
     """The last release has given the database another volume."""
     engine = SchedulingEngine.with_three_nodes()
-    labels = {"meshwork.swarm.abandon": "data"}
+    labels = {}
     entry = {"name": "shop_db", "image": "postgres:17", "labels": labels, **PLACED}
     if trip.way.has_compose_file:
         entry["stack"] = labels["com.docker.stack.namespace"] = "shop"
     for volume in ("data", "moved"):
         mounts = [{"type": "volume", "source": volume, "target": PGDATA}]
         assert not trip.run_module("services", engine, {"services": [{**entry, "mounts": mounts}]})["failed"]
+        labels["meshwork.swarm.abandon"] = "data"
     if trip.way.playbook != "rollback":
         # for a rollback, the change of the volume must stay the last release
         del labels["meshwork.swarm.abandon"]

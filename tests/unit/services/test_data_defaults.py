@@ -209,3 +209,9 @@ def test_a_config_server_of_mongodb_has_its_own_folder(swarm):
 def test_a_service_is_not_both_pinned_and_unpinned(swarm):
     (problem,) = map(str, load_stacks({"stacks": [swarm.stack("shop", {"web": APP}) | {"unpinned": ["web"]}]}).problems)
     assert "stack shop: unpinned" in problem and "web" in problem and "is in `pinned`, too" in problem
+
+
+@pytest.mark.parametrize(("image", "outcome"), [("nginx:1.27", "silent"), ("jc21/nginx-proxy-manager:2", "refused")])
+def test_a_web_server_that_only_serves_files_can_start_first(swarm, image, outcome):
+    entry = UPLOADS | START_FIRST | {"image": image}
+    assert swarm.deploy(entry).startswith(outcome) and swarm.deploy(entry | NEW_ENV).startswith(outcome)

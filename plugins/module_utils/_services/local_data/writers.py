@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..._base.core.table import Document, dig
+from ..spec.image_names import image_of
 from ..spec.local_data import (
     CONCURRENT_LABEL,
     SHARED_LABEL,
@@ -20,8 +21,10 @@ from ..spec.local_data import (
 from ..spec.model import is_job
 from ..spec.suspended_ports import mesh_ports
 from .data_change import Change, is_global, one_task_per_node, publishes_host_port, requested_tasks, suitable_nodes
+from .layouts import name_and_tag
 from .risks import DATA, SOURCE, Risk
 
+_WEB_SERVERS = ("nginx", "nginx-unprivileged", "nginx-proxy")
 _ALLOW_WRITERS = f"If the program allows several writers, add the service label {CONCURRENT_LABEL}={SOURCE}"
 
 
@@ -36,8 +39,14 @@ def second_writers(change: Change) -> Iterator[Risk]:
         if data in databases:
             yield from _database_starts_first(change, data)
             yield from _more_databases(change, data)
-        elif data.has_state and not declares(change.after, SHARED_LABEL, data):
+        elif data.has_state and not declares(change.after, SHARED_LABEL, data) and not _only_serves(change.after):
             yield from _two_writers(change, data)
+
+
+def _only_serves(spec: Document) -> bool:
+    """Return whether a service is a web server in front of the files of another one. Few files mount these with `:ro`."""
+    has_own_program = dig(spec, ("TaskTemplate", "ContainerSpec", "Command"))
+    return name_and_tag(image_of(spec))[0] in _WEB_SERVERS and not has_own_program
 
 
 def _database_starts_first(change: Change, data: LocalData) -> Iterator[Risk]:

@@ -124,7 +124,10 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
     for service in present([*acting.services_list, *acting.stack_services]):
         database = databases.get(service["name"])
         spec = {"Labels": labels(service.get("labels") or {})}
-        if not database or any(database.folder in label_entries(spec, label) for label in (ABANDON_LABEL, DISPOSABLE_LABEL)):
+        if not database or database.folder in label_entries(spec, DISPOSABLE_LABEL):
+            continue
+        # this label accepts the move to a volume, and not the loss with each later task
+        if database.folder in label_entries(spec, ABANDON_LABEL) and _mounts_at(service, database.target):
             continue
         where = f"service {database.service}"
         reason = (
@@ -135,6 +138,10 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
         kind = "problems" if where in replaced else "faults"
         found[kind].append(str(problem))
     return found
+
+
+def _mounts_at(service: Json, target: str) -> bool:
+    return any(mount.get("source") and mount.get("target") == target for mount in service.get("mounts") or ())
 
 
 def _unmounted_shares(plans: Mapping[str, Mapping[str, Json]], manager: str) -> Iterator[str]:

@@ -296,3 +296,7 @@ def test_a_restart_never_costs_the_majority(managers: int, reachable: int, allow
     nodes = [{"id": at, "role": "manager", "reachability": "reachable" if at < reachable else "unreachable"} for at in range(managers)]
     found = refusals({"nodes": nodes, "problems": []}, [{"host": "one", "node_id": 0}], "log-driver", allowed)
     assert [f"{reachable - 1} of {managers} managers are reachable" in each for each in found] == ([] if goes else [True])
+
+
+def test_logs_keep_no_task_on_a_node_that_is_away() -> None:
+    assert not [*hold_steps(NODES, [db("a", {**VOLUME, "Target": "/var/log/nginx"})], RESTART)]

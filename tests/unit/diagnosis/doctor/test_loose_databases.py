@@ -53,12 +53,18 @@ def test_doctor_names_both_paths() -> None:
 
 
 @pytest.mark.parametrize(
-    ("impact", "labels", "kinds"),
-    [("", {}, ["faults"]), ("replaces 1 task", {}, ["problems"]), ("replaces 1 task", {"meshwork.swarm.abandon": PGDATA}, [])],
+    ("impact", "options", "kinds"),
+    [
+        ("", {}, ["faults"]),
+        ("replaces 1 task", {}, ["problems"]),
+        ("replaces 1 task", {"labels": {"meshwork.swarm.abandon": PGDATA}}, ["problems"]),
+        ("replaces 1 task", {"labels": {"meshwork.swarm.abandon": PGDATA}, "mounts": [f"new:{LOOSE.target}"]}, []),
+        ("replaces 1 task", {"labels": {"meshwork.swarm.disposable": PGDATA}}, []),
+    ],
 )
-def test_site_uses_the_report_of_a_worker(impact: str, labels: dict[str, str], kinds: list[str]) -> None:
+def test_site_uses_the_report_of_a_worker(impact: str, options: dict[str, Any], kinds: list[str]) -> None:
     hosts = {"m1": {"live_manager_info": report(1, "manager")}, "w1": {"live_manager_info": report(2, "worker")}}
-    run = run_of(hosts, "m1", {"swarm_services": [{"name": "web", "image": "ours:1", "labels": labels}]}, planning=True)
+    run = run_of(hosts, "m1", {"swarm_services": [{"name": "web", "image": "ours:1", **options}]}, planning=True)
     plans: Any = {
         "m1": {"services": {"steps": [{"item": "service web", "impact": impact}]}},
         "w1": {"volumes": {"results": {"_loose_databases": [asdict(LOOSE)]}}},
