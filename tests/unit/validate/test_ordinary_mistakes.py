@@ -260,3 +260,16 @@ def test_containers_with_their_own_fixed_addresses_can_share_a_macvlan_subnet(ad
     files = {f"host_vars/w{number}.yml": container % address for number, address in enumerate(addresses, 1)}
     problems = project(files={"group_vars/swarm_workers.yml": network, **files}).problems
     assert ["overlap" in problem for problem in problems] == [True] * (not is_valid)
+
+
+@pytest.mark.parametrize(
+    ("options", "text"),
+    [("volumes: ['uploads:/uploads'], deploy: {update_config: {order: start-first}}", "start-first"), ("volumes: [/data]", "anonymous")],
+)
+def test_what_the_first_release_would_refuse_is_not_valid(options: str, text: str) -> None:
+    compose = f"services: {{web: {{image: 'blog:1', {options}}}}}\nvolumes: {{uploads: }}"
+    assert_messages(project(STACK, files={"compose.yml": compose}).problems, ("compose.yml:1", text))
+
+
+def test_only_a_host_knows_whether_the_folder_of_several_replicas_is_a_share() -> None:
+    assert project("swarm_services: [{name: web, image: app, replicas: 3, mounts: ['/mnt/share:/uploads']}]").problems == []
