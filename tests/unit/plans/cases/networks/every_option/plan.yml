@@ -31,8 +31,8 @@ steps:
         com.docker.network.driver.overlay.vxlanid_list: 5002,5001,5003
         com.example.a: '1'
 warnings:
-  - 'networks[0] (full): Docker 27 and newer cannot allocate an overlay network with the IPv6 subnet fd00:72::/64 (moby/moby#52469). Remove
-    this subnet and `enable_ipv6` before a manager runs one of these versions.'
+  - 'networks[0] (full): Docker 27 and newer cannot allocate an overlay network with the IPv6 subnet fd00:72::/64 (moby/moby#52469).
+    Remove this subnet and `enable_ipv6` before a manager runs one of these versions.'
 gone: []
 after:
   full:

@@ -1,9 +1,8 @@
 ---
 steps:
   - action: update
-    description: 'update service shop_web: replicas from 2 to 1, mounts (/data removed), labels (meshwork.swarm.abandon added, tier
-      removed), update_config.parallelism from 2 to 1, update_config.delay from ''5s'' to ''0s'', update_config.failure_action from
-      ''rollback'' to ''pause'''
+    description: 'update service shop_web: mounts (/data removed), labels (meshwork.swarm.abandon added, tier removed), update_config.parallelism
+      from 2 to 1, update_config.delay from ''5s'' to ''0s'', update_config.failure_action from ''rollback'' to ''pause'''
     call: POST /services/idshop_web/update
     query:
       version: 22
@@ -29,13 +28,14 @@ steps:
               - web
         ForceUpdate: 0
       Mode:
-        Replicated: {}
+        Replicated:
+          Replicas: 2
     impact: replaces 2 tasks
 gone: []
 after:
   shop_web:
     mode: replicated
-    replicas: 1
+    replicas: 2
     image: nginx:1.27@sha256:abababababababababababababababababababababababababababababababab
     container_labels:
       com.docker.stack.namespace: shop
