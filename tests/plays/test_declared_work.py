@@ -92,14 +92,14 @@ def test_traefik_and_its_application_get_their_network_in_one_run_from_the_compo
 
 def mend_a_backup(stage: Stage) -> list[Ended]:
     backup = {"name": "dump", "service": "wiki", "repository": "/mnt/backups", "password": "hunter22", "local_repository": True}
-    backup.update(command=["cat", "/data/rows"], restore_command=["tee", "/data/rows"])
+    backup.update(command=["cat", "/data/export"], restore_command=["tee", "/data/export"])
     app = {"swarm_services": [{"name": "wiki", "image": "wiki:1", "mounts": ["wiki:/data"]}], "swarm_backups": [backup]}
     with stage.hosts(kind=Workload):
         stage.prepare("site", app, *QUICK)
         assert stage.play("backup_volume", app).returncode
         failing = stage.play("site", app, *QUICK)
         (folder,) = stage.swarm.folder.glob("node*/var/lib/docker/volumes/wiki/_data")
-        (folder / "rows").write_text("3 rows")
+        (folder / "export").write_text("3 rows")
         stage.prepare("backup_volume", app, "-e", "backup_volume_backup=dump")
         return [failing, stage.play("site", app, *QUICK)]
 
