@@ -73,7 +73,7 @@ def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
             "overlays": {},
         }
         hosts[f"node{number}"] = {"ansible_host": f"10.0.0.{number}", "live_manager_info": info}
-    answer = {"starts_firewalld": True, "nodes": managers}
+    answer = {"starts_firewalld": True, "_restarts_docker": True, "nodes": managers}
     swarm = {"live_manager_host": "node1", "live_manager_view": {"managers": ["node1", "node2"]}, "firewall_backend": "firewalld"}
     role = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.firewall"}}]
     done, output = play(role, answer, hosts, failing=("firewall",), **swarm)

@@ -38,7 +38,7 @@ def test_no_message_leaves_the_host() -> None:
         "failed to create proxy for port &PortConfig{Name:,Protocol:TCP,TargetPort:80,PublishedPort:8080,}: listen tcp :8080: bind: in use",
         "Failed to add ingress: failed to program ingress ports: failed to bind host port 0.0.0.0:8080/tcp: address already in use",
         "Failed to add ingress: failed to program ingress ports: Bind for 0.0.0.0:8080 failed: port is already allocated",
-        "Failed to publish this service's Swarm ingress ports on this node: Bind for :::8080 failed: port is already allocated",
+        "Failed to publish this service's Swarm ingress ports on this node: Bind for 0.0.0.0:8080 failed: port is already allocated",
     ],
     ids=["28", "29.0", "29.8", "of a container with 29.8", "of a container with 29.10"],
 )
