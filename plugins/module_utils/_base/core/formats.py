@@ -46,7 +46,7 @@ VERSIONS: Mapping[str, int] = {
     "update-config": 1,
     "volume-backup": 1,
 }
-"""docs/upgrading.md says where each format is stored."""
+"""docs/contributing/stored-formats.md says where each format is stored."""
 
 
 def versioned(kind: str, document: Mapping[str, Any]) -> dict[str, Any]:
