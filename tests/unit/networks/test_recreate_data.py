@@ -19,7 +19,7 @@ def replaced(run_module: Runner, mount: dict[str, Any], image: str = "postgres:1
     """The orders of the updates that replace the task of db, and the impacts."""
     engine = with_services()
     template = {"ContainerSpec": {"Image": image, "Mounts": [mount]}, "Networks": [{"Target": "back"}]}
-    template["Placement"] = {"Constraints": ["node.role == manager"]}
+    template["Placement"] = {"Constraints": ["node.hostname == node1"]}
     spec = {"Name": "db", "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": template, **more}
     engine.do(Call("POST", "/services/create", body=spec))
     result = run_module("networks", running(engine), {"networks": [REQUESTED]})

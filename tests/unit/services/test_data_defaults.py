@@ -215,3 +215,12 @@ def test_a_service_is_not_both_pinned_and_unpinned(swarm):
 def test_a_web_server_that_only_serves_files_can_start_first(swarm, image, outcome):
     entry = UPLOADS | START_FIRST | {"image": image}
     assert swarm.deploy(entry).startswith(outcome) and swarm.deploy(entry | NEW_ENV).startswith(outcome)
+
+
+def test_a_first_pin_waits_if_it_can_start_a_second_writer(swarm):
+    entry = {"name": "db", "image": "ours/db:1", **mount("db"), **START_FIRST}
+    loose_on_node2(swarm, entry)
+    stored = swarm.engine.managed().services[service(swarm)["ID"]]
+    stored["PreviousSpec"] = stored["Spec"]
+    assert swarm.deploy(entry) == "silent" and not constraints(swarm)
+    assert swarm.deploy(entry | {"update_config": {"order": "stop-first"}}) == "silent" and constraints(swarm)

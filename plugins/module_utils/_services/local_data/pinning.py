@@ -282,6 +282,9 @@ class Pins(DefaultPins):
             return False
         if dig(service.current.document, ("UpdateStatus", "State")) in CAN_ROLL_BACK:
             return True
+        if dig(service.spec, ("UpdateConfig", "Order")) == "start-first" and self._can_have_old_credentials(service):
+            # a new task would be a second writer
+            return True
         registry = registry_for(service.item, service.current)
         if self.logins.may_differ(registry, service.current):
             reason = f"it gets its pin with its next deploy, because a pin with new credentials of {registry} replaces its task"
