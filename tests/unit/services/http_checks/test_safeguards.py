@@ -232,7 +232,8 @@ def test_a_check_fails_each_site_until_it_passes(swarm, monkeypatch, check):
 def test_no_run_connects_to_mysql_and_its_sockets_still_show_a_dead_port(swarm, image, target):
     connections = []
     swarm._connect = lambda *place: connections.append(place)
-    entry = {"image": image, "publish": [port(13306, target)], "labels": {"meshwork.swarm.abandon": "/bitnami/mariadb/data"}}
+    labels = {"meshwork.swarm.disposable": "/bitnami/mariadb/data"} if "mariadb" in image else {}
+    entry = {"image": image, "publish": [port(13306, target)], "labels": labels}
     for _attempt in range(2):
         assert f"not on {target}/tcp" in swarm.deploy(entry)[0]["msg"]
     swarm.sockets = {f"{target}/tcp": ["::"]}
